@@ -1,5 +1,6 @@
 package io.minos.node.raft;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -48,6 +49,17 @@ final class Followers {
 
     List<Progress> all() {
         return List.of(all);
+    }
+
+    /** Those to whom a snapshot is on its way. */
+    List<Long> snapshotReceivers() {
+        List<Long> receivers = new ArrayList<>();
+        for (Progress to : all) {
+            if (to.transfer().isPresent()) {
+                receivers.add(to.id());
+            }
+        }
+        return List.copyOf(receivers);
     }
 
     void tickSnapshots() {

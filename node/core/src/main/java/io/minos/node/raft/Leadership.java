@@ -41,6 +41,10 @@ final class Leadership implements Standing {
         return Role.LEADER;
     }
 
+    List<Long> snapshotReceivers() {
+        return followers.snapshotReceivers();
+    }
+
     /** Returns false when the leader must step down: it has not heard from a majority (Raft thesis §6.2). */
     boolean tick() {
         followers.tickSnapshots();

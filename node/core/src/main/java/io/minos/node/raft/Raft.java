@@ -556,6 +556,11 @@ public final class Raft {
         return new RaftStatus(config.id(), standing.role(), term, leader, log.commit(), applied, log.lastIndex(), log.firstIndex(), log.membership());
     }
 
+    /** The members to whom this one, as their leader, has a snapshot on its way. */
+    public List<Long> snapshotReceivers() {
+        return standing instanceof Leadership leading ? leading.snapshotReceivers() : List.of();
+    }
+
     /** For tests. */
     RaftLog log() {
         return log;

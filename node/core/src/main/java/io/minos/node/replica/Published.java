@@ -15,6 +15,7 @@ import java.util.SortedSet;
  * @param members as of what it has applied, by id (unsigned)
  * @param removedMembers ids that no member has, or will have, again
  * @param removed it is no member any more and never will be: it serves nobody, and its process may end
+ * @param snapshotReceivers to whom it has a snapshot on its way
  */
 public record Published(
         RaftStatus raft,
@@ -32,4 +33,12 @@ public record Published(
         int watchStreams,
         int watchers,
         int watchersBehind,
-        boolean removed) {}
+        boolean removed,
+        List<Long> snapshotReceivers) {
+    /** Of a member that sends no snapshot. */
+    public Published(RaftStatus raft, long revision, long compactRevision, long authRevision, Stamp stamp, List<AlarmMember> alarms, SortedMap<Long, Member> members,
+            SortedSet<Long> removedMembers, V2Auth v2Auth, long sizeBytes, long sizeInUseBytes, int proposalsPending, int watchStreams, int watchers, int watchersBehind, boolean removed) {
+        this(raft, revision, compactRevision, authRevision, stamp, alarms, members, removedMembers, v2Auth, sizeBytes, sizeInUseBytes, proposalsPending, watchStreams, watchers,
+                watchersBehind, removed, List.of());
+    }
+}

@@ -135,7 +135,7 @@ public final class Replica {
     public Published published() {
         return new Published(status(), state.store().revision(), state.store().compactRevision(), state.auth().revision(), stamp, state.alarms(), state.members(), state.removedMembers(),
                 state.v2Auth(), state.sizeBytes(), state.sizeInUseBytes(),
-                proposals.pending(), watches.streamCount(), watches.watcherCount(), watches.watchersBehind(), isRemoved());
+                proposals.pending(), watches.streamCount(), watches.watcherCount(), watches.watchersBehind(), isRemoved(), raft.snapshotReceivers());
     }
 
     // ------------------------------------------------------------------ events

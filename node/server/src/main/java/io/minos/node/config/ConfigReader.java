@@ -14,6 +14,8 @@ import java.util.TreeMap;
 
 /** From settings to a configuration, with etcd's checks in etcd's order and words (embed/config.go). */
 final class ConfigReader {
+    /** A member remembers the size of each. */
+    private static final int CATCH_UP_ENTRIES_MAX = 1_000_000;
     private static final long ELECTION_MILLIS_MAX = 50_000;
     private static final int BCRYPT_COST = 10;
     private static final int BCRYPT_COST_MIN = 4;
@@ -101,7 +103,14 @@ final class ConfigReader {
                 settings.isTrue("enable-v2"),
                 clientConnections(),
                 tls("", "client-", "client-cert-", false),
-                tls("peer-", "peer-", "peer-cert-", !settings.isTrue("experimental-peer-skip-client-san-verification")));
+                tls("peer-", "peer-", "peer-cert-", !settings.isTrue("experimental-peer-skip-client-san-verification")),
+                catchUpEntries());
+    }
+
+    /** etcd takes 0 for its default. */
+    private int catchUpEntries() {
+        long entries = number("experimental-snapshot-catchup-entries");
+        return entries == 0 ? NodeConfig.CATCH_UP_ENTRIES : (int) Math.min(entries, CATCH_UP_ENTRIES_MAX);
     }
 
     /** etcd takes an interval or a timeout that is not positive for grpc-go's defaults, which are its own as well. */

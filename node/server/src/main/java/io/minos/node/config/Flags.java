@@ -53,6 +53,7 @@ final class Flags {
         used("grpc-keepalive-min-time", Kind.DURATION, "5s", MEMBER, "A client that pings more often than this, time and again, is sent away.");
         used("grpc-keepalive-interval", Kind.DURATION, "2h", MEMBER, "A client that is quiet for this long is asked whether it is still there.");
         used("grpc-keepalive-timeout", Kind.DURATION, "20s", MEMBER, "A client that does not answer that within this time is given up.");
+        used("experimental-snapshot-catchup-entries", Kind.UINT64, "5000", MEMBER, "Entries kept behind a snapshot; a follower that lacks older ones is sent the snapshot.");
         used("experimental-watch-progress-notify-interval", Kind.DURATION, "10m", MEMBER, "Duration of periodic watch progress notifications.");
         used("experimental-initial-corrupt-check", Kind.BOOL, "false", MEMBER, "Before serving, compare this member's keys with the other members'; do not start if they differ.");
         used("experimental-corrupt-check-time", Kind.DURATION, "0s", MEMBER, "How often the leader compares all members' keys, and raises the CORRUPT alarm if they differ (0: never).");

@@ -20,6 +20,7 @@ import java.util.TreeMap;
  * @param forceNewCluster of a member with data: the others are no members any more
  * @param clientTls what holds for the https URLs of clients and of metrics
  * @param preVote etcd's default is off; here it is on unless switched off
+ * @param catchUpEntries kept behind a snapshot for slow followers
  */
 public record NodeConfig(
         String name,
@@ -51,7 +52,11 @@ public record NodeConfig(
         boolean enableV2,
         ClientConnections clientConnections,
         TlsOptions clientTls,
-        TlsOptions peerTls) {
+        TlsOptions peerTls,
+        int catchUpEntries) {
+    /** etcd's DefaultSnapshotCatchUpEntries. */
+    static final int CATCH_UP_ENTRIES = 5_000;
+
     /** When to compact by itself. */
     public sealed interface AutoCompaction {
         /** Keeps the newest {@code revisions}. */
@@ -74,6 +79,17 @@ public record NodeConfig(
         if (snapshotCount < 1 || requestBytesMax < 0 || txnOpsMax < 0) {
             throw new IllegalArgumentException("snapshotCount " + snapshotCount + ", requestBytesMax " + requestBytesMax + ", txnOpsMax " + txnOpsMax);
         }
+    }
+
+    /** With as many entries behind a snapshot as etcd keeps. */
+    public NodeConfig(String name, Path dataDir, Path walDir, long snapshotCount, Duration heartbeatInterval, Duration electionTimeout, List<URI> listenPeerUrls, List<URI> listenClientUrls,
+            List<URI> listenMetricsUrls, List<URI> advertisePeerUrls, List<URI> advertiseClientUrls, SortedMap<String, List<URI>> initialCluster, String initialClusterToken, boolean newCluster,
+            long quotaBackendBytes, int requestBytesMax, int txnOpsMax, Optional<AutoCompaction> autoCompaction, Duration watchProgressInterval, AuthOptions auth,
+            CorruptionChecks corruptionChecks, boolean extensiveMetrics, LogOptions log, boolean preVote, boolean strictReconfigCheck, boolean forceNewCluster, boolean enableV2,
+            ClientConnections clientConnections, TlsOptions clientTls, TlsOptions peerTls) {
+        this(name, dataDir, walDir, snapshotCount, heartbeatInterval, electionTimeout, listenPeerUrls, listenClientUrls, listenMetricsUrls, advertisePeerUrls, advertiseClientUrls,
+                initialCluster, initialClusterToken, newCluster, quotaBackendBytes, requestBytesMax, txnOpsMax, autoCompaction, watchProgressInterval, auth, corruptionChecks, extensiveMetrics,
+                log, preVote, strictReconfigCheck, forceNewCluster, enableV2, clientConnections, clientTls, peerTls, CATCH_UP_ENTRIES);
     }
 
     /**

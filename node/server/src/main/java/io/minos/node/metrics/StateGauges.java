@@ -33,6 +33,8 @@ final class StateGauges {
         gauge("etcd_server_proposals_committed_total", "The total number of consensus proposals committed.", now -> now.raft().commit());
         gauge("etcd_server_proposals_applied_total", "The total number of consensus proposals applied.", now -> now.raft().applied());
         gauge("etcd_server_proposals_pending", "The current number of pending proposals to commit.", Published::proposalsPending);
+        instruments.gauge("etcd_network_snapshot_send_inflights_total", "Total number of inflight snapshot sends",
+                values -> node.get().snapshotReceivers().forEach(peer -> values.call(1, Long.toHexString(peer))), "To");
     }
 
     private void store() {

@@ -18,8 +18,6 @@ import java.util.concurrent.TimeUnit;
 record NodeSettings(NodeConfig config) {
     private static final long TICK_MILLIS_MAX = 10;
     private static final long SNAPSHOT_LOG_BYTES_MAX = 256L << 20;
-    /** etcd's SnapshotCatchUpEntries. */
-    private static final int CATCH_UP_ENTRIES = 5_000;
     private static final int WATCH_FRAGMENT_OVERHEAD_BYTES = 512 << 10;
     private static final Duration PEER_SILENCE_MIN = Duration.ofMillis(300);
     private static final int PEER_QUEUE_BYTES_MAX = 64 << 20;
@@ -65,7 +63,7 @@ record NodeSettings(NodeConfig config) {
                 (int) (config.heartbeatInterval().toMillis() / tickMillis()), config.preVote(), true, defaults.appendBytesMax(),
                 defaults.inflightMax(), defaults.uncommittedBytesMax());
         return new ReplicaConfig(self.clusterId(), self.memberId(), raft, tickNanos(), config.electionTimeout().toNanos(),
-                requestTimeout().toNanos(), quota().bytes(), quota().heapBytes(), config.snapshotCount(), snapshotLogBytes(), CATCH_UP_ENTRIES,
+                requestTimeout().toNanos(), quota().bytes(), quota().heapBytes(), config.snapshotCount(), snapshotLogBytes(), config.catchUpEntries(),
                 config.requestBytesMax() + WATCH_FRAGMENT_OVERHEAD_BYTES, config.watchProgressInterval().toNanos(), autoCompaction(),
                 config.auth().simpleTokenTtl().toNanos(), config.strictReconfigCheck());
     }
