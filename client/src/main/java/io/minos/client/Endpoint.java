@@ -11,4 +11,9 @@ public interface Endpoint {
 
     /** Opens a watch on a connection of its own; see {@link WatchListener} for what is reported, and when. */
     OpenWatch watch(WatchCreateRequest request, WatchListener listener);
+
+    /** @param asksProgress whether a request for progress follows at once; an endpoint that cannot send two requests together leaves it out */
+    default OpenWatch watch(WatchCreateRequest request, boolean asksProgress, WatchListener listener) {
+        return watch(request, listener);
+    }
 }

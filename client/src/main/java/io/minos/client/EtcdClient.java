@@ -32,9 +32,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.eclipse.jetty.client.BytesRequestContent;
+import org.eclipse.jetty.client.CompletableResponseListener;
+import org.eclipse.jetty.client.ContentResponse;
 import org.eclipse.jetty.client.Request;
 import org.eclipse.jetty.client.Response;
 import org.eclipse.jetty.client.Result;
+import org.eclipse.jetty.http.HttpMethod;
 
 /**
  * A client of one endpoint of etcd's JSON gateway, over connections of its own. Sends each request once; never retries, never
@@ -141,7 +144,18 @@ public final class EtcdClient implements Endpoint {
 
     @Override
     public WatchStream watch(WatchCreateRequest request, WatchListener listener) {
-        return WatchStream.open(this, request, listener);
+        return watch(request, false, listener);
+    }
+
+    @Override
+    public WatchStream watch(WatchCreateRequest request, boolean asksProgress, WatchListener listener) {
+        return WatchStream.open(this, request, asksProgress, listener);
+    }
+
+    /** The member's {@code /metrics}, in Prometheus' text format; empty if it does not tell them within the timeout. */
+    CompletableFuture<String> metrics() {
+        Request request = http.post(endpoint + "/metrics", this).method(HttpMethod.GET).timeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        return new CompletableResponseListener(request).send().thenApply(ContentResponse::getContentAsString).exceptionally(failure -> "");
     }
 
     Request post(String path, byte[] body, Object connectionOwner) {

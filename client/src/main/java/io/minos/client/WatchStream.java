@@ -1,7 +1,7 @@
 package io.minos.client;
 
-import com.google.protobuf.Message;
 import io.minos.etcd.api.WatchCreateRequest;
+import io.minos.etcd.api.WatchProgressRequest;
 import io.minos.etcd.api.WatchRequest;
 import io.minos.etcd.api.WatchResponse;
 import java.io.ByteArrayOutputStream;
@@ -25,17 +25,26 @@ public final class WatchStream implements OpenWatch {
     private boolean broken;
     private CallError error = new CallError("", false, "");
 
-    private WatchStream(EtcdClient client, WatchCreateRequest create, WatchListener listener) {
+    private WatchStream(EtcdClient client, WatchCreateRequest create, boolean asksProgress, WatchListener listener) {
         this.listener = listener;
-        Message message = WatchRequest.newBuilder().setCreateRequest(create).build();
-        this.request = client.post("/v3/watch", ProtoJson.write(message), this)
+        this.request = client.post("/v3/watch", body(create, asksProgress), this)
                 .onRequestBegin(call)
                 .onResponseBegin(call)
                 .onResponseContent(this::onContent);
     }
 
-    static WatchStream open(EtcdClient client, WatchCreateRequest create, WatchListener listener) {
-        var stream = new WatchStream(client, create, listener);
+    /** All requests at once: over HTTP/1.1 etcd's gateway reads no more of them when it has begun to answer. */
+    private static byte[] body(WatchCreateRequest create, boolean asksProgress) {
+        var body = new ByteArrayOutputStream();
+        body.writeBytes(ProtoJson.write(WatchRequest.newBuilder().setCreateRequest(create).build()));
+        if (asksProgress) {
+            body.writeBytes(ProtoJson.write(WatchRequest.newBuilder().setProgressRequest(WatchProgressRequest.getDefaultInstance()).build()));
+        }
+        return body.toByteArray();
+    }
+
+    static WatchStream open(EtcdClient client, WatchCreateRequest create, boolean asksProgress, WatchListener listener) {
+        var stream = new WatchStream(client, create, asksProgress, listener);
         stream.request.send(stream::onComplete);
         return stream;
     }

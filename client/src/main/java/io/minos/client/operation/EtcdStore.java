@@ -94,7 +94,7 @@ public final class EtcdStore implements Store {
                 .setPrevKv(spec.prevKv())
                 .setProgressNotify(true)
                 .build();
-        return endpoint.watch(create, new WatchListener() {
+        return endpoint.watch(create, spec.asksProgress(), new WatchListener() {
             @Override
             public void onResponse(WatchResponse response) {
                 sink.response(wording.message(watch, response), Wording.facts(response.getHeader()));

@@ -62,7 +62,12 @@ public final class Namespace {
 
             @Override
             public OpenWatch watch(WatchCreateRequest request, WatchListener listener) {
-                return cluster.watch(request.toBuilder().setKey(outside(request.getKey())).setRangeEnd(end(request.getRangeEnd())).build(), new WatchListener() {
+                return watch(request, false, listener);
+            }
+
+            @Override
+            public OpenWatch watch(WatchCreateRequest request, boolean asksProgress, WatchListener listener) {
+                return cluster.watch(request.toBuilder().setKey(outside(request.getKey())).setRangeEnd(end(request.getRangeEnd())).build(), asksProgress, new WatchListener() {
                     @Override
                     public void onResponse(WatchResponse response) {
                         listener.onResponse(events(response));

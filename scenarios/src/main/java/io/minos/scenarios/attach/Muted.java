@@ -23,7 +23,12 @@ record Muted(Endpoint endpoint, BooleanSupplier muted) implements Endpoint {
 
     @Override
     public OpenWatch watch(WatchCreateRequest request, WatchListener listener) {
-        return endpoint.watch(request, new WatchListener() {
+        return watch(request, false, listener);
+    }
+
+    @Override
+    public OpenWatch watch(WatchCreateRequest request, boolean asksProgress, WatchListener listener) {
+        return endpoint.watch(request, asksProgress, new WatchListener() {
             @Override
             public void onResponse(WatchResponse response) {
                 unlessMuted(() -> listener.onResponse(response));

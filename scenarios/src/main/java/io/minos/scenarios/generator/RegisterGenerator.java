@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
  * @param operationsPerKey after which a key retires
  * @param slots the keys in use
  * @param fresh number of the next key and of the next value
+ * @param valueBytes to which shorter values are padded
  */
-public record RegisterGenerator(String prefix, int operationsPerKey, List<Slot> slots, Fresh fresh) implements Generator {
+public record RegisterGenerator(String prefix, int operationsPerKey, List<Slot> slots, Fresh fresh, int valueBytes) implements Generator {
     private static final int READ_PERCENT = 40;
     private static final int WRITE_PERCENT = 30;
     private static final int CAS_PERCENT = 24;
@@ -50,7 +51,12 @@ public record RegisterGenerator(String prefix, int operationsPerKey, List<Slot> 
 
     public static RegisterGenerator of(String prefix, int keys, int operationsPerKey) {
         List<Slot> slots = IntStream.range(0, keys).mapToObj(i -> new Slot(prefix + i, 0, null)).toList();
-        return new RegisterGenerator(prefix, operationsPerKey, slots, new Fresh(keys, 0));
+        return new RegisterGenerator(prefix, operationsPerKey, slots, new Fresh(keys, 0), 0);
+    }
+
+    /** The same with values of at least this size. */
+    public RegisterGenerator padded(int bytes) {
+        return new RegisterGenerator(prefix, operationsPerKey, slots, fresh, bytes);
     }
 
     @Override
@@ -92,11 +98,12 @@ public record RegisterGenerator(String prefix, int operationsPerKey, List<Slot> 
     private RegisterGenerator knowing(String key, @Nullable String value) {
         List<Slot> next = new ArrayList<>(slots);
         next.replaceAll(slot -> slot.key().equals(key) ? new Slot(key, slot.used(), value) : slot);
-        return new RegisterGenerator(prefix, operationsPerKey, next, fresh);
+        return new RegisterGenerator(prefix, operationsPerKey, next, fresh, valueBytes);
     }
 
     private String value() {
-        return "v" + fresh.value();
+        String unique = "v" + fresh.value();
+        return unique + ".".repeat(Math.max(0, valueBytes - unique.length()));
     }
 
     private Step step(int index, Operation operation, Fresh after) {
@@ -104,6 +111,6 @@ public record RegisterGenerator(String prefix, int operationsPerKey, List<Slot> 
         Slot slot = slots.get(index);
         boolean retires = slot.used() + 1 >= operationsPerKey;
         next.set(index, retires ? new Slot(prefix + after.key(), 0, null) : new Slot(slot.key(), slot.used() + 1, slot.known()));
-        return new Step(operation, new RegisterGenerator(prefix, operationsPerKey, next, retires ? after.afterKey() : after));
+        return new Step(operation, new RegisterGenerator(prefix, operationsPerKey, next, retires ? after.afterKey() : after, valueBytes));
     }
 }

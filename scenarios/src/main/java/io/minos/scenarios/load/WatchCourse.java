@@ -3,6 +3,7 @@ package io.minos.scenarios.load;
 import io.minos.checker.history.WatchStream;
 import io.minos.client.WatchEnd;
 import io.minos.client.operation.WatchSpec;
+import io.minos.scenarios.scenario.Workload;
 import java.util.random.RandomGenerator;
 
 /**
@@ -12,9 +13,13 @@ import java.util.random.RandomGenerator;
 public final class WatchCourse {
     /** How far back it starts; beyond what compaction keeps, so that some are cancelled. */
     private static final int REVISIONS_BACK_MAX = 600;
+    /** Soon reached, under any load. */
+    private static final int REVISIONS_AHEAD_MAX = 30;
+    private static final int AHEAD_ONE_IN = 4;
 
     private final String prefix;
     private final boolean old;
+    private final Workload.Watch workload;
     private int node;
     private long startRevision;
     private long seen;
@@ -22,6 +27,12 @@ public final class WatchCourse {
 
     /** @param node where it begins */
     public WatchCourse(String prefix, int node, boolean old) {
+        this(prefix, node, old, new Workload.Watch());
+    }
+
+    /** @param workload that it is one of */
+    public WatchCourse(String prefix, int node, boolean old, Workload.Watch workload) {
+        this.workload = workload;
         this.prefix = prefix;
         this.node = node;
         this.old = old;
@@ -41,7 +52,7 @@ public final class WatchCourse {
         if (old) {
             seen = 0;
         }
-        return new WatchSpec(prefix, startRevision, true);
+        return new WatchSpec(prefix, startRevision, true, workload.askProgress());
     }
 
     /** Returns whether the stream must be ended: it was cancelled. */
@@ -70,9 +81,13 @@ public final class WatchCourse {
         }
     }
 
-    /** The stream that follows starts in the past; half of the time at a compaction's own revision, where most of what can go wrong goes wrong. */
+    /** The stream that follows starts in the past, as a rule; half of the time at a compaction's own revision, where most of what can go wrong goes wrong. */
     public void startAnew(long newestRevision, RandomGenerator random) {
-        startRevision = compacted > 0 && random.nextBoolean() ? compacted : Math.max(1, newestRevision - random.nextInt(REVISIONS_BACK_MAX));
+        if (workload.future() && random.nextInt(AHEAD_ONE_IN) == 0) {
+            startRevision = newestRevision + 2 + random.nextInt(REVISIONS_AHEAD_MAX);
+        } else {
+            startRevision = compacted > 0 && random.nextBoolean() ? compacted : Math.max(1, newestRevision - random.nextInt(REVISIONS_BACK_MAX));
+        }
     }
 
     /** Up to this revision everything has been delivered. */

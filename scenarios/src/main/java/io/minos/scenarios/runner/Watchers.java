@@ -68,7 +68,7 @@ final class Watchers implements AutoCloseable {
     private void add(Workload.Watch workload, List<String> prefixes) {
         for (int i = 0; i < workload.streams(); i++) {
             boolean old = i >= workload.streams() - workload.old();
-            var watcher = new Watcher(new WatchCourse(prefixes.get(i % prefixes.size()), i, old));
+            var watcher = new Watcher(new WatchCourse(prefixes.get(i % prefixes.size()), i, old, workload));
             watchers.add(watcher);
             thread.execute(watcher::open);
             if (old) {

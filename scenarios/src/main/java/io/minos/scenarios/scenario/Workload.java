@@ -51,11 +51,22 @@ public sealed interface Workload {
         }
     }
 
-    record Register(int share, int keys, int operationsPerKey) implements Operating {
+    /** @param valueBytes to which values are padded; 0: they are as short as can be */
+    record Register(int share, int keys, int operationsPerKey, int valueBytes) implements Operating {
+        /** The history has each value several times over. */
+        private static final int VALUE_BYTES_MAX = 16 << 10;
+
         public Register {
             positive("share", share);
             positive("keys", keys);
             positive("operationsPerKey", operationsPerKey);
+            if (valueBytes < 0 || valueBytes > VALUE_BYTES_MAX) {
+                throw new IllegalArgumentException("valueBytes must be 0 to " + VALUE_BYTES_MAX + ", not " + valueBytes);
+            }
+        }
+
+        public Register(int share, int keys, int operationsPerKey) {
+            this(share, keys, operationsPerKey, 0);
         }
 
         public Register() {
@@ -74,12 +85,12 @@ public sealed interface Workload {
 
         @Override
         public Generator generator() {
-            return RegisterGenerator.of(prefix(), keys, operationsPerKey);
+            return RegisterGenerator.of(prefix(), keys, operationsPerKey).padded(valueBytes);
         }
 
         @Override
         public Workload smaller() {
-            return keys == 1 ? this : new Register(share, keys / 2, operationsPerKey);
+            return keys == 1 ? this : new Register(share, keys / 2, operationsPerKey, valueBytes);
         }
     }
 
@@ -228,8 +239,10 @@ public sealed interface Workload {
      * @param streams open at a time; each keeps to one node and one prefix
      * @param old of them, how many start again and again from revisions of the past; the others go on where they broke off
      * @param restartEvery how long a stream from the past is kept
+     * @param future whether these start now and then at a revision that is yet to come
+     * @param askProgress whether each stream asks at its start up to which revision it has been told everything
      */
-    record Watch(int streams, int old, Duration restartEvery) implements Workload {
+    record Watch(int streams, int old, Duration restartEvery, boolean future, boolean askProgress) implements Workload {
         public Watch {
             positive("streams", streams);
             if (old < 0 || old > streams) {
@@ -238,6 +251,10 @@ public sealed interface Workload {
             if (restartEvery.isNegative() || restartEvery.isZero()) {
                 throw new IllegalArgumentException("restartEvery must be positive");
             }
+        }
+
+        public Watch(int streams, int old, Duration restartEvery) {
+            this(streams, old, restartEvery, false, false);
         }
 
         public Watch() {
@@ -251,7 +268,7 @@ public sealed interface Workload {
 
         @Override
         public Workload smaller() {
-            return streams == 1 ? this : new Watch(streams / 2, Math.min(old, streams / 2), restartEvery);
+            return streams == 1 ? this : new Watch(streams / 2, Math.min(old, streams / 2), restartEvery, future, askProgress);
         }
     }
 

@@ -32,6 +32,7 @@ final class SimulatedWatchers {
     private int open;
     private int nextWatch;
     private boolean ending;
+    private boolean asksProgressAtOnce;
 
     /**
      * @param workload empty: nothing is watched
@@ -48,10 +49,11 @@ final class SimulatedWatchers {
     }
 
     private void begin(Workload.Watch workload, List<String> prefixes) {
+        asksProgressAtOnce = workload.askProgress();
         for (int i = 0; i < workload.streams(); i++) {
             boolean old = i >= workload.streams() - workload.old();
             LongSupplier readingNanos = random.nextInt(SLOW_ONE_IN) == 0 ? () -> random.nextLong(SLOW_NANOS_MAX) : () -> 0;
-            Watcher watcher = new Watcher(new WatchCourse(prefixes.get(i % prefixes.size()), i, old), readingNanos);
+            Watcher watcher = new Watcher(new WatchCourse(prefixes.get(i % prefixes.size()), i, old, workload), readingNanos);
             watchers.add(watcher);
             watcher.open();
             if (old) {
@@ -137,6 +139,9 @@ final class SimulatedWatchers {
             @Override
             public void response(WatchStream.Message response, Event.Facts facts) {
                 revision = Math.max(revision, facts.revision());
+                if (asksProgressAtOnce && response.created()) {
+                    watch.ifPresent(SimulatedWatch::askProgress);
+                }
                 if (course.received(response)) {
                     Watcher.this.end();
                 }

@@ -6,6 +6,8 @@ import io.minos.checker.history.Kv;
 import io.minos.checker.history.WatchStream;
 import io.minos.client.WatchEnd;
 import io.minos.client.operation.WatchSpec;
+import io.minos.scenarios.scenario.Workload;
+import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
@@ -84,5 +86,20 @@ class WatchCourseTest {
             old.startAnew(1_000, random);
             return old.next().startRevision();
         }).limit(10)).contains(40L).anyMatch(start -> start > 400);
+    }
+
+    @Test
+    void a_watcher_starts_in_the_future_and_asks_for_progress_only_if_its_workload_says_so() {
+        assertThat(starts(new Workload.Watch(1, 1, Duration.ofSeconds(1), true, true))).allMatch(WatchSpec::asksProgress).anyMatch(spec -> spec.startRevision() > 1_001);
+        assertThat(starts(new Workload.Watch())).noneMatch(WatchSpec::asksProgress).allMatch(spec -> spec.startRevision() <= 1_000);
+    }
+
+    private static List<WatchSpec> starts(Workload.Watch workload) {
+        WatchCourse old = new WatchCourse("r/", 0, true, workload);
+        var random = new SplittableRandom(1);
+        return Stream.generate(() -> {
+            old.startAnew(1_000, random);
+            return old.next();
+        }).limit(30).toList();
     }
 }
