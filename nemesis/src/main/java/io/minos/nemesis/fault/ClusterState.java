@@ -1,6 +1,7 @@
 package io.minos.nemesis.fault;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -19,6 +20,11 @@ public interface ClusterState {
     /** By follower, how many of the committed entries it has yet to apply. */
     default Map<String, Long> lags() {
         return Map.of();
+    }
+
+    /** The followers that a snapshot is on its way to, and that are there to take it. */
+    default List<String> snapshotReceivers() {
+        return List.of();
     }
 
     /** When the first of the leases that clients hold runs out, unless it is renewed. */

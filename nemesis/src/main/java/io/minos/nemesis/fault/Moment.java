@@ -58,6 +58,19 @@ public sealed interface Moment {
         }
     }
 
+    /** A follower is so far behind that the leader sends it a snapshot, which has not arrived yet. */
+    record SnapshotOnItsWay() implements Moment {
+        @Override
+        public String words() {
+            return "a snapshot was on its way to a follower";
+        }
+
+        @Override
+        public Optional<Seen> in(ClusterState now) {
+            return now.snapshotReceivers().stream().findFirst().map(follower -> new Seen(Optional.of(follower), "a snapshot is on its way to " + follower));
+        }
+    }
+
     /** The first of the leases that clients hold runs out within this time, unless it is renewed. */
     record LeaseEnds(Duration within) implements Moment {
         public LeaseEnds {

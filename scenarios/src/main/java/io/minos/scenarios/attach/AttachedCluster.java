@@ -14,6 +14,7 @@ import io.minos.client.HttpTransport;
 import io.minos.client.LeaderPoll;
 import io.minos.client.Outcome;
 import io.minos.client.Rpc;
+import io.minos.client.StatePoll;
 import io.minos.client.operation.EtcdStore;
 import io.minos.client.operation.LeaseOperation;
 import io.minos.client.operation.Namespace;
@@ -24,12 +25,14 @@ import io.minos.etcd.api.LeaseRevokeRequest;
 import io.minos.etcd.api.StatusRequest;
 import io.minos.etcd.api.StatusResponse;
 import io.minos.nemesis.fault.ClusterControl;
+import io.minos.nemesis.fault.ClusterState;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.process.Pause;
 import io.minos.scenarios.scenario.Attached;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.RealRun;
+import io.minos.scenarios.store.PolledState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -215,6 +218,11 @@ public final class AttachedCluster implements SystemUnderTest, ClusterControl {
         var poll = new LeaderPoll(asked.size(), asked.size(), nodeOfMember::containsKey);
         asked.values().forEach(member -> member.call(Rpc.STATUS, StatusRequest.getDefaultInstance()).thenAccept(answer -> poll.answered(answer.success())));
         return poll.result().map(status -> new Leadership(nodeOfMember.get(status.getLeader()), status.getRaftTerm()));
+    }
+
+    @Override
+    public ClusterState state() {
+        return new PolledState(new StatePoll(asked));
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.minos.nemesis.fault.ClusterState;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.cluster.SystemUnderTest.Leadership;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -48,5 +49,10 @@ final class LoadedState implements ClusterState {
     @Override
     public Optional<Duration> leaseEnds() {
         return leaseEnds.get();
+    }
+
+    @Override
+    public List<String> snapshotReceivers() {
+        return system.state().snapshotReceivers();
     }
 }

@@ -2,7 +2,6 @@ package io.minos.scenarios.scenario;
 
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
-import io.minos.nemesis.fault.Moment;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -29,10 +28,6 @@ public record Attached(Scenario scenario, Endpoints endpoints, List<String> left
             if (faults.stream().anyMatch(fault -> fault.parameters().values().stream().anyMatch(line -> line.contains("{pid}")))) {
                 throw new ScenarioException(s.name() + ": a command cannot have {pid} here, since Minos does not start the nodes; {node} and {host} are known");
             }
-            faults.stream().flatMap(fault -> fault.trigger().moment().stream()).filter(moment -> moment instanceof Moment.FollowerLags).findFirst()
-                    .ifPresent(moment -> {
-                        throw new ScenarioException(s.name() + ": a fault waits until " + moment.words() + ", which Minos sees only of nodes that it starts; give the fault a time");
-                    });
             List<String> leftOut = s.faults().stream().filter(fault -> !faults.contains(fault)).map(fault -> fault.kind().text()).distinct().toList();
             var cluster = new Scenario.Cluster(s.cluster().target(), endpoints.urls().size(), Map.of(), s.cluster().diskBytes());
             return new Attached(s.with(Map.of("cluster", cluster, "faults", faults, "compactEvery", Duration.ZERO)), endpoints, leftOut);

@@ -1,9 +1,9 @@
 package io.minos.scenarios.scenario;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import com.fasterxml.jackson.core.StreamReadFeature;
 import io.minos.checker.history.SavedText;
 import io.minos.checker.verdict.Measure;
 import io.minos.nemesis.fault.FaultKind;
@@ -48,7 +48,7 @@ public final class ScenarioFile {
     private static final List<String> CLUSTER = Stream.of(List.of("target", "nodes", "flags", "disk", Hosts.FIELD), Programs.FIELDS, List.of(ATTACH)).flatMap(List::stream).toList();
     /** Parameters that may stand beside the kind: a fault of the user's own has nothing else. */
     private static final List<String> COMMANDS = List.of("inject", "heal", "evidence");
-    private static final List<String> MOMENTS = List.of("leaderElected", "followerLags", "leaseEnds");
+    private static final List<String> MOMENTS = List.of("leaderElected", "followerLags", "leaseEnds", "snapshotOnItsWay");
     private static final List<String> FAULT = Stream.concat(Stream.of("kind", "target", "parameters", "at", "afterOperations", "when", "every", "overlaps", "for"), COMMANDS.stream()).toList();
 
 
@@ -231,6 +231,12 @@ public final class ScenarioFile {
         Fields when = fault.mapping("when", MOMENTS);
         if (MOMENTS.stream().filter(when::has).count() != 1) {
             throw fault.complaint(fault.pathOf("when"), "must name one of " + String.join(", ", MOMENTS));
+        }
+        if (when.has("snapshotOnItsWay")) {
+            if (!when.truth("snapshotOnItsWay", true)) {
+                throw when.complaint(when.pathOf("snapshotOnItsWay"), "can only be true; a fault without when does not wait");
+            }
+            return new Moment.SnapshotOnItsWay();
         }
         return when.made(one -> one.has("followerLags") ? new Moment.FollowerLags(one.whole("followerLags").orElse(0L))
                 : one.has("leaseEnds") ? new Moment.LeaseEnds(one.duration("leaseEnds", Duration.ZERO))

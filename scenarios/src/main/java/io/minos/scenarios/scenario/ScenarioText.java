@@ -95,6 +95,8 @@ public final class ScenarioText {
             return Map.of("leaderElected", YamlText.duration(elected.within()));
         } else if (moment instanceof Moment.FollowerLags lags) {
             return Map.of("followerLags", Long.toString(lags.entries()));
+        } else if (moment instanceof Moment.SnapshotOnItsWay) {
+            return Map.of("snapshotOnItsWay", "true");
         }
         return Map.of("leaseEnds", YamlText.duration(((Moment.LeaseEnds) moment).within()));
     }

@@ -4,6 +4,7 @@ import io.minos.nemesis.fault.ClusterState;
 import io.minos.node.sim.SimulatedCluster;
 import io.minos.node.sim.SimulatedMember;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -46,5 +47,15 @@ final class SimulatedState implements ClusterState {
     @Override
     public Optional<Duration> leaseEnds() {
         return leaseEnds.get();
+    }
+
+    @Override
+    public List<String> snapshotReceivers() {
+        return cluster.leader().stream().flatMap(leader -> leader.published().snapshotReceivers().stream().filter(id -> hears(id, leader.id()))).map(SimulatedSystem::name).toList();
+    }
+
+    private boolean hears(long id, long leader) {
+        SimulatedMember follower = cluster.members().get(id);
+        return follower != null && follower.isUp() && follower.status().leader() == leader;
     }
 }

@@ -6,6 +6,7 @@ import io.minos.client.HttpTransport;
 import io.minos.client.LeaderPoll;
 import io.minos.client.Outcome;
 import io.minos.client.Rpc;
+import io.minos.client.StatePoll;
 import io.minos.client.operation.EtcdStore;
 import io.minos.client.operation.Store;
 import io.minos.etcd.api.PutRequest;
@@ -19,6 +20,7 @@ import io.minos.scenarios.store.DateHeader;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.Leader;
 import io.minos.scenarios.store.NodePlace;
+import io.minos.scenarios.store.PolledState;
 import io.minos.scenarios.store.StoreNodes;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
@@ -106,7 +108,7 @@ public class EtcdNodes implements StoreNodes {
 
     @Override
     public ClusterState state() {
-        return new EtcdState(running().toList());
+        return new PolledState(new StatePoll(running().collect(Collectors.toMap(Member::name, Member::status))));
     }
 
     private Optional<StatusResponse> learn(String node, Outcome<StatusResponse> outcome) {

@@ -17,6 +17,8 @@ import java.util.stream.Collectors;
 
 /** A program that takes etcd's flags and speaks its API. */
 public interface EtcdProgram extends StoreProgram {
+    /** The flag for how many entries a member keeps behind its snapshot. */
+    String CATCH_UP = "experimental-snapshot-catchup-entries";
     /** How a member starts with the others for the first time. */
     String NEW = "--initial-cluster-state=new";
 
@@ -58,17 +60,17 @@ public interface EtcdProgram extends StoreProgram {
         return "member/wal/*.wal";
     }
 
-    /** Progress notifications and snapshots: their defaults, ten minutes and 100,000 entries, would leave what is promised about them untried. */
+    /** Progress notifications, and snapshots taken and sent: their defaults, ten minutes, 100,000 and 5,000 entries, would leave what is promised about them untried. */
     @Override
     default Map<String, String> flagsWhenJudged() {
-        Map<String, String> flags = new TreeMap<>(Map.of("experimental-watch-progress-notify-interval", "500ms", "snapshot-count", "200"));
+        Map<String, String> flags = new TreeMap<>(Map.of("experimental-watch-progress-notify-interval", "500ms", "snapshot-count", "200", CATCH_UP, "300"));
         flags.keySet().removeIf(flag -> !knows(flag));
         return flags;
     }
 
     @Override
     default boolean tells(Moment moment) {
-        return moment instanceof Moment.FollowerLags || StoreProgram.super.tells(moment);
+        return moment instanceof Moment.FollowerLags || moment instanceof Moment.SnapshotOnItsWay || StoreProgram.super.tells(moment);
     }
 
     @Override

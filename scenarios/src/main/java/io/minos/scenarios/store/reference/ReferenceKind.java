@@ -6,6 +6,7 @@ import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** The node of this checkout, started by its launcher, or as property or environment say. */
 public final class ReferenceKind implements StoreKind {
@@ -29,10 +30,11 @@ public final class ReferenceKind implements StoreKind {
         if (!told.isEmpty()) {
             return new ReferenceNode(List.of(told.split("\\s+")));
         }
-        String home = System.getProperty(Launcher.HOME_PROPERTY);
-        if (home == null) {
-            throw new IOException("where the reference node is, is not known: start Minos with ./minos, or set " + COMMAND_VARIABLE);
-        }
-        return new ReferenceNode(List.of(Path.of(home, "minos").toString(), "node"));
+        return new ReferenceNode(ownCommand().orElseThrow(() -> new IOException("where the reference node is, is not known: start Minos with ./minos, or set " + COMMAND_VARIABLE)));
+    }
+
+    /** Empty: no launcher has started this JVM. */
+    static Optional<List<String>> ownCommand() {
+        return Optional.ofNullable(System.getProperty(Launcher.HOME_PROPERTY)).map(home -> List.of(Path.of(home, "minos").toString(), "node"));
     }
 }

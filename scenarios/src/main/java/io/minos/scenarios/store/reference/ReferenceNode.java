@@ -2,6 +2,7 @@ package io.minos.scenarios.store.reference;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.scenarios.cluster.Version;
+import io.minos.scenarios.process.Question;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreNodes;
@@ -13,6 +14,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,6 +23,7 @@ import org.slf4j.LoggerFactory;
 /** @param command the words that start it, before the flags */
 public record ReferenceNode(List<String> command) implements EtcdProgram {
     private static final Logger log = LoggerFactory.getLogger(ReferenceNode.class);
+    private static final Map<List<String>, String> HELP = new ConcurrentHashMap<>();
 
     public ReferenceNode {
         command = List.copyOf(command);
@@ -35,9 +39,10 @@ public record ReferenceNode(List<String> command) implements EtcdProgram {
         return Version.ofNode();
     }
 
+    /** All of etcd 3.4's. Another command than this Minos's own may start an older node, which lacks the one that came later. */
     @Override
     public boolean knows(String flag) {
-        return true; // etcd 3.4's, all of them
+        return !flag.equals(CATCH_UP) || ReferenceKind.ownCommand().equals(Optional.of(command)) || HELP.computeIfAbsent(command, words -> Question.answer(words, "--help")).contains(flag);
     }
 
     @Override
