@@ -22,9 +22,9 @@ import java.util.function.Consumer;
  */
 final class Cut implements Fault {
     private static final Parameter<String> DIRECTION = Parameter.oneOf("direction", "out", "out", "in");
-    static final Particulars BETWEEN_SIDES = Particulars.breaking(Part.LINKS, Cut::fault, NamedWays.GROUPS, NamedWays.LINKS).on(Cut::betweenSides)
+    static final Particulars BETWEEN_SIDES = Particulars.breaking(Part.LINKS, Cut::fault, NamedWays.GROUPS, NamedWays.LINKS).on(Cut::betweenSides).anywhere()
             .says("No byte passes between the targets and the other nodes.");
-    static final Particulars ONE_WAY = Particulars.breaking(Part.LINKS, Cut::fault, DIRECTION, NamedWays.LINKS).on(Cut::oneWay)
+    static final Particulars ONE_WAY = Particulars.breaking(Part.LINKS, Cut::fault, DIRECTION, NamedWays.LINKS).on(Cut::oneWay).anywhere()
             .says("Nothing that the targets send arrives, or nothing arrives at them.");
     static final Particulars FROM_CLIENTS = Particulars.breaking(Part.CLIENTS, Cut::fault).on((spec, nodes, targets) -> Way.between(List.of(Way.CLIENTS), targets))
             .says("Clients cannot reach the targets; the nodes reach each other.");

@@ -2,6 +2,7 @@ package io.minos.nemesis.fault;
 
 import io.minos.nemesis.fault.Particulars.Part;
 import io.minos.nemesis.network.HostNetwork;
+import io.minos.nemesis.network.SlowLane;
 import io.minos.nemesis.process.Host;
 import java.io.IOException;
 import java.time.Duration;
@@ -45,9 +46,9 @@ public enum FaultKind {
     /** The machine loses power, and its disk what was not synced, or some of it; healing starts the node again. */
     POWER_CUT(PowerCut.PARTICULARS),
     /** Of the messages between the targets and other nodes this part is lost: {@code rate}. */
-    LOSS(Loss.PARTICULARS),
+    LOSS(BadPackets.LOSS),
     /** Of the messages between the targets and other nodes this part arrives twice: {@code rate}. */
-    DUPLICATE("A part of the messages between the targets and the other nodes arrives twice.", Parameter.rate("rate", "0.2"), NamedWays.LINKS),
+    DUPLICATE(BadPackets.DUPLICATE),
     /** What the targets send to and receive from other nodes piles up, and arrives when the link is unclogged. */
     CLOG(Clog.PARTICULARS),
     /** Every sync of the targets' disks takes {@code factor} times as long. */
@@ -89,7 +90,11 @@ public enum FaultKind {
     /** Each target in turn is restarted gently as the program {@code to}; healing is the way back, unless {@code back=false}. */
     UPGRADE(Upgrade.PARTICULARS),
     /** The targets' failpoint {@code name} does what {@code term} says. */
-    FAILPOINT(Failpoint.PARTICULARS);
+    FAILPOINT(Failpoint.PARTICULARS),
+    /** Of the packets between the targets and other nodes this part is overtaken by later ones: {@code rate}. */
+    REORDER(BadPackets.REORDER),
+    /** The targets' hosts reach no name server. */
+    DNS_FAILURE(BadPackets.DNS_FAILURE);
 
     /** By kind; found out once, since many runs may ask. */
     private static final Map<FaultKind, Optional<String>> MISSING = new ConcurrentHashMap<>();
@@ -162,7 +167,13 @@ public enum FaultKind {
 
     /** What a host lacks for it, and what to do; empty: nodes there can be broken in this way. */
     public Optional<String> missing(Host host) throws IOException {
-        return isBetweenNodes() ? HostNetwork.missing(host) : Optional.empty();
+        Optional<String> filter = needsPacketFilter() ? HostNetwork.missing(host) : Optional.empty();
+        return filter.isEmpty() && this == REORDER ? SlowLane.missing(host) : filter;
+    }
+
+    /** Whether, on nodes with hosts of their own, it is made by those hosts' packet filters. */
+    public boolean needsPacketFilter() {
+        return isBetweenNodes() || particulars.part() == Part.NAMES;
     }
 
     /** Whether it is one of the network between nodes. */

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 final class Flapping implements Fault {
     private static final Parameter<Duration> DOWN = Parameter.period("down", "500ms");
     private static final Parameter<Duration> UP = Parameter.period("up", "500ms");
-    static final Particulars PARTICULARS = Particulars.breaking(Part.LINKS, Flapping::new, DOWN, UP, NamedWays.LINKS).only(Ground.HERE)
+    static final Particulars PARTICULARS = Particulars.breaking(Part.LINKS, Flapping::new, DOWN, UP, NamedWays.LINKS).only(Ground.HERE, Ground.HOSTS, Ground.ATTACHED)
             .says("Links between the targets and other nodes are cut and mended in turns.");
     private static final Duration UP_WITHIN = Duration.ofSeconds(5);
 

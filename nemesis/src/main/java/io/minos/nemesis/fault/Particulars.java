@@ -27,6 +27,8 @@ record Particulars(Part part, boolean breaks, Making making, Reach reach, List<P
         LINKS("Network"),
         /** What connects it with clients. */
         CLIENTS("Network"),
+        /** How it finds the address of a name. */
+        NAMES("Network"),
         /** Its clock. */
         CLOCK("Clocks"),
         /** Its place among the members, or what operators do with the store. */
@@ -91,6 +93,11 @@ record Particulars(Part part, boolean breaks, Making making, Reach reach, List<P
     /** There, and nowhere else. */
     Particulars only(Ground first, Ground... others) {
         return new Particulars(part, breaks, making, reach, parameters, EnumSet.of(first, others), deed, need, devices);
+    }
+
+    /** Also in clusters that run already. */
+    Particulars anywhere() {
+        return only(Ground.HERE, Ground.values());
     }
 
     /** What {@code minos faults} says of it. */

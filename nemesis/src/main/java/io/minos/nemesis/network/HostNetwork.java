@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,12 +17,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * The network between nodes on hosts of their own. Faults between nodes are rules of the receiving host's packet filter, in tables of this run's; clients go through the Toxiproxy
+ * The network between nodes on hosts of their own. Faults between nodes are rules of the hosts' packet filters, in tables of this run's; clients go through the Toxiproxy
  * proxies of a {@link Fabric} on this machine, so that Minos itself still reaches a node that is cut off. Thread-safe.
  */
 public final class HostNetwork implements Network, AutoCloseable {
@@ -39,13 +42,16 @@ public final class HostNetwork implements Network, AutoCloseable {
             wait
             """;
     private static final Duration TO_REACH_HOST = Duration.ofSeconds(10);
+    private static final String METER = "meter";
     private static final String FILTER = "printf %s \"$2\" | nft -f - || exit 1";
-    private static final String UNFILTER = "nft delete table inet \"$1\"";
+    private static final String UNFILTER = "nft delete table ip \"$1\"";
 
-    private final Fabric clients;
+    /** Empty: clients go straight to the nodes. */
+    private final Optional<Fabric> clients;
     private final Map<String, HostedNode> nodes = new LinkedHashMap<>();
     private final String run;
-    private final Map<String, Held> meters = new LinkedHashMap<>();
+    private final Set<String> metered = new HashSet<>();
+    private final Set<Held> onHosts = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
         Thread thread = new Thread(task, "hosts");
         thread.setDaemon(true);
@@ -57,6 +63,15 @@ public final class HostNetwork implements Network, AutoCloseable {
      * @param run a name that no other run has on these hosts; letters and digits
      */
     public HostNetwork(Fabric clients, Collection<HostedNode> nodes, String run) {
+        this(Optional.of(clients), nodes, run);
+    }
+
+    /** Between nodes that clients reach by ways that are not Minos's. */
+    public HostNetwork(Collection<HostedNode> nodes, String run) {
+        this(Optional.empty(), nodes, run);
+    }
+
+    private HostNetwork(Optional<Fabric> clients, Collection<HostedNode> nodes, String run) {
         this.clients = clients;
         nodes.forEach(node -> this.nodes.put(node.name(), node));
         this.run = run;
@@ -71,41 +86,57 @@ public final class HostNetwork implements Network, AutoCloseable {
 
     /** Where clients reach the node. */
     public InetSocketAddress entrance(String node) {
-        return clients.clientProxy(node);
+        return proxies().clientProxy(node);
+    }
+
+    private Fabric proxies() {
+        return clients.orElseThrow(() -> new IllegalStateException("clients reach these nodes without a proxy"));
+    }
+
+    HostedNode node(String name) {
+        return nodes.get(name);
     }
 
     /** For the report. */
     public String describe() {
-        return "between hosts, with nftables on each; clients through " + clients.describe();
+        return "between hosts, with nftables on each" + clients.map(fabric -> "; clients through " + fabric.describe()).orElse("");
     }
 
     @Override
     public PacketFilter interference(String label, Collection<Way> ways) {
         Map<Boolean, List<Way>> ofClients = ways.stream().collect(Collectors.partitioningBy(HostNetwork::isOfClients));
-        return new PacketFilter(this, label, ofClients.get(false), clients.interference(label, ofClients.get(true)));
+        return new PacketFilter(this, label, ofClients.get(false), clients.map(fabric -> fabric.interference(label, ofClients.get(true))));
     }
 
     private static boolean isOfClients(Way way) {
         return way.from().equals(Way.CLIENTS) || way.to().equals(Way.CLIENTS);
     }
 
-    /** Drops this part of the packets on the ways, which end at one node, until it is let go. */
-    Held drop(String label, String to, Collection<Way> ways, double part) throws IOException {
-        List<HostedNode> from = ways.stream().map(way -> nodes.get(way.from())).toList();
-        String table = table(label, to);
-        return filter(to, table, PacketRules.drop(table, nodes.get(to), from, part));
-    }
-
     private String table(String label, String to) {
         return "minos-" + run + "-" + label + "-" + to;
     }
 
-    private Held filter(String node, String table, String rules) throws IOException {
+    /** @param rules by the name of their table */
+    Held filter(String label, String node, UnaryOperator<String> rules) throws IOException {
+        String table = table(label, node);
         try {
-            return Held.on(nodes.get(node).host(), FILTER, UNFILTER, table, rules);
+            return kept(Held.on(nodes.get(node).host(), FILTER, UNFILTER, table, rules.apply(table)));
         } catch (IOException e) {
             throw new IOException(node + ": nft: " + e.getMessage(), e);
         }
+    }
+
+    /** Until this is closed, at the latest. */
+    Held kept(Held held) {
+        onHosts.add(held);
+        return held;
+    }
+
+    void letGo(Collection<Held> some) {
+        List<Held> going = List.copyOf(some);
+        going.forEach(Held::release);
+        going.forEach(Held::letGo);
+        going.forEach(onHosts::remove);
     }
 
     /** Each on a thread of its own, since a host may take a while to answer. */
@@ -120,6 +151,7 @@ public final class HostNetwork implements Network, AutoCloseable {
         }, threads)));
         Map<K, V> answers = new LinkedHashMap<>();
         try {
+            CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new)).join(); // also if one fails: what the others make has to be taken away
             asked.forEach((key, answer) -> answers.put(key, answer.join()));
         } catch (CompletionException e) {
             throw e.getCause() instanceof UncheckedIOException io ? io.getCause() : new IOException(e.getCause());
@@ -135,7 +167,7 @@ public final class HostNetwork implements Network, AutoCloseable {
     @Override
     public List<Passage> probe(Collection<Way> ways, Duration deadline) throws IOException {
         Map<Boolean, List<Way>> ofClients = ways.stream().collect(Collectors.partitioningBy(HostNetwork::isOfClients));
-        List<Passage> passages = new ArrayList<>(ofClients.get(true).isEmpty() ? List.of() : clients.probe(ofClients.get(true), deadline));
+        List<Passage> passages = new ArrayList<>(ofClients.get(true).isEmpty() ? List.of() : proxies().probe(ofClients.get(true), deadline));
         Map<String, List<Way>> byDialer = ofClients.get(false).stream().collect(Collectors.groupingBy(Way::from, LinkedHashMap::new, Collectors.toList()));
         atOnce(byDialer.keySet(), dialer -> probe(dialer, byDialer.get(dialer), deadline)).values().forEach(passages::addAll);
         return passages;
@@ -161,51 +193,47 @@ public final class HostNetwork implements Network, AutoCloseable {
         Set<String> receivers = ways.stream().filter(way -> !isOfClients(way)).map(Way::to).collect(Collectors.toCollection(LinkedHashSet::new));
         Map<String, String> listed = atOnce(receivers, this::counters);
         Map<Way, Traffic> traffic = new LinkedHashMap<>();
-        ways.forEach(way -> traffic.put(way, isOfClients(way) ? clients.traffic(way) : PacketRules.traffic(listed.get(way.to()), way.from())));
+        ways.forEach(way -> traffic.put(way, isOfClients(way) ? proxies().traffic(way) : PacketRules.traffic(listed.get(way.to()), way.from())));
         return traffic;
     }
 
     private String counters(String node) throws IOException {
-        String table = table("meter", node);
-        synchronized (meters) {
-            if (!meters.containsKey(node)) {
-                meters.put(node, filter(node, table, PacketRules.meter(table, nodes.get(node), nodes.values().stream().filter(other -> !other.name().equals(node)).toList())));
+        synchronized (metered) {
+            if (!metered.contains(node)) {
+                filter(METER, node, table -> PacketRules.meter(table, nodes.get(node), nodes.values().stream().filter(other -> !other.name().equals(node)).toList()));
+                metered.add(node);
             }
         }
-        return listed(node, table);
+        return listed(METER, node);
     }
 
-    private String listed(String node, String table) throws IOException {
-        return nodes.get(node).host().run("nft list counters table inet \"$1\"", table);
-    }
-
-    /** Packets that {@link #drop} has dropped so far. */
-    long dropped(String label, String to) throws IOException {
-        return PacketRules.lost(listed(to, table(label, to)));
+    /** The counters of a {@link #filter}. */
+    String listed(String label, String node) throws IOException {
+        return nodes.get(node).host().run("nft list counters table ip \"$1\"", table(label, node));
     }
 
     @Override
     public void catchUp() throws IOException {
-        clients.catchUp();
+        if (clients.isPresent()) {
+            clients.get().catchUp();
+        }
     }
 
     @Override
     public void refuseClients(String node) throws IOException {
-        clients.refuseClients(node);
+        proxies().refuseClients(node);
     }
 
     @Override
     public void acceptClients(String node) throws IOException {
-        clients.acceptClients(node);
+        proxies().acceptClients(node);
     }
 
+    /** Takes all rules away, also those of faults in force. May be called again. */
     @Override
     public void close() {
-        synchronized (meters) {
-            meters.values().forEach(Held::letGo);
-            meters.clear();
-        }
         threads.shutdownNow();
-        clients.close();
+        letGo(onHosts);
+        clients.ifPresent(Fabric::close);
     }
 }

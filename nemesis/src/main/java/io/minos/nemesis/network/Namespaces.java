@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * A network namespace of this machine for each node, and one more with the switch that connects them: this machine's own packet filter, which Docker for instance fills with
@@ -17,13 +19,14 @@ public final class Namespaces implements AutoCloseable {
     private static final int SUBNETS = 256;
     private static final String UPLINK = "minos";
     private static final int OURS = 254;
-    /** Arguments: the subnet, its number, our own address in it, and how many nodes. Prints a process in each node's namespace. */
+    private static final int NAME_SERVER = 253;
+    /** Arguments: the subnet, its number, our own address in it, how many nodes, and more options of unshare. Prints a process in each node's namespace, and one in the switch's. */
     private static final String MAKE = """
             exec 3<&0
-            mine=$(readlink /proc/$$/ns/net)
+            apart=$5
             namespace() {
-              unshare --net sh -c 'exec cat >/dev/null 2>&1' <&3 & made=$!
-              while kill -0 "$made" && [ "$(readlink /proc/$made/ns/net)" = "$mine" ]; do sleep 0.01; done 2>/dev/null
+              unshare --net $apart sh -c 'exec cat >/dev/null 2>&1' <&3 & made=$!
+              while kill -0 "$made" && [ "$(cat /proc/$made/comm)" != cat ]; do sleep 0.01; done 2>/dev/null
               kill -0 "$made" 2>/dev/null || exit 1
             }
             within() { at=$1; shift; nsenter --net="/proc/$at/ns/net" "$@" || exit 1; }
@@ -45,14 +48,18 @@ public final class Namespaces implements AutoCloseable {
               echo "$made"
               node=$((node + 1))
             done
+            echo "$switch"
             """;
 
     private final Held held;
     private final String subnet;
+    private final boolean ownMounts;
+    private Optional<Held> nameServer = Optional.empty();
 
-    private Namespaces(Held held, String subnet) {
+    private Namespaces(Held held, String subnet, boolean ownMounts) {
         this.held = held;
         this.subnet = subnet;
+        this.ownMounts = ownMounts;
     }
 
     /**
@@ -62,10 +69,33 @@ public final class Namespaces implements AutoCloseable {
      * @throws IOException this machine does not allow it; one line
      */
     public static Namespaces open(int nodes) throws IOException {
+        return open(nodes, false);
+    }
+
+    /** The same with a {@link NameServer} that knows the nodes, and is the only one that they ask. */
+    public static Namespaces withNames(int nodes) throws IOException {
+        Namespaces made = open(nodes, true);
+        try {
+            String address = made.subnet + "." + NAME_SERVER;
+            Host atSwitch = made.host(nodes);
+            atSwitch.run("ip addr add \"$1/24\" dev switch", address);
+            made.nameServer = Optional.of(NameServer.start(atSwitch, address, IntStream.range(0, nodes).mapToObj(made::address).toList()));
+            for (int node = 0; node < nodes; node++) {
+                NameServer.beAskedBy(made.host(node), address);
+            }
+            return made;
+        } catch (IOException e) {
+            made.close();
+            throw e;
+        }
+    }
+
+    private static Namespaces open(int nodes, boolean ownMounts) throws IOException {
         int number = free();
         String subnet = SUBNET + number;
         try {
-            return new Namespaces(Held.on(Host.HERE, MAKE, "", subnet, Integer.toString(number), Integer.toString(OURS), Integer.toString(nodes)), subnet);
+            Held held = Held.on(Host.HERE, MAKE, "", subnet, Integer.toString(number), Integer.toString(OURS), Integer.toString(nodes), ownMounts ? "--mount" : "");
+            return new Namespaces(held, subnet, ownMounts);
         } catch (IOException e) {
             throw new IOException("network namespaces need root on Linux, and ip (apt install iproute2): " + e.getMessage(), e);
         }
@@ -84,7 +114,8 @@ public final class Namespaces implements AutoCloseable {
 
     /** @param node counted from 0 */
     public Host host(int node) {
-        return new Host(List.of("nsenter", "--net=/proc/" + held.said().get(node) + "/ns/net", "--"), false);
+        String target = "--target=" + held.said().get(node);
+        return new Host(ownMounts ? List.of("nsenter", target, "--net", "--mount", "--wd", "--") : List.of("nsenter", target, "--net", "--"), false);
     }
 
     public String address(int node) {
@@ -93,6 +124,7 @@ public final class Namespaces implements AutoCloseable {
 
     @Override
     public void close() {
+        nameServer.ifPresent(Held::letGo);
         held.letGo();
     }
 }

@@ -2,56 +2,90 @@ package io.minos.nemesis.network;
 
 import io.minos.nemesis.process.Held;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/** A disturbance between hosts: packets that do not come through. */
+/** A disturbance between hosts: what their packet filters do to the packets of one fault. Parts of the packets are more than 0 and at most 1. */
 public final class PacketFilter implements Disturbance {
     private final HostNetwork network;
     private final String label;
-    private final Map<String, List<Way>> byReceiver;
-    private final Disturbance ofClients;
-    private final Map<String, Held> inForce = new ConcurrentHashMap<>();
+    private final Map<String, List<HostedNode>> sendersTo;
+    private final Map<String, List<HostedNode>> receiversOf;
+    private final Optional<Disturbance> ofClients;
+    private final Map<String, Held> tables = new ConcurrentHashMap<>();
+    private final Map<String, Held> lanes = new ConcurrentHashMap<>();
 
-    PacketFilter(HostNetwork network, String label, List<Way> ways, Disturbance ofClients) {
+    private interface Rules {
+        String of(String table, HostedNode node);
+    }
+
+    PacketFilter(HostNetwork network, String label, List<Way> ways, Optional<Disturbance> ofClients) {
         this.network = network;
         this.label = label;
-        this.byReceiver = ways.stream().collect(Collectors.groupingBy(Way::to));
+        this.sendersTo = ways.stream().collect(Collectors.groupingBy(Way::to, Collectors.mapping(way -> network.node(way.from()), Collectors.toList())));
+        this.receiversOf = ways.stream().collect(Collectors.groupingBy(Way::from, Collectors.mapping(way -> network.node(way.to()), Collectors.toList())));
         this.ofClients = ofClients;
     }
 
     @Override
     public void blackhole() throws IOException {
-        ofClients.blackhole();
+        if (ofClients.isPresent()) {
+            ofClients.get().blackhole();
+        }
         lose(1);
     }
 
-    /**
-     * Loses a part of the packets between nodes.
-     *
-     * @param part more than 0 and at most 1
-     */
+    /** Loses a part of the packets between nodes. */
     public void lose(double part) throws IOException {
-        network.atOnce(byReceiver.keySet(), node -> {
-            Held rules = network.drop(label, node, byReceiver.get(node), part);
-            inForce.put(node, rules);
-            return rules;
-        });
+        filter(sendersTo.keySet(), (table, to) -> PacketRules.drop(table, to, sendersTo.get(to.name()), part));
     }
 
-    /** Packets so far. */
-    public long lost() throws IOException {
-        return network.atOnce(List.copyOf(inForce.keySet()), node -> network.dropped(label, node)).values().stream().mapToLong(Long::longValue).sum();
+    /** Sends a part of them twice. */
+    public void duplicate(double part) throws IOException {
+        filter(receiversOf.keySet(), (table, from) -> PacketRules.duplicate(table, from, receiversOf.get(from.name()), part));
+    }
+
+    /** Holds a part of them back, so that later ones overtake. */
+    public void reorder(double part) throws IOException {
+        network.atOnce(receiversOf.keySet(), from -> lanes.put(from, network.kept(SlowLane.open(network.node(from), receiversOf.get(from)))));
+        filter(receiversOf.keySet(), (table, from) -> PacketRules.holdBack(table, from, receiversOf.get(from.name()), part));
+    }
+
+    /** Lets no question from these nodes' hosts reach a name server. */
+    public void refuseLookups(Collection<String> nodes) throws IOException {
+        filter(nodes, (table, node) -> PacketRules.refuseLookups(table));
+    }
+
+    private void filter(Collection<String> nodes, Rules rules) throws IOException {
+        network.atOnce(nodes, node -> tables.put(node, network.filter(label, node, table -> rules.of(table, network.node(node)))));
+    }
+
+    /** Packets that the rules have hit so far. */
+    public long hit() throws IOException {
+        return sum(List.copyOf(tables.keySet()), node -> PacketRules.hit(network.listed(label, node)));
+    }
+
+    /** Packets that have ever reached the receivers' hosts out of order, from anywhere. */
+    public long outOfOrder() throws IOException {
+        return sum(sendersTo.keySet(), node -> SlowLane.outOfOrder(network.node(node)));
+    }
+
+    private long sum(Collection<String> nodes, HostNetwork.Question<String, Long> count) throws IOException {
+        return network.atOnce(nodes, count).values().stream().mapToLong(Long::longValue).sum();
     }
 
     @Override
     public void lift() throws IOException {
-        network.atOnce(List.copyOf(inForce.keySet()), node -> {
-            inForce.get(node).letGo();
-            return inForce.remove(node);
-        });
-        ofClients.lift();
+        for (Map<String, Held> inForce : List.of(tables, lanes)) {
+            network.letGo(inForce.values());
+            inForce.clear();
+        }
+        if (ofClients.isPresent()) {
+            ofClients.get().lift();
+        }
     }
 }

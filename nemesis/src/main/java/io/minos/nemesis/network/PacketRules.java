@@ -9,10 +9,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the packet filter of a node's host is told, in the language of nft(8): always of packets that arrive from another node, and of the nodes' ports alone, so that whatever
+ * What the packet filter of a node's host is told, in the language of nft(8): of packets between two nodes, and of the nodes' ports alone, so that whatever
  * else these hosts say to each other is left in peace. The counters stand before and behind the faults.
  */
 final class PacketRules {
+    private static final int BEFORE_TRANSLATION = -110;
     private static final int BEFORE_FAULTS = -30;
     private static final int FAULTS = -20;
     private static final int BEHIND_FAULTS = -10;
@@ -20,7 +21,8 @@ final class PacketRules {
     private static final int PARTS = 1_000_000;
     private static final String OFFERED = "offered-";
     private static final String DELIVERED = "delivered-";
-    private static final String LOST = "lost";
+    private static final String HIT = "hit";
+    private static final int DNS_PORT = 53;
     private static final Pattern COUNTER = Pattern.compile("counter (\\S+) \\{\\s*packets (\\d+) bytes (\\d+)");
 
     private PacketRules() {}
@@ -29,8 +31,8 @@ final class PacketRules {
     static String meter(String table, HostedNode to, Collection<HostedNode> from) {
         Stream<String> counters = from.stream().flatMap(node -> Stream.of(counter(OFFERED + node.name()), counter(DELIVERED + node.name())));
         return table(table, counters.collect(Collectors.joining())
-                + chain("before", BEFORE_FAULTS, from.stream().flatMap(node -> matches(node, to).map(match -> match + " counter name " + OFFERED + node.name())))
-                + chain("behind", BEHIND_FAULTS, from.stream().flatMap(node -> matches(node, to).map(match -> match + " counter name " + DELIVERED + node.name()))));
+                + chain("before", "input", BEFORE_FAULTS, from.stream().flatMap(node -> arriving(node, to).map(match -> match + " counter name " + OFFERED + node.name())))
+                + chain("behind", "input", BEHIND_FAULTS, from.stream().flatMap(node -> arriving(node, to).map(match -> match + " counter name " + DELIVERED + node.name()))));
     }
 
     /** Bytes from this node, by what nft lists of a meter's counters. */
@@ -38,9 +40,9 @@ final class PacketRules {
         return new Traffic(counted(listed, OFFERED + from, 3), counted(listed, DELIVERED + from, 3));
     }
 
-    /** Packets, by what nft lists of the counters of a table that drops some. */
-    static long lost(String listed) {
-        return counted(listed, LOST, 2);
+    /** Packets, by what nft lists of the counters of a fault's table. */
+    static long hit(String listed) {
+        return counted(listed, HIT, 2);
     }
 
     private static long counted(String listed, String counter, int group) {
@@ -55,25 +57,61 @@ final class PacketRules {
 
     /** @param part of the packets, from 0 to 1; 1: nothing comes through */
     static String drop(String table, HostedNode to, Collection<HostedNode> from, double part) {
-        String some = part == 1 ? "" : String.format(Locale.ROOT, " numgen random mod %d < %d", PARTS, Math.round(part * PARTS));
-        return table(table, counter(LOST) + chain("faults", FAULTS, from.stream().flatMap(node -> matches(node, to).map(match -> match + some + " counter name " + LOST + " drop"))));
+        return fault(table, "input", from.stream().flatMap(node -> arriving(node, to).map(match -> hitting(match + some(part), "drop"))));
+    }
+
+    /** Sends this part of the packets twice. */
+    static String duplicate(String table, HostedNode from, Collection<HostedNode> to, double part) {
+        return fault(table, "output", to.stream().flatMap(node -> leaving(from, node).map(match -> hitting(match + some(part), "dup to " + node.ip()))));
+    }
+
+    /** Leads this part of the packets into the {@link SlowLane}, but no more than it lets pass. */
+    static String holdBack(String table, HostedNode from, Collection<HostedNode> to, double part) {
+        String lane = "  chain lane {\n    " + hitting("limit rate " + SlowLane.PACKETS_PER_SECOND_MAX + "/second", "meta priority set " + SlowLane.CLASS) + "\n  }\n";
+        return table(table, counter(HIT) + lane + chain("faults", "output", FAULTS, to.stream().flatMap(node -> leaving(from, node).map(match -> match + some(part) + " jump lane"))));
+    }
+
+    /** Of the whole host, since a question does not tell which program asks. It comes before addresses are translated, which gives Docker's name server another port. */
+    static String refuseLookups(String table) {
+        return table(table, counter(HIT) + chain("faults", "output", BEFORE_TRANSLATION, Stream.of("udp", "tcp").map(protocol -> hitting(protocol + " dport " + DNS_PORT, "reject"))));
+    }
+
+    private static String some(double part) {
+        return part == 1 ? "" : String.format(Locale.ROOT, " numgen random mod %d < %d", PARTS, Math.round(part * PARTS));
+    }
+
+    private static String hitting(String match, String action) {
+        return match + " counter name " + HIT + " " + action;
+    }
+
+    private static String fault(String table, String hook, Stream<String> rules) {
+        return table(table, counter(HIT) + chain("faults", hook, FAULTS, rules));
     }
 
     private static String table(String name, String content) {
-        return "table inet " + name + " {\n" + content + "}\n";
+        return "table ip " + name + " {\n" + content + "}\n";
     }
 
     private static String counter(String name) {
         return "  counter " + name + " {}\n";
     }
 
-    private static String chain(String name, int priority, Stream<String> rules) {
-        return "  chain " + name + " {\n    type filter hook input priority " + priority + "; policy accept;\n" + rules.map(rule -> "    " + rule + "\n").collect(Collectors.joining()) + "  }\n";
+    private static String chain(String name, String hook, int priority, Stream<String> rules) {
+        return "  chain " + name + " {\n    type filter hook " + hook + " priority " + priority + "; policy accept;\n"
+                + rules.map(rule -> "    " + rule + "\n").collect(Collectors.joining()) + "  }\n";
+    }
+
+    private static Stream<String> arriving(HostedNode from, HostedNode to) {
+        return ports(from, to).map(ports -> "ip saddr " + from.ip() + ports);
+    }
+
+    private static Stream<String> leaving(HostedNode from, HostedNode to) {
+        return ports(from, to).map(ports -> "ip daddr " + to.ip() + ports);
     }
 
     /** On connections that {@code from} dialed, and on those that {@code to} did. */
-    private static Stream<String> matches(HostedNode from, HostedNode to) {
-        return Stream.of("ip saddr " + from.ip() + " tcp dport " + set(to.ports()), "ip saddr " + from.ip() + " tcp sport " + set(from.ports()) + " tcp dport != " + set(to.ports()));
+    private static Stream<String> ports(HostedNode from, HostedNode to) {
+        return Stream.of(" tcp dport " + set(to.ports()), " tcp sport " + set(from.ports()) + " tcp dport != " + set(to.ports()));
     }
 
     private static String set(List<Integer> ports) {

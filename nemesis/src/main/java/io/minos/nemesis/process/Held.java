@@ -19,7 +19,7 @@ public final class Held {
     private static final String READY = "ready";
     private static final String HOLD = "hold";
     private static final String BEFORE = """
-            trap '' INT HUP TERM
+            trap '' INT HUP TERM PIPE
             read -r word
             [ "$word" = hold ] || { echo 'it passes no input on, and so would not learn that Minos is gone; docker exec and kubectl exec do with -i'; exit 1; }
             """;
@@ -91,13 +91,18 @@ public final class Held {
         return said;
     }
 
-    /** Returns when it is taken away, or that takes too long. May be called again. */
-    public void letGo() {
+    /** Has it taken away, and does not wait for that. */
+    public void release() {
         try {
             script.getOutputStream().close();
         } catch (IOException e) {
             // the script has ended already, or the way to it has
         }
+    }
+
+    /** Returns when it is taken away, or that takes too long. May be called again. */
+    public void letGo() {
+        release();
         try {
             if (!script.waitFor(SECONDS_MAX, TimeUnit.SECONDS)) {
                 script.destroyForcibly();

@@ -32,7 +32,7 @@ final class FaultSpecTest {
     @Test
     void each_kind_knows_whether_real_processes_can_be_broken_so() {
         assertThat(Arrays.stream(FaultKind.values()).filter(FaultKind::existsInRealRuns).map(FaultKind::text))
-                .contains("partition", "kill", "disk-full", "command", "transfer-leader", "upgrade").doesNotContain("duplicate");
+                .contains("partition", "kill", "disk-full", "command", "transfer-leader", "upgrade", "duplicate");
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.minos.nemesis.network.HostNetwork;
 import io.minos.nemesis.network.HostedNode;
 import io.minos.nemesis.network.Namespaces;
 import io.minos.nemesis.network.NodeAddress;
+import io.minos.nemesis.network.Traffic;
 import io.minos.nemesis.network.Way;
 import io.minos.nemesis.testkit.ListRecorder;
 import java.io.IOException;
@@ -23,11 +24,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Faults between hosts that are network namespaces. Nobody listens there: who is refused has been there. Skipped unless root may make them. */
 @Timeout(60)
 class HostFaultsTest {
     private static final Duration WITHIN = Duration.ofSeconds(1);
+    private static final Target FIRST = Target.parse("n1");
     private static final List<Way> FIRST_TO_SECOND = List.of(new Way("n1", "n2"));
 
     private Namespaces hosts;
@@ -37,7 +41,7 @@ class HostFaultsTest {
     @BeforeEach
     void open() throws IOException {
         try {
-            hosts = Namespaces.open(3);
+            hosts = Namespaces.withNames(3);
         } catch (IOException e) {
             assumeTrue(false, e.getMessage());
         }
@@ -80,16 +84,77 @@ class HostFaultsTest {
     }
 
     @Test
-    void loss_is_proved_by_the_packets_that_were_dropped_and_without_any_packet_it_has_no_effect() throws IOException {
+    void loss_is_proved_by_the_packets_that_were_dropped() throws IOException {
         FaultSpec loss = FaultSpec.of(FaultKind.LOSS, new Target.Any()).with("links", "n1-n2").with("rate", "0.9");
-        ActiveFault quiet = nemesis.inject(loss);
-        nemesis.heal(quiet);
-        assertThat(quiet.effective()).as(quiet.evidence().toString()).isFalse();
-
         ActiveFault busy = nemesis.inject(loss);
         network.probe(FIRST_TO_SECOND, WITHIN);
         network.probe(FIRST_TO_SECOND, WITHIN);
         nemesis.heal(busy);
         assertThat(busy.effective()).as(busy.evidence().toString()).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LOSS", "DUPLICATE", "REORDER", "DNS_FAILURE"})
+    void without_any_packet_a_fault_has_no_effect_and_leaves_nothing(FaultKind kind) throws IOException {
+        ActiveFault quiet = nemesis.inject(FaultSpec.of(kind, FIRST));
+        nemesis.heal(quiet);
+
+        assertThat(quiet.effective()).isFalse();
+        assertThat(quiet.evidence()).singleElement().satisfies(seen -> assertThat(seen.detail()).startsWith("no "));
+        assertThat(hosts.host(0).run("nft list tables; tc qdisc")).doesNotContain("minos", "htb");
+    }
+
+    @Test
+    void what_is_duplicated_arrives_twice() throws IOException {
+        long once = bytesOfProbe();
+
+        ActiveFault twice = nemesis.inject(FaultSpec.of(FaultKind.DUPLICATE, FIRST).with("rate", "1"));
+
+        assertThat(bytesOfProbe()).isPositive().isEqualTo(2 * once);
+        nemesis.heal(twice);
+        assertThat(twice.effective()).isTrue();
+        assertThat(bytesOfProbe()).isEqualTo(once);
+    }
+
+    private long bytesOfProbe() throws IOException {
+        Way way = FIRST_TO_SECOND.get(0);
+        Traffic before = network.traffic(FIRST_TO_SECOND).get(way);
+        network.probe(FIRST_TO_SECOND, WITHIN);
+        return network.traffic(FIRST_TO_SECOND).get(way).since(before).delivered();
+    }
+
+    @Test
+    void names_are_unknown_at_the_target_alone_and_only_while_its_dns_fails() throws IOException {
+        String lookUp = "getent hosts n3.minos.test || echo unknown";
+
+        ActiveFault failure = nemesis.inject(FaultSpec.of(FaultKind.DNS_FAILURE, FIRST));
+
+        assertThat(hosts.host(0).run(lookUp)).isEqualTo("unknown");
+        assertThat(hosts.host(1).run(lookUp)).startsWith(hosts.address(2));
+        nemesis.heal(failure);
+        assertThat(failure.effective()).isTrue();
+        assertThat(hosts.host(0).run(lookUp)).startsWith(hosts.address(2));
+    }
+
+    @Test
+    void a_queue_of_the_hosts_owner_stays_and_nothing_is_reordered() throws IOException {
+        hosts.host(0).run("tc qdisc add dev eth0 root handle 7: pfifo");
+
+        ActiveFault refused = nemesis.inject(FaultSpec.of(FaultKind.REORDER, FIRST));
+        nemesis.heal(refused);
+
+        assertThat(refused.effective()).isFalse();
+        assertThat(refused.evidence()).anyMatch(seen -> seen.detail().contains("eth0 has a queue already"));
+        assertThat(hosts.host(0).run("tc qdisc")).contains("pfifo 7:");
+        assertThat(hosts.host(1).run("tc qdisc")).doesNotContain("htb");
+    }
+
+    @Test
+    void closing_the_network_takes_away_what_is_in_force() throws IOException {
+        nemesis.inject(FaultSpec.of(FaultKind.PARTITION, FIRST));
+
+        network.close();
+
+        assertThat(hosts.host(0).run("nft list tables")).isEmpty();
     }
 }

@@ -18,23 +18,23 @@ class PacketRulesTest {
     @Test
     void what_is_dropped_comes_from_the_other_node_and_belongs_to_a_connection_of_the_nodes() {
         assertThat(PacketRules.drop("minos-run-f1-n2", N2, List.of(N1), 0.25)).isEqualTo("""
-                table inet minos-run-f1-n2 {
-                  counter lost {}
+                table ip minos-run-f1-n2 {
+                  counter hit {}
                   chain faults {
                     type filter hook input priority -20; policy accept;
-                    ip saddr 10.0.0.1 tcp dport { 2379, 2380 } numgen random mod 1000000 < 250000 counter name lost drop
-                    ip saddr 10.0.0.1 tcp sport { 2379, 2380 } tcp dport != { 2379, 2380 } numgen random mod 1000000 < 250000 counter name lost drop
+                    ip saddr 10.0.0.1 tcp dport { 2379, 2380 } numgen random mod 1000000 < 250000 counter name hit drop
+                    ip saddr 10.0.0.1 tcp sport { 2379, 2380 } tcp dport != { 2379, 2380 } numgen random mod 1000000 < 250000 counter name hit drop
                   }
                 }
                 """);
-        assertThat(PacketRules.drop("t", N2, List.of(N1), 1)).contains("dport { 2379, 2380 } counter name lost drop").doesNotContain("numgen");
+        assertThat(PacketRules.drop("t", N2, List.of(N1), 1)).contains("dport { 2379, 2380 } counter name hit drop").doesNotContain("numgen");
     }
 
     @Test
     void the_meter_counts_before_and_behind_the_faults() {
         assertThat(PacketRules.meter("m", N2, List.of(N1))).containsSubsequence("counter offered-n1 {}", "counter delivered-n1 {}",
                 "priority -30", "counter name offered-n1", "priority -10", "counter name delivered-n1");
-        String listed = "table inet m {\n\tcounter offered-n1 {\n\t\tpackets 3 bytes 180\n\t}\n\n\tcounter delivered-n1 {\n\t\tpackets 1 bytes 60\n\t}\n}\n";
+        String listed = "table ip m {\n\tcounter offered-n1 {\n\t\tpackets 3 bytes 180\n\t}\n\n\tcounter delivered-n1 {\n\t\tpackets 1 bytes 60\n\t}\n}\n";
         assertThat(PacketRules.traffic(listed, "n1")).isEqualTo(new Traffic(180, 60));
     }
 }

@@ -7,6 +7,7 @@ import io.minos.nemesis.fault.Nemesis;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.HostNetwork;
 import io.minos.nemesis.network.HostedNode;
+import io.minos.nemesis.network.NameServer;
 import io.minos.nemesis.network.Namespaces;
 import io.minos.nemesis.network.NodeAddress;
 import io.minos.nemesis.process.Held;
@@ -67,7 +68,8 @@ final class OtherHosts implements Site {
     /** @throws ScenarioException a host cannot be reached, or lacks something; one line */
     OtherHosts(ClusterUnderTest.Plan plan, Hosts hosts) throws IOException {
         String run = Long.toString(new SecureRandom().nextLong(1L << 40), Character.MAX_RADIX);
-        namespaces = hosts.areNamespaces() ? namespaces(plan.cluster().nodes()) : null;
+        boolean byName = hosts.areNamespaces() && plan.faults().contains(FaultKind.DNS_FAILURE);
+        namespaces = hosts.areNamespaces() ? namespaces(plan.cluster().nodes(), byName) : null;
         try {
             for (int i = 0; i < plan.cluster().nodes(); i++) {
                 Seat seat = namespaces != null ? inNamespace(namespaces, i, plan) : on(hosts.places().get(i), i, run, plan);
@@ -75,7 +77,9 @@ final class OtherHosts implements Site {
             }
             List<NodeAddress> addresses = addresses(plan.program());
             Map<String, List<InetSocketAddress>> reached = new LinkedHashMap<>();
-            addresses.forEach(address -> reached.put(address.name(), address.peers()));
+            for (NodeAddress address : addresses) {
+                reached.put(address.name(), byName ? named(address) : address.peers());
+            }
             addresses.forEach(address -> places.add(new NodePlace(address.name(), data(address.name()), address.peers(), address.client(), reached, OptionalLong.empty())));
             Fabric clients = plan.toxiproxy().isPresent() ? Fabric.external(plan.toxiproxy().get(), addresses, Map::of) : Fabric.embedded(addresses, Map::of, plan.random());
             network = new HostNetwork(clients, addresses.stream().map(address -> new HostedNode(address, machine(address.name()))).toList(), run);
@@ -85,9 +89,14 @@ final class OtherHosts implements Site {
         }
     }
 
-    private static Namespaces namespaces(int nodes) {
+    private static List<InetSocketAddress> named(NodeAddress node) throws IOException {
+        InetAddress named = InetAddress.getByAddress(NameServer.name(node.name()), node.peer().getAddress().getAddress());
+        return node.peers().stream().map(peer -> new InetSocketAddress(named, peer.getPort())).toList();
+    }
+
+    private static Namespaces namespaces(int nodes, boolean byName) {
         try {
-            return Namespaces.open(nodes);
+            return byName ? Namespaces.withNames(nodes) : Namespaces.open(nodes);
         } catch (IOException e) {
             throw new ScenarioException(e.getMessage());
         }
@@ -199,6 +208,9 @@ final class OtherHosts implements Site {
 
     @Override
     public Optional<String> missing(FaultKind kind) throws IOException {
+        if (kind == FaultKind.DNS_FAILURE && namespaces == null) {
+            return Optional.of("needs nodes that know each other by name, and Minos gives these addresses: use --hosts " + Hosts.NAMESPACES + ", or --attach");
+        }
         for (Seat seat : seats.values()) {
             if (kind.isBetweenNodes() && seats.values().stream().anyMatch(other -> other != seat && other.address().equals(seat.address()))) {
                 return Optional.of("needs an address of its own for each host, and " + seat.name() + " shares " + seat.address());

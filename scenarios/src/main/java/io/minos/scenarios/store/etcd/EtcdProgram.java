@@ -1,6 +1,7 @@
 package io.minos.scenarios.store.etcd;
 
 import io.minos.nemesis.fault.Moment;
+import io.minos.nemesis.network.NameServer;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreNodes;
@@ -91,6 +92,6 @@ public interface EtcdProgram extends StoreProgram {
 
     /** Of an address where clients or peers are served in cleartext. */
     static String url(InetSocketAddress address) {
-        return "http://" + address.getAddress().getHostAddress() + ":" + address.getPort();
+        return "http://" + NameServer.told(address) + ":" + address.getPort();
     }
 }

@@ -1,0 +1,105 @@
+package io.minos.nemesis.fault;
+
+import io.minos.nemesis.fault.Particulars.Part;
+import io.minos.nemesis.network.PacketFilter;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** The hosts' packet filters lose, repeat, hold back or refuse packets. What the kernels count is the evidence. */
+final class BadPackets implements Fault {
+    private static final Parameter<Double> RATE = Parameter.rate("rate", "0.2");
+    static final Particulars LOSS = betweenNodes("packets-lost", "packets were dropped", (packets, it) -> {
+        packets.lose(rate(it));
+        return packets::hit;
+    }).says("A part of the messages between the targets and the other nodes is lost.");
+    static final Particulars DUPLICATE = betweenNodes("packets-duplicated", "packets were sent twice", (packets, it) -> {
+        packets.duplicate(rate(it));
+        return packets::hit;
+    }).says("A part of the messages between the targets and the other nodes arrives twice.");
+    static final Particulars REORDER = betweenNodes("packets-reordered", "packets arrived out of order", (packets, it) -> {
+        long before = packets.outOfOrder();
+        packets.reorder(rate(it));
+        return () -> packets.hit() == 0 ? 0 : packets.outOfOrder() - before;
+    }).only(Ground.HOSTS, Ground.ATTACHED).says("A part of the packets between the targets and the other nodes is overtaken by later ones.");
+    static final Particulars DNS_FAILURE = Particulars.breaking(Part.NAMES, making("lookups-refused", "questions to a name server were refused", (packets, it) -> {
+        packets.refuseLookups(it.targets());
+        return packets::hit;
+    })).on((spec, nodes, targets) -> List.of()).only(Ground.HOSTS, Ground.ATTACHED).says("No name can be looked up on the targets' hosts.");
+
+    /** Later ones are looked for while it is in force. */
+    private static final Duration FIRST_WITHIN = Duration.ofSeconds(2);
+    private static final long LOOK_MILLIS = 100;
+
+    private interface Harm {
+        Count begin(PacketFilter packets, Injection it) throws IOException;
+    }
+
+    /** Of the packets that were harmed so far. */
+    private interface Count {
+        long now() throws IOException;
+    }
+
+    private final Injection injection;
+    private final PacketFilter filter;
+    private final String what;
+    private final String fate;
+    private final Harm harm;
+    private Count harmed = () -> 0;
+    private boolean proved;
+    private boolean counted;
+
+    private BadPackets(Injection injection, String what, String fate, Harm harm) {
+        this.injection = injection;
+        this.filter = injection.packets();
+        this.what = what;
+        this.fate = fate;
+        this.harm = harm;
+    }
+
+    private static Particulars betweenNodes(String what, String fate, Harm harm) {
+        return Particulars.straining(Part.LINKS, making(what, fate, harm), RATE, NamedWays.LINKS).only(Ground.HOSTS, Ground.ATTACHED, Ground.SIMULATOR);
+    }
+
+    /** @param fate follows a number */
+    private static Particulars.Making making(String what, String fate, Harm harm) {
+        return it -> new BadPackets(it, what, fate, harm);
+    }
+
+    private static double rate(Injection it) {
+        return RATE.in(it.spec().parameters());
+    }
+
+    @Override
+    public void inject(Consumer<Evidence> seen) throws IOException {
+        harmed = harm.begin(filter, injection);
+        long endNanos = System.nanoTime() + FIRST_WITHIN.toNanos();
+        do {
+            observe(seen);
+        } while (!proved && System.nanoTime() - endNanos < 0 && Deadline.pause(LOOK_MILLIS));
+    }
+
+    @Override
+    public void observe(Consumer<Evidence> seen) throws IOException {
+        long packets = proved ? 0 : harmed.now();
+        if (packets > 0) {
+            proved = true;
+            seen.accept(Evidence.proof(what, packets + " " + fate));
+        }
+    }
+
+    @Override
+    public void heal(Consumer<Evidence> seen) throws IOException {
+        Attempts attempts = new Attempts();
+        if (!counted) {
+            counted = true; // the counters go with the rules
+            attempts.attempt(() -> {
+                long packets = harmed.now();
+                seen.accept(packets > 0 ? Evidence.proof(what, packets + " " + fate + " in all") : Evidence.against(what, "no " + fate));
+            });
+        }
+        attempts.attempt(filter::lift);
+        attempts.finish();
+    }
+}

@@ -1,0 +1,52 @@
+package io.minos.nemesis.network;
+
+import io.minos.nemesis.process.Held;
+import io.minos.nemesis.process.Host;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** A dnsmasq for nodes in {@link Namespaces}: where nodes know each other by their addresses, a DNS that fails does nothing to them. It asks no other server. */
+public final class NameServer {
+    /** RFC 6761 keeps {@code .test} for tests. */
+    private static final String DOMAIN = "minos.test";
+
+    /** Arguments: its options. dnsmasq returns when it listens. */
+    private static final String START = """
+            command -v dnsmasq >/dev/null || { echo 'names for the nodes need dnsmasq: apt install dnsmasq-base'; exit 1; }
+            file=$(mktemp) || exit 1
+            dnsmasq --conf-file=/dev/null --no-resolv --no-hosts --bind-interfaces --pid-file="$file" "$@" </dev/null
+            server=$(cat "$file"); rm -f "$file"
+            [ -n "$server" ] || exit 1
+            """;
+    /** Argument: its address. The second file keeps questions from this machine's own resolver, such as systemd's. */
+    private static final String BE_ASKED = """
+            cover() { file=$(mktemp) && chmod a+r "$file" && echo "$2" >"$file" && mount --bind "$file" "$1"; covered=$?; rm -f "$file"; return $covered; }
+            cover /etc/resolv.conf "nameserver $1" && { [ ! -e /etc/nsswitch.conf ] || cover /etc/nsswitch.conf 'hosts: files dns'; }
+            """;
+
+    private NameServer() {}
+
+    /** The name of {@code n1}, {@code n2} and so on. */
+    public static String name(String node) {
+        return node + "." + DOMAIN;
+    }
+
+    /** What nodes are told of an address: its {@link #name} if it was made with one, or else its number. */
+    public static String told(InetSocketAddress address) {
+        return address.getHostString().endsWith("." + DOMAIN) ? address.getHostString() : address.getAddress().getHostAddress();
+    }
+
+    /** @param nodes the addresses of {@code n1}, {@code n2} and so on */
+    static Held start(Host host, String address, List<String> nodes) throws IOException {
+        Stream<String> records = IntStream.range(0, nodes.size()).mapToObj(i -> "--host-record=" + name("n" + (i + 1)) + "," + nodes.get(i));
+        return Held.on(host, START, "kill \"$server\"", Stream.concat(Stream.of("--listen-address=" + address, "--local=/#/"), records).toArray(String[]::new));
+    }
+
+    /** @param host with mounts of its own, so that this machine's files stay as they are */
+    static void beAskedBy(Host host, String address) throws IOException {
+        host.run(BE_ASKED, address);
+    }
+}
