@@ -1,8 +1,10 @@
 package io.minos.nemesis.fault;
 
 import io.minos.nemesis.fault.Particulars.Part;
+import io.minos.nemesis.process.LastWill;
 import io.minos.nemesis.process.Shell;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,7 +15,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A fault of the user's own: one command line breaks a node, one mends it, and a third may say whether it is broken; without that, how the first ended is all there
- * is to see. They are run for each target by the shell of this machine. What was broken is mended when this JVM ends, too, if it is not killed.
+ * is to see. They are run for each target by the shell of this machine. What was broken is mended when this JVM ends, too, however it does.
  */
 final class ByCommand implements Fault {
     private static final Parameter<String> INJECT = required("inject", "the command that breaks a node", "kill -STOP {pid}");
@@ -37,7 +39,7 @@ final class ByCommand implements Fault {
     private final List<String> targets;
     private final ClusterControl cluster;
     /** By node that may be broken, what mends it. Held while a command breaks or mends, so that one that mends comes after. */
-    private final Map<String, String> mending = new LinkedHashMap<>();
+    private final Map<String, LastWill> mending = new LinkedHashMap<>();
     private boolean ending;
     private final Thread atShutdown = new Thread(this::healAtShutdown, "heal-at-shutdown");
 
@@ -80,8 +82,10 @@ final class ByCommand implements Fault {
             if (ending) {
                 throw new IOException("Minos ends, and breaks nothing more");
             }
-            mending.put(node, mends);
+            var will = new LastWill(mends, output(node), TIMEOUT.in(parameters));
+            mending.put(node, will);
             broken = run(node, breaks);
+            will.settle();
         }
         if (sees.isEmpty()) {
             seen.accept(judged("inject", node, broken));
@@ -115,16 +119,20 @@ final class ByCommand implements Fault {
     }
 
     private Shell.Ended run(String node, String line) throws IOException {
-        return Shell.run(line, cluster.commandOutputs().resolve(id + "-" + node + ".txt"), TIMEOUT.in(parameters));
+        return Shell.run(line, output(node), TIMEOUT.in(parameters));
+    }
+
+    private Path output(String node) {
+        return cluster.commandOutputs().resolve(id + "-" + node + ".txt");
     }
 
     @Override
     public void heal(Consumer<Evidence> seen) throws IOException {
         Attempts attempts = new Attempts();
         synchronized (mending) {
-            for (Map.Entry<String, String> node : List.copyOf(mending.entrySet())) {
-                if (attempts.attempt(() -> seen.accept(mend(node.getKey(), node.getValue())))) {
-                    mending.remove(node.getKey());
+            for (Map.Entry<String, LastWill> node : List.copyOf(mending.entrySet())) {
+                if (attempts.attempt(() -> seen.accept(mend(node.getKey(), node.getValue().line())))) {
+                    mending.remove(node.getKey()).revoke();
                 }
             }
         }

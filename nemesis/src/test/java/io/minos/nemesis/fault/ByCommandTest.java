@@ -18,6 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Faults of a user's own. What they break is a file: there is no cluster. */
 @Timeout(60)
@@ -150,17 +152,19 @@ final class ByCommandTest {
         assertThatThrownBy(() -> breaking("n1", "timeout", "soon")).hasMessage("timeout must look like 200ms or 2s, not: soon");
     }
 
-    @Test
-    void what_is_broken_when_minos_is_ended_is_mended_first() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void what_is_broken_when_minos_is_ended_is_mended_first_or_if_it_is_killed_afterwards(boolean killed) throws Exception {
         Process minos = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1", "-Xmx64m",
                 "-cp", System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")), Ended.class.getName(), directory.toString())
                 .redirectError(ProcessBuilder.Redirect.INHERIT).start();
         try (var said = minos.inputReader()) {
             assertThat(said.lines().anyMatch("broken"::equals)).as("beside what is logged").isTrue();
             assertThat(directory.resolve("n1.broken")).exists();
-            minos.destroy();
+            assertThat(killed ? minos.toHandle().destroyForcibly() : minos.toHandle().destroy()).isTrue();
             assertThat(minos.waitFor(20, TimeUnit.SECONDS)).isTrue();
-            assertThat(directory.resolve("n1.broken")).doesNotExist();
+            assertThat(Deadline.await(Duration.ofSeconds(killed ? 20 : 0), () -> Files.notExists(directory.resolve("n1.broken")))).as("mended").isTrue();
+            assertThat(Files.readAllLines(directory.resolve("commands/f1-n1.txt"))).filteredOn(line -> line.startsWith("$ rm")).hasSize(1);
         } finally {
             minos.destroyForcibly();
         }
