@@ -44,7 +44,7 @@ public final class Nemesis {
     }
 
     /**
-     * Of nodes that Minos has started on other hosts.
+     * Of nodes on other hosts.
      *
      * @param random chooses targets
      */
@@ -53,7 +53,7 @@ public final class Nemesis {
     }
 
     /**
-     * Of a cluster that somebody else started: its only faults are commands.
+     * Of a cluster that somebody else started, on hosts that are not known: its only faults are commands.
      *
      * @param random chooses targets
      */

@@ -22,18 +22,25 @@ import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
 import io.minos.etcd.api.DeleteRangeRequest;
 import io.minos.etcd.api.LeaseRevokeRequest;
+import io.minos.etcd.api.MemberListRequest;
+import io.minos.etcd.api.MemberListResponse;
 import io.minos.etcd.api.StatusRequest;
 import io.minos.etcd.api.StatusResponse;
 import io.minos.nemesis.fault.ClusterControl;
 import io.minos.nemesis.fault.ClusterState;
+import io.minos.nemesis.fault.Nemesis;
+import io.minos.nemesis.network.HostNetwork;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.process.Pause;
 import io.minos.scenarios.scenario.Attached;
 import io.minos.scenarios.scenario.Endpoints;
+import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.RealRun;
+import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.PolledState;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -45,8 +52,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -79,6 +88,7 @@ public final class AttachedCluster implements SystemUnderTest, ClusterControl {
     private final Map<Long, String> nodeOfMember = new LinkedHashMap<>();
     private final Map<String, EtcdClient> asked = new LinkedHashMap<>();
     private final String version;
+    private Optional<HostNetwork> network = Optional.empty();
     private final String prefix;
     private final Namespace namespace;
     private final Duration kept;
@@ -107,6 +117,10 @@ public final class AttachedCluster implements SystemUnderTest, ClusterControl {
                 login = new Login(access.user(), access.password(), nodes().stream().map(node -> client(node, LOGIN_TIMEOUT)).toList(), token::set);
             }
             this.version = meet();
+            Optional<Hosts> hosts = attached.scenario().cluster().hosts();
+            if (hosts.isPresent()) {
+                network = Optional.of(MemberHosts.network(hosts.get(), peerUrls(), attached.scenario().faultKinds(), Long.toHexString(lease >>> LEASE_BITS)));
+            }
         } catch (IOException | RuntimeException e) {
             close();
             throw e;
@@ -138,6 +152,24 @@ public final class AttachedCluster implements SystemUnderTest, ClusterControl {
             found = found.isEmpty() ? status.getVersion() : found;
         }
         return found;
+    }
+
+    /** By node, in their order. A member that is not among them would be on no side of a partition. */
+    private Map<String, URI> peerUrls() throws IOException {
+        Outcome<MemberListResponse> answer = client("n1", TIMEOUT).await(Rpc.MEMBER_LIST, MemberListRequest.getDefaultInstance());
+        Map<String, URI> urls = new TreeMap<>();
+        for (var member : answer.success().orElseThrow(() -> new IOException(named("n1") + " does not list the members: " + answer.problem().orElseThrow())).getMembersList()) {
+            if (!nodeOfMember.containsKey(member.getID())) {
+                throw new ScenarioException("faults of the network need the URL and the host of every member, and the one at " + member.getPeerURLs(0) + " is missing");
+            }
+            urls.put(nodeOfMember.get(member.getID()), URI.create(member.getPeerURLs(0)));
+        }
+        return urls;
+    }
+
+    /** What breaks this cluster. */
+    public Nemesis nemesis(Recorder recorder, RandomGenerator random) {
+        return network.map(hosts -> new Nemesis(hosts, this, recorder, random)).orElseGet(() -> new Nemesis(this, recorder, random));
     }
 
     private String named(String node) {
@@ -175,6 +207,7 @@ public final class AttachedCluster implements SystemUnderTest, ClusterControl {
         facts.put("target", "etcd");
         facts.put("targetVersion", version);
         facts.put("attached", endpoints.toString());
+        network.ifPresent(hosts -> facts.put("network", hosts.describe()));
         facts.put("keysUnder", prefix);
         facts.put(RevisionMonotonic.SHARED, "true");
         if (!attached.leftOut().isEmpty()) {
@@ -242,6 +275,7 @@ public final class AttachedCluster implements SystemUnderTest, ClusterControl {
      * @return what is left, and what to do about it; empty: nothing is
      */
     public synchronized Optional<String> leave() {
+        network.ifPresent(HostNetwork::close); // first: a cluster that is cut apart deletes nothing
         if (entered && !left) {
             left = true;
             long endNanos = System.nanoTime() + LEFT_WITHIN.toNanos();

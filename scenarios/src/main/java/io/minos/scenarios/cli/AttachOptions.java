@@ -3,6 +3,7 @@ package io.minos.scenarios.cli;
 import io.minos.scenarios.attach.Access;
 import io.minos.scenarios.scenario.Attached;
 import io.minos.scenarios.scenario.Endpoints;
+import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -73,6 +74,8 @@ final class AttachOptions {
         for (Attached run : breaking) {
             terminal.println(run.scenario().name() + " breaks the cluster at " + run.endpoints() + ", which Minos has not started:");
             TimeLine.faults(terminal, run.scenario());
+            run.scenario().cluster().hosts().ifPresent(hosts ->
+                    terminal.println("  packet filters are changed through: " + String.join(", ", hosts.places().stream().map(Hosts.Place::run).toList())));
             TimeLine.experiment(terminal, run.scenario());
         }
         terminal.flush();

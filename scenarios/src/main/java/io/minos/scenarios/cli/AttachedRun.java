@@ -1,7 +1,6 @@
 package io.minos.scenarios.cli;
 
 import io.minos.checker.verdict.Judgement;
-import io.minos.nemesis.fault.Nemesis;
 import io.minos.scenarios.attach.Access;
 import io.minos.scenarios.attach.AttachedCluster;
 import io.minos.scenarios.runner.Faults;
@@ -53,7 +52,7 @@ record AttachedRun(Attached attached, long seed, String again, Access access, bo
                 var interruption = new Interruption(terminal, () -> cluster.leave().orElse("the run's keys are deleted") + "; what was recorded is in " + options.directory());
                 var printer = ProgressLine.printer(progress::line, terminal)) {
             try {
-                return new Run(options, cluster, (recorder, random) -> Faults.of(new Nemesis(cluster, recorder, random)), progress).perform();
+                return new Run(options, cluster, (recorder, random) -> Faults.of(cluster.nemesis(recorder, random)), progress).perform();
             } finally {
                 cluster.leave().ifPresent(remains -> terminal.println("\n" + remains));
             }

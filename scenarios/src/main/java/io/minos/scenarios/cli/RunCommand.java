@@ -3,7 +3,6 @@ package io.minos.scenarios.cli;
 import io.minos.scenarios.attach.Access;
 import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.cluster.Launcher;
-import io.minos.scenarios.runner.Run;
 import io.minos.scenarios.scenario.Attached;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Hosts;
@@ -12,8 +11,8 @@ import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.SeedRange;
-import io.minos.scenarios.scenario.Upgrades;
 import io.minos.scenarios.scenario.Spelling;
+import io.minos.scenarios.scenario.Upgrades;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.Stores;
 import io.minos.scenarios.store.reference.ReferenceNode;
@@ -246,9 +245,6 @@ final class RunCommand extends Subcommand {
 
     private Overrides overrides() {
         Optional<Endpoints> there = attach.endpoints();
-        if (there.isPresent() && hosts != null) {
-            throw new ScenarioException("--hosts is for nodes that Minos starts, and --attach for those that run");
-        }
         if (there.isPresent() && (target != null || nodes != null)) {
             throw new ScenarioException("--attach excludes --target and --nodes: the cluster is there, as it is");
         }

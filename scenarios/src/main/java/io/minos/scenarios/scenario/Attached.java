@@ -1,16 +1,16 @@
 package io.minos.scenarios.scenario;
 
-import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.fault.Ground;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * A scenario as it can be played on a cluster that runs already, and that others use: nothing is started or compacted, and only commands break anything.
+ * A scenario as it can be played on a cluster that runs already, and that others use: nothing is started or compacted, and only commands and the hosts' packet filters break anything.
  *
- * @param leftOut the kinds of faults that need nodes which Minos has started
+ * @param leftOut the kinds of faults that need nodes which Minos has started, or hosts that the scenario does not name
  */
 public record Attached(Scenario scenario, Endpoints endpoints, List<String> leftOut) {
     public Attached {
@@ -24,12 +24,16 @@ public record Attached(Scenario scenario, Endpoints endpoints, List<String> left
      */
     public static Optional<Attached> of(Scenario s) {
         return Endpoints.of(s.cluster().target()).map(endpoints -> {
-            List<FaultSpec> faults = s.faults().stream().filter(fault -> fault.kind() == FaultKind.COMMAND).toList();
+            Optional<Hosts> hosts = s.cluster().hosts();
+            if (hosts.filter(Hosts::areNamespaces).isPresent()) {
+                throw new ScenarioException(s.name() + ": Minos makes namespaces for nodes that it starts; name the hosts of these, such as {n1: ssh a, n2: ssh b, n3: ssh c}");
+            }
+            List<FaultSpec> faults = s.faults().stream().filter(fault -> fault.kind().exists(Ground.ATTACHED) && (hosts.isPresent() || !fault.kind().needsPacketFilter())).toList();
             if (faults.stream().anyMatch(fault -> fault.parameters().values().stream().anyMatch(line -> line.contains("{pid}")))) {
                 throw new ScenarioException(s.name() + ": a command cannot have {pid} here, since Minos does not start the nodes; {node} and {host} are known");
             }
             List<String> leftOut = s.faults().stream().filter(fault -> !faults.contains(fault)).map(fault -> fault.kind().text()).distinct().toList();
-            var cluster = new Scenario.Cluster(s.cluster().target(), endpoints.urls().size(), Map.of(), s.cluster().diskBytes());
+            var cluster = new Scenario.Cluster(s.cluster().target(), endpoints.urls().size(), Map.of(), s.cluster().diskBytes(), hosts);
             return new Attached(s.with(Map.of("cluster", cluster, "faults", faults, "compactEvery", Duration.ZERO)), endpoints, leftOut);
         });
     }

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * The hosts that a cluster's nodes are started on, in place of this machine.
+ * The hosts that a cluster's nodes run on, in place of this machine.
  *
  * @param places in the nodes' order; empty: network namespaces that Minos makes on this machine
  */

@@ -4,7 +4,6 @@ import io.minos.checker.check.Checks;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Ground;
 import io.minos.nemesis.fault.Moment;
-import io.minos.nemesis.fault.Trigger;
 import io.minos.reports.RunFacts;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -72,7 +71,8 @@ public final class RealRun {
         if (!fault.kind().existsInRealRuns()) {
             throw new ScenarioException(file, path + ".kind", "cannot be " + fault.kind().text() + ", which exists only in the simulator: " + RunFacts.launcher() + " sim " + file);
         }
-        if (!fault.kind().exists(scenario.cluster().hosts().isPresent() ? Ground.HOSTS : Ground.HERE)) {
+        boolean attached = Endpoints.of(scenario.cluster().target()).isPresent(); // there, what cannot be is left out by name
+        if (!attached && !fault.kind().exists(scenario.cluster().hosts().isPresent() ? Ground.HOSTS : Ground.HERE)) {
             throw new ScenarioException(file, path + ".kind", "cannot be " + fault.kind().text() + (scenario.cluster().hosts().isPresent()
                     ? ", which exists only where Minos starts all nodes on its own machine: leave out hosts" : ", which needs a network for each node: add --hosts " + Hosts.NAMESPACES));
         }

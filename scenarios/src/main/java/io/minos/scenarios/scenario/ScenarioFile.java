@@ -129,18 +129,23 @@ public final class ScenarioFile {
         if (!isTarget(target)) {
             throw fields.unknown("target", target, Stores.targets());
         }
-        Optional<Hosts> hosts = fields.has(Hosts.FIELD) ? Optional.of(Hosts.read(fields)) : Optional.empty();
+        Optional<Hosts> hosts = hosts(fields);
         int nodes = fields.integer("nodes", hosts.filter(all -> !all.areNamespaces()).map(all -> all.places().size()).orElse(3));
         return new Scenario.Cluster(target, nodes, fields.texts("flags"), fields.size("disk", DISK_BYTES), hosts);
     }
 
+    private static Optional<Hosts> hosts(Fields cluster) {
+        return cluster.has(Hosts.FIELD) ? Optional.of(Hosts.read(cluster)) : Optional.empty();
+    }
+
     private static Scenario.Cluster attached(Fields cluster) {
-        CLUSTER.stream().filter(field -> !field.equals(ATTACH) && cluster.has(field)).findFirst().ifPresent(field -> {
+        CLUSTER.stream().filter(field -> !field.equals(ATTACH) && !field.equals(Hosts.FIELD) && cluster.has(field)).findFirst().ifPresent(field -> {
             throw cluster.complaint(cluster.pathOf(field), "is for a cluster that Minos starts, and " + ATTACH + " names one that runs");
         });
+        Optional<Hosts> hosts = hosts(cluster);
         try {
             Endpoints endpoints = Endpoints.parse(cluster.isList(ATTACH) ? String.join(",", cluster.list(ATTACH, Fields.Element::text)) : cluster.text(ATTACH));
-            return new Scenario.Cluster(endpoints.target(), endpoints.urls().size(), Map.of(), DISK_BYTES);
+            return new Scenario.Cluster(endpoints.target(), endpoints.urls().size(), Map.of(), DISK_BYTES, hosts);
         } catch (IllegalArgumentException e) {
             throw cluster.complaint(cluster.pathOf(ATTACH), e.getMessage());
         }

@@ -39,14 +39,15 @@ public final class ScenarioText {
 
     private static Map<String, Object> cluster(Scenario.Cluster cluster) {
         Optional<Endpoints> attached = Endpoints.of(cluster.target());
-        if (attached.isPresent()) {
-            return Map.of("attach", attached.get().toString());
-        }
         Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("target", cluster.target());
-        fields.put("nodes", Integer.toString(cluster.nodes()));
-        fields.put("disk", YamlText.size(cluster.diskBytes()));
-        if (!cluster.flags().isEmpty()) {
+        if (attached.isPresent()) {
+            fields.put("attach", attached.get().toString());
+        } else {
+            fields.put("target", cluster.target());
+            fields.put("nodes", Integer.toString(cluster.nodes()));
+            fields.put("disk", YamlText.size(cluster.diskBytes()));
+        }
+        if (attached.isEmpty() && !cluster.flags().isEmpty()) {
             fields.put("flags", cluster.flags());
         }
         cluster.hosts().ifPresent(hosts -> fields.put(Hosts.FIELD, hosts.written()));

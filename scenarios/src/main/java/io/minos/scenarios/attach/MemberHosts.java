@@ -1,0 +1,79 @@
+package io.minos.scenarios.attach;
+
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.network.HostNetwork;
+import io.minos.nemesis.network.HostedNode;
+import io.minos.nemesis.network.NodeAddress;
+import io.minos.nemesis.process.Host;
+import io.minos.scenarios.scenario.Hosts;
+import io.minos.scenarios.scenario.ScenarioException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The hosts of members that run already, whose packet filters can break the network between them. Only what goes to and from the members' peer URLs is touched. */
+final class MemberHosts {
+    /** Arguments: a host's name or address, and a port in hexadecimal. The host itself is asked for the address: names of a cluster are often known only there. */
+    private static final String FIND = """
+            case $1 in *[!0-9.]*) address=$(getent ahostsv4 "$1" | { read -r first rest; echo "$first"; });; *) address=$1;; esac
+            grep -B 1 'host LOCAL' /proc/net/fib_trie | grep -qwF -e "-- ${address:-none}" && grep -qs ":$2 0*:0000 0A" /proc/net/tcp /proc/net/tcp6 && echo "at $address"
+            exit 0
+            """;
+    private static final Pattern FOUND = Pattern.compile("(?m)^at ([0-9.]+)$");
+
+    private MemberHosts() {}
+
+    /**
+     * Changes nothing on them yet.
+     *
+     * @param peerUrls of each member, in the order of the hosts
+     * @param run as {@link HostNetwork} wants it
+     * @throws ScenarioException a host cannot be reached, is not its member's, or lacks what a fault needs; one line
+     */
+    static HostNetwork network(Hosts hosts, Map<String, URI> peerUrls, Set<FaultKind> faults, String run) {
+        List<HostedNode> nodes = new ArrayList<>();
+        Set<InetAddress> addresses = new HashSet<>();
+        peerUrls.forEach((node, url) -> {
+            Hosts.Place place = hosts.places().get(nodes.size());
+            try {
+                Host host = Host.through(place.words());
+                InetSocketAddress peer = peer(host, place.address().orElse(url.getHost()), url.getPort());
+                if (!addresses.add(peer.getAddress())) {
+                    throw new IOException("faults of the network need an address for each member, and it shares " + peer.getHostString());
+                }
+                require(faults, host);
+                nodes.add(new HostedNode(new NodeAddress(node, peer, peer), host));
+            } catch (IOException e) {
+                throw new ScenarioException(node + " (" + place.run() + "): " + e.getMessage());
+            }
+        });
+        return new HostNetwork(nodes, run);
+    }
+
+    private static InetSocketAddress peer(Host host, String name, int port) throws IOException {
+        Matcher found = FOUND.matcher(host.run(FIND, name, String.format(Locale.ROOT, "%04X", port)));
+        if (!found.find()) {
+            throw new IOException("the member listens to its peers at " + name + ":" + port + ", which is not on this host: name the hosts in the order of the URLs, or give its address");
+        }
+        return new InetSocketAddress(InetAddress.getByName(found.group(1)), port);
+    }
+
+    private static void require(Set<FaultKind> faults, Host host) throws IOException {
+        for (FaultKind kind : faults) {
+            Optional<String> missing = kind.missing(host);
+            if (missing.isPresent()) {
+                throw new IOException(kind.text() + " " + missing.get());
+            }
+        }
+    }
+}
