@@ -18,6 +18,11 @@ public interface ClusterControl {
     /** In the order of the scenario. */
     List<String> nodes();
 
+    /** A place for one more node, which is not among the {@link #nodes}: clients do not turn to it, and no fault is aimed at it. */
+    default Optional<String> spare() {
+        return Optional.empty();
+    }
+
     /** The machine that the node is on, by the name or address that commands take. */
     default String host(String node) {
         return "127.0.0.1";

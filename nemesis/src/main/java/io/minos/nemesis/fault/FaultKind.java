@@ -15,8 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * What is broken, or done by operators. The name in files is the lower-case one with dashes. Of those that exist in the simulator alone, only
- * the parameters are here.
+ * What is broken, or done by operators. The name in files is the lower-case one with dashes.
  *
  * <p>{@code links} ({@code "n1-n2,n2-n3"}) says which links a fault of the network is on, in place of all that the targets have;
  * of a one-way partition, from the first named to the second.
@@ -68,7 +67,7 @@ public enum FaultKind {
     /** An operator removes the target and adds a new member in its place; with {@code learner=true} it learns first. */
     MEMBER_REPLACE(MemberChange.REPLACE),
     /** An operator adds a learner and, unless {@code promote=false}, makes it a voter; healing removes it again. The target does not matter. */
-    MEMBER_ADD_LEARNER("An operator adds a learner, and removes it again.", Parameter.flag("promote", "true")),
+    MEMBER_ADD_LEARNER(ExtraMember.PARTICULARS),
     /** An operator removes the target; healing adds a new member. */
     MEMBER_REMOVE(MemberChange.REMOVE),
     /** The leader is asked to hand over. There is nothing to heal. */
@@ -103,11 +102,6 @@ public enum FaultKind {
 
     FaultKind(Particulars particulars) {
         this.particulars = particulars;
-    }
-
-    /** Only in the simulator. */
-    FaultKind(String deed, Parameter<?>... parameters) {
-        this(Particulars.simulated(parameters).says(deed));
     }
 
     public String text() {

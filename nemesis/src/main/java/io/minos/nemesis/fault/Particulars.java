@@ -34,9 +34,7 @@ record Particulars(Part part, boolean breaks, Making making, Reach reach, List<P
         /** Its place among the members, or what operators do with the store. */
         MEMBERSHIP("Members and operators"),
         /** Whatever the user's commands reach. */
-        COMMANDS("Your own"),
-        /** None that a real node has: the fault exists only in the simulator. */
-        SIMULATED("Only in the simulator");
+        COMMANDS("Your own");
 
         private final String heading;
 
@@ -73,12 +71,6 @@ record Particulars(Part part, boolean breaks, Making making, Reach reach, List<P
     /** It hits that part of the node, and leaves it to others as well. */
     static Particulars straining(Part part, Making making, Parameter<?>... parameters) {
         return new Particulars(part, false, making, Particulars::links, List.of(parameters), EVERYWHERE, "", Optional::empty, false);
-    }
-
-    static Particulars simulated(Parameter<?>... parameters) {
-        return straining(Part.SIMULATED, it -> {
-            throw new IllegalStateException(it.spec().kind().text() + " exists only in the simulator");
-        }, parameters).only(Ground.SIMULATOR);
     }
 
     boolean breaks(Part which) {

@@ -5,6 +5,7 @@ import io.minos.nemesis.process.Host;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -15,7 +16,6 @@ public final class NameServer {
 
     /** Arguments: its options. dnsmasq returns when it listens. */
     private static final String START = """
-            command -v dnsmasq >/dev/null || { echo 'names for the nodes need dnsmasq: apt install dnsmasq-base'; exit 1; }
             file=$(mktemp) || exit 1
             dnsmasq --conf-file=/dev/null --no-resolv --no-hosts --bind-interfaces --pid-file="$file" "$@" </dev/null
             server=$(cat "$file"); rm -f "$file"
@@ -29,6 +29,16 @@ public final class NameServer {
 
     private NameServer() {}
 
+    /** What this machine lacks for one, and what to do; empty: nothing. */
+    public static Optional<String> missing() {
+        try {
+            Host.HERE.run("command -v dnsmasq");
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of("needs dnsmasq: apt install dnsmasq-base");
+        }
+    }
+
     /** The name of {@code n1}, {@code n2} and so on. */
     public static String name(String node) {
         return node + "." + DOMAIN;
@@ -41,6 +51,10 @@ public final class NameServer {
 
     /** @param nodes the addresses of {@code n1}, {@code n2} and so on */
     static Held start(Host host, String address, List<String> nodes) throws IOException {
+        Optional<String> missing = missing();
+        if (missing.isPresent()) {
+            throw new IOException("a name server for the nodes " + missing.get());
+        }
         Stream<String> records = IntStream.range(0, nodes.size()).mapToObj(i -> "--host-record=" + name("n" + (i + 1)) + "," + nodes.get(i));
         return Held.on(host, START, "kill \"$server\"", Stream.concat(Stream.of("--listen-address=" + address, "--local=/#/"), records).toArray(String[]::new));
     }

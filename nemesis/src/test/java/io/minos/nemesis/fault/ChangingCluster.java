@@ -32,7 +32,6 @@ class ChangingCluster implements ClusterControl, Membership, Network {
     ChangingCluster(Path directory) throws IOException {
         this.directory = directory;
         for (String node : nodes()) {
-            Files.createDirectories(data(node));
             start(node);
         }
     }
@@ -40,6 +39,11 @@ class ChangingCluster implements ClusterControl, Membership, Network {
     @Override
     public List<String> nodes() {
         return List.of("n1", "n2", "n3");
+    }
+
+    @Override
+    public Optional<String> spare() {
+        return Optional.of("n4");
     }
 
     @Override
@@ -65,6 +69,7 @@ class ChangingCluster implements ClusterControl, Membership, Network {
     @Override
     public void start(String node) throws IOException {
         if (running.add(node)) {
+            Files.createDirectories(data(node));
             Files.writeString(data(node).resolve("log"), "what " + members.get(node) + " has promised\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         }
     }

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Members that operators remove and replace, and those whose files are lost. */
@@ -60,6 +61,19 @@ final class LostMembersTest {
         assertThat(fault.effective()).isTrue();
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, d", "false, d (learner)"})
+    void one_more_member_comes_and_goes_and_a_second_has_no_place_meanwhile(String promote, String member) throws IOException {
+        ActiveFault fault = injected(cluster, of(FaultKind.MEMBER_ADD_LEARNER).with("promote", promote));
+
+        assertThat(fault.effective()).isTrue();
+        assertThat(done(cluster, of(FaultKind.MEMBER_ADD_LEARNER)).effective()).isFalse();
+        assertThat(cluster.members).containsEntry("n4", member);
+        assertThat(cluster.running).contains("n4");
+        fault.fault().heal(seen -> { });
+        assertThat(cluster.members.keySet()).isEqualTo(cluster.running).containsExactly("n1", "n2", "n3");
+    }
+
     @Test
     void an_operator_who_changes_nothing_proves_nothing() throws IOException {
         var stubborn = new ChangingCluster(directory) {
@@ -69,6 +83,7 @@ final class LostMembersTest {
             @Override
             public void add(String node, boolean learner) {}
         };
+        assertThat(done(stubborn, of(FaultKind.MEMBER_ADD_LEARNER)).effective()).isFalse();
         assertThat(done(stubborn, of(FaultKind.MEMBER_REPLACE)).effective()).isFalse();
         var unable = new ChangingCluster(directory) {
             @Override

@@ -3,11 +3,14 @@ package io.minos.scenarios.cli;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Ground;
 import io.minos.nemesis.fault.Parameter;
+import io.minos.nemesis.network.NameServer;
+import io.minos.nemesis.process.Host;
+import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.scenario.Spelling;
+import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +42,7 @@ final class FaultsCommand extends Subcommand {
     }
 
     private static String all() {
-        Map<String, List<FaultKind>> byHeading = Stream.of(FaultKind.values()).sorted(Comparator.comparing(kind -> !kind.existsInRealRuns()))
-                .collect(Collectors.groupingBy(FaultKind::heading, LinkedHashMap::new, Collectors.toList()));
+        Map<String, List<FaultKind>> byHeading = Stream.of(FaultKind.values()).collect(Collectors.groupingBy(FaultKind::heading, LinkedHashMap::new, Collectors.toList()));
         TextTable table = table();
         byHeading.forEach((heading, kinds) -> {
             table.addRowValues(heading);
@@ -61,9 +63,18 @@ final class FaultsCommand extends Subcommand {
         return parameter.name() + (parameter.otherwise().isEmpty() ? "" : ": " + parameter.otherwise());
     }
 
-    /** Why it does not work with nodes that Minos starts here; empty: it does, or no real node can be broken so. */
+    /** Why it does not work in a run without options; empty: it does. */
     private static Optional<String> remark(FaultKind kind) {
-        return kind.exists(Ground.HERE) || !kind.existsInRealRuns() ? kind.missing() : Optional.of("works only " + grounds(kind));
+        return kind.exists(Ground.HERE) ? kind.missing() : Optional.of("needs a network for each node, such as --hosts " + Hosts.NAMESPACES + lack(kind).map(what -> "; here it " + what).orElse(""));
+    }
+
+    /** Namespaces have this machine's programs. */
+    private static Optional<String> lack(FaultKind kind) {
+        try {
+            return kind.exists(Ground.HERE) ? kind.missing() : kind.missing(Host.HERE).or(() -> kind == FaultKind.DNS_FAILURE ? NameServer.missing() : Optional.empty());
+        } catch (IOException e) {
+            return Optional.of("cannot be tried: " + e.getMessage());
+        }
     }
 
     private static String grounds(FaultKind kind) {
@@ -83,7 +94,7 @@ final class FaultsCommand extends Subcommand {
         }
         table.toString().lines().forEach(lines::add);
         lines.add("");
-        lines.add("Works " + grounds(kind) + kind.missing().map(missing -> "; here it " + missing).orElse("") + ".");
+        lines.add("Works " + grounds(kind) + lack(kind).map(missing -> "; here it " + missing).orElse("") + ".");
         lines.add("");
         lines.add(ScenarioText.faults(List.of(kind.example())));
         return String.join("\n", lines);

@@ -94,7 +94,7 @@ public final class ClusterUnderTest implements SystemUnderTest, ClusterControl {
         Files.createDirectories(plan.directory());
         Optional<Hosts> hosts = plan.cluster().hosts();
         site = hosts.isPresent() ? new OtherHosts(plan, hosts.get()) : new ThisMachine(plan, this::pids);
-        roster = new Roster(site.places().stream().map(this::member).toList());
+        roster = new Roster(site.places().stream().map(this::member).toList(), plan.cluster().nodes());
         store = plan.program().nodes(site.places(), node -> roster.member(node).process().isAlive(), this::recorded, plan.directory());
         restarts = new PlannedRestarts(roster, store, this::launch);
         Runtime.getRuntime().addShutdownHook(atShutdown);
@@ -172,15 +172,20 @@ public final class ClusterUnderTest implements SystemUnderTest, ClusterControl {
     }
 
     @Override
+    public Optional<String> spare() {
+        return roster.spare();
+    }
+
+    @Override
     public void start(Recorder recorder, ProcessIds ids) throws IOException {
         this.recorder = recorder;
         journal = (node, client, operation) -> new RecordedStore(recorder, client, node).perform(ids.next(), operation);
-        for (Member member : roster.all()) {
+        for (Member member : roster.founders()) {
             launch(member);
         }
         long deadline = System.nanoTime() + READY_WITHIN.toNanos();
-        for (Member member : roster.all()) {
-            awaitAnswer(member, roster.all(), deadline, store::serves);
+        for (Member member : roster.founders()) {
+            awaitAnswer(member, roster.founders(), deadline, store::serves);
             record(member.name(), "ready", "");
         }
     }
@@ -336,7 +341,8 @@ public final class ClusterUnderTest implements SystemUnderTest, ClusterControl {
     public Set<String> noSpaceAlarms() {
         Set<String> full = store.full();
         if (!full.isEmpty()) {
-            List<CompletableFuture<?>> tries = roster.alive().<CompletableFuture<?>>map(member -> tryout.full(member.name(), connectDirectly(member.name(), ANSWER_WITHIN))).toList();
+            List<CompletableFuture<?>> tries = roster.alive().filter(roster.founders()::contains)
+                    .<CompletableFuture<?>>map(member -> tryout.full(member.name(), connectDirectly(member.name(), ANSWER_WITHIN))).toList();
             tries.forEach(CompletableFuture::join);
         }
         return full;
@@ -371,7 +377,7 @@ public final class ClusterUnderTest implements SystemUnderTest, ClusterControl {
 
     @Override
     public Map<String, Supplier<Stream<String>>> logs() {
-        return RunLogs.of(roster.all().stream().collect(Collectors.toMap(Member::name, member -> member.process().log(), (a, b) -> a, LinkedHashMap::new)));
+        return RunLogs.of(roster.logs());
     }
 
     /** Logs by node, from files. */

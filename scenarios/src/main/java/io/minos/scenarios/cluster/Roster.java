@@ -1,23 +1,47 @@
 package io.minos.scenarios.cluster;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** The cluster's members, by name, in order. Thread-safe. */
 final class Roster {
     private final Map<String, Member> members = new LinkedHashMap<>();
+    private final List<Member> founders;
 
-    Roster(Collection<Member> members) {
+    /** @param count how many of them the scenario has; one more is a spare */
+    Roster(List<Member> members, int count) {
+        founders = List.copyOf(members.subList(0, count));
         members.forEach(member -> this.members.put(member.name(), member));
     }
 
+    /** Of the {@link #founders}. */
     List<String> names() {
-        return List.copyOf(members.keySet());
+        return founders.stream().map(Member::name).toList();
+    }
+
+    /** All but the spare. */
+    List<Member> founders() {
+        return founders;
+    }
+
+    Optional<String> spare() {
+        return members.keySet().stream().skip(founders.size()).findFirst();
+    }
+
+    /** By node. A spare that never ran has none. */
+    Map<String, Path> logs() {
+        Map<String, Path> logs = new LinkedHashMap<>();
+        members.forEach((name, member) -> logs.put(name, member.process().log()));
+        spare().filter(name -> Files.notExists(logs.get(name))).ifPresent(logs::remove);
+        return logs;
     }
 
     Collection<Member> all() {
@@ -51,6 +75,6 @@ final class Roster {
 
     /** Without one most stores serve nobody: the first nodes of a cluster that was killed whole cannot be waited for. */
     boolean majorityRuns() {
-        return alive().count() > members.size() / 2;
+        return founders.stream().filter(member -> member.process().isAlive()).count() > founders.size() / 2;
     }
 }

@@ -19,7 +19,7 @@ import java.util.random.RandomGenerator;
 
 /** Where the nodes of a cluster run, and what connects them. Open before the nodes start, and closed after they have ended. */
 interface Site extends Closeable {
-    /** In the scenario's order. */
+    /** In the scenario's order; after them a spare one, if a fault needs it. */
     List<NodePlace> places();
 
     /**

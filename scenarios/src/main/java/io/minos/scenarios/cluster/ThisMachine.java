@@ -36,19 +36,20 @@ final class ThisMachine implements Site {
     ThisMachine(ClusterUnderTest.Plan plan, Supplier<Map<String, Long>> pids) throws IOException {
         dialers = new Dialers(pids);
         directory = plan.directory().resolve(DISKS);
-        List<NodeAddress> addresses = Addresses.free(plan.program(), plan.cluster().nodes());
+        List<NodeAddress> addresses = Addresses.free(plan.program(), plan.cluster().nodes() + (plan.faults().contains(FaultKind.MEMBER_ADD_LEARNER) ? 1 : 0));
         fabric = plan.toxiproxy().isPresent()
                 ? Fabric.external(plan.toxiproxy().get(), addresses, dialers)
                 : Fabric.embedded(addresses, dialers, plan.random());
         disks = NodeDisks.open(directory, fabric.nodes(), plan.cluster().diskBytes(), plan.faults().stream().anyMatch(FaultKind::needsDevices));
         for (NodeAddress address : addresses) {
-            places.add(place(address, plan.program()));
+            int known = Math.max(plan.cluster().nodes(), places.size() + 1); // those that found the cluster know of no spare
+            places.add(place(address, fabric.nodes().subList(0, known), plan.program()));
         }
     }
 
-    private NodePlace place(NodeAddress address, StoreProgram program) throws IOException {
+    private NodePlace place(NodeAddress address, List<String> members, StoreProgram program) throws IOException {
         Map<String, List<InetSocketAddress>> reached = new LinkedHashMap<>();
-        for (String node : fabric.nodes()) {
+        for (String node : members) {
             boolean byDialer = program.addressesByDialer() && !node.equals(address.name());
             reached.put(node, byDialer ? fabric.peersFor(address.name(), node) : fabric.advertisedPeers(node));
         }

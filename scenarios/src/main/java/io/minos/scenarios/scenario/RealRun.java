@@ -4,7 +4,6 @@ import io.minos.checker.check.Checks;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Ground;
 import io.minos.nemesis.fault.Moment;
-import io.minos.reports.RunFacts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,8 +27,8 @@ public final class RealRun {
     }
 
     /**
-     * @param file how complaints name it, and what to give to the simulator
-     * @throws ScenarioException a fault exists only in the simulator, is for a node that is not there, or comes after the load; or there is no such check
+     * @param file how complaints name it
+     * @throws ScenarioException a fault does not exist where the nodes are, is for a node that is not there, or comes after the load; or there is no such check
      */
     public static Scenario checked(Scenario scenario, String file) {
         new RealRun(scenario, file).check();
@@ -68,9 +67,6 @@ public final class RealRun {
     }
 
     private void check(FaultSpec fault, String path) {
-        if (!fault.kind().existsInRealRuns()) {
-            throw new ScenarioException(file, path + ".kind", "cannot be " + fault.kind().text() + ", which exists only in the simulator: " + RunFacts.launcher() + " sim " + file);
-        }
         boolean attached = Endpoints.of(scenario.cluster().target()).isPresent(); // there, what cannot be is left out by name
         if (!attached && !fault.kind().exists(scenario.cluster().hosts().isPresent() ? Ground.HOSTS : Ground.HERE)) {
             throw new ScenarioException(file, path + ".kind", "cannot be " + fault.kind().text() + (scenario.cluster().hosts().isPresent()

@@ -17,7 +17,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The tables of docs/faults.md, and {@code minos faults}, say what the code does. */
 class FaultsPageTest {
-    private static final String SIMULATED = "*simulator:*";
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
     private static final int KIND_CELLS = 3;
 
@@ -42,7 +41,6 @@ class FaultsPageTest {
         List<String> row = rows(kind, false).get(0);
         List<String> said = code(row.get(2));
 
-        assertThat(row.get(1).startsWith(SIMULATED)).as("%s is marked %s: %s", kind.text(), SIMULATED, row.get(1)).isEqualTo(!kind.existsInRealRuns());
         assertThat(said).as("parameters of %s", kind.text()).containsAll(kind.parameters().stream().map(FaultsPageTest::text).toList());
         assertThat(said.stream().filter(text -> text.contains(": ")).map(text -> text.substring(0, text.indexOf(':')))).isSubsetOf(kind.parameters().stream().map(Parameter::name).toList());
     }

@@ -1,0 +1,48 @@
+package io.minos.nemesis.fault;
+
+import io.minos.nemesis.fault.Particulars.Part;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** An operator adds one more member, which learns and then may vote, and removes it to heal. */
+final class ExtraMember implements Fault {
+    private static final Parameter<Boolean> PROMOTE = Parameter.flag("promote", "true");
+    static final Particulars PARTICULARS = Particulars.straining(Part.MEMBERSHIP, ExtraMember::new, PROMOTE).only(Ground.HERE, Ground.SIMULATOR)
+            .says("An operator adds a learner, which may become a voter, and removes it again.");
+
+    private final ClusterControl cluster;
+    private final Succession succession;
+    private final boolean promote;
+    private Optional<String> added = Optional.empty();
+
+    private ExtraMember(Injection it) {
+        cluster = it.cluster();
+        succession = new Succession(it.network(), cluster);
+        promote = PROMOTE.in(it.spec().parameters());
+    }
+
+    @Override
+    public void inject(Consumer<Evidence> seen) throws IOException {
+        Membership members = cluster.membership().orElseThrow(() -> new IOException("Minos cannot change the members of this store"));
+        String node = cluster.spare().filter(spare -> cluster.pid(spare).isEmpty()).orElseThrow(() -> new IOException("there is no free place for one more node"));
+        Set<String> before = members.list();
+        added = Optional.of(node);
+        members.add(node, true);
+        cluster.join(node);
+        if (promote) {
+            members.promote(node);
+        }
+        seen.accept(MemberChange.difference(node, before, members.list()));
+    }
+
+    @Override
+    public void heal(Consumer<Evidence> seen) throws IOException {
+        if (added.isPresent()) {
+            succession.leave(added.get());
+            seen.accept(Evidence.note("members", added.get() + " was removed"));
+            added = Optional.empty();
+        }
+    }
+}
