@@ -34,6 +34,7 @@ public final class Checks {
                 new Compactions(),
                 new Quota(),
                 new Members(),
+                new Backups(),
                 new RaftLog(logs),
                 new NodeLogs(logs),
                 new InnerPromises(),

@@ -109,6 +109,11 @@ public interface ClusterControl {
         return Operators.NONE;
     }
 
+    /** Takes a backup of the node, starts a cluster of one node on it, reads that, and removes it. A few minutes at most. */
+    default Contents.Restored restoreBeside(String node) throws IOException {
+        throw new IOException("Minos cannot restore a backup of this store");
+    }
+
     /** Restarts that are planned. */
     default Restarts restarts() {
         return Restarts.NONE;

@@ -93,7 +93,9 @@ public enum FaultKind {
     /** Of the packets between the targets and other nodes this part is overtaken by later ones: {@code rate}. */
     REORDER(BadPackets.REORDER),
     /** The targets' hosts reach no name server. */
-    DNS_FAILURE(BadPackets.DNS_FAILURE);
+    DNS_FAILURE(BadPackets.DNS_FAILURE),
+    /** A snapshot of the targets is restored into a new node beside the cluster, and compared. */
+    RESTORE(Restore.PARTICULARS);
 
     /** By kind; found out once, since many runs may ask. */
     private static final Map<FaultKind, Optional<String>> MISSING = new ConcurrentHashMap<>();

@@ -2,6 +2,7 @@ package io.minos.nemesis.fault;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
 
 /**
  * What operators ask of a store while clients write. Every call ends within half a minute, and says in a few words what was seen to come of it. What the checks
@@ -29,6 +30,16 @@ public interface Operators {
     /** The node's database is copied while clients write, and the copy is checked. */
     default String snapshot(String node) throws IOException {
         throw unknown("how to take a snapshot of it");
+    }
+
+    /** As {@link #snapshot}, into a file of this machine. */
+    default void backUp(String node, Path file) throws IOException {
+        throw unknown("how to take a snapshot of it");
+    }
+
+    /** What the node holds of this revision, or of the latest if there is no such yet. */
+    default Contents contents(String node, long revision) throws IOException {
+        throw unknown("how to read all of it");
     }
 
     /** Where the node's failpoints are set, by gofail's HTTP API. */

@@ -14,6 +14,7 @@ import io.minos.nemesis.disk.NodeDisks;
 import io.minos.nemesis.disk.StoppedFiles;
 import io.minos.nemesis.fault.ClusterControl;
 import io.minos.nemesis.fault.ClusterState;
+import io.minos.nemesis.fault.Contents;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Membership;
 import io.minos.nemesis.fault.Nemesis;
@@ -258,9 +259,9 @@ public final class ClusterUnderTest implements SystemUnderTest, ClusterControl {
         return site.address(node);
     }
 
-    /** What is missing on the nodes' hosts for faults of this kind: {@code needs …}; empty: nothing. */
+    /** What is missing, of the store or on the nodes' hosts, for faults of this kind: {@code needs …}; empty: nothing. */
     public Optional<String> missing(FaultKind kind) throws IOException {
-        return site.missing(kind);
+        return kind == FaultKind.RESTORE ? RestoredNode.missing(plan.program()) : site.missing(kind);
     }
 
     /** Beside the nodes' own directory. */
@@ -351,6 +352,11 @@ public final class ClusterUnderTest implements SystemUnderTest, ClusterControl {
     @Override
     public Operators operators() {
         return store.operators();
+    }
+
+    @Override
+    public Contents.Restored restoreBeside(String node) throws IOException {
+        return new RestoredNode(roster.member(node).start().program(), plan.directory().resolve("restored")).from(operators(), node);
     }
 
     @Override

@@ -22,6 +22,10 @@ final class StartLine {
         this.flags = Map.copyOf(flags);
     }
 
+    synchronized StoreProgram program() {
+        return program;
+    }
+
     /**
      * From the next start on it runs this one, such as a newer version.
      *

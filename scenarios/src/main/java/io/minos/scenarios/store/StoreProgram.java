@@ -53,6 +53,16 @@ public interface StoreProgram {
         return command(node, flags);
     }
 
+    /** The tool that makes a node's data from a backup, without its arguments; empty: there is none here. */
+    default List<String> restoreTool() {
+        return List.of();
+    }
+
+    /** What that tool is told, for the only node of a new cluster. */
+    default List<String> restoreArguments(Path backup, NodePlace node) {
+        return List.of(backup.toString(), node.data().toString());
+    }
+
     /** Variables that a node gets besides those of Minos's own environment. */
     default Map<String, String> environment(NodePlace node) {
         return Map.of();

@@ -3,12 +3,14 @@ package io.minos.scenarios.store.etcd;
 import io.minos.scenarios.process.Question;
 import io.minos.scenarios.store.NodePlace;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** An etcd, or a script around one. */
 public record EtcdBinary(Path executable) implements EtcdProgram {
@@ -28,6 +30,13 @@ public record EtcdBinary(Path executable) implements EtcdProgram {
     @Override
     public Optional<Path> file() {
         return Optional.of(executable);
+    }
+
+    /** Beside it, and so of its version. Before 3.5 there was no etcdutl, and since 3.6 etcdctl restores nothing. */
+    @Override
+    public List<String> restoreTool() {
+        return Stream.of("etcdutl", "etcdctl").map(executable::resolveSibling).filter(Files::isExecutable).findFirst()
+                .map(tool -> List.of("env", "ETCDCTL_API=3", tool.toString(), "snapshot", "restore")).orElse(List.of());
     }
 
     /** An etcd that was built with failpoints listens there; any other ignores it. */

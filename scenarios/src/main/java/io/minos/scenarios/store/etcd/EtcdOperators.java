@@ -1,20 +1,33 @@
 package io.minos.scenarios.store.etcd;
 
+import com.google.protobuf.ByteString;
+import io.minos.client.EtcdClient;
 import io.minos.client.Outcome;
 import io.minos.client.Rpc;
 import io.minos.client.operation.Operation;
+import io.minos.etcd.api.KeyValue;
 import io.minos.etcd.api.MoveLeaderRequest;
+import io.minos.etcd.api.RangeRequest;
+import io.minos.etcd.api.RangeResponse;
 import io.minos.etcd.api.StatusRequest;
 import io.minos.etcd.api.StatusResponse;
+import io.minos.nemesis.fault.Contents;
 import io.minos.nemesis.fault.Operators;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /** What etcd's operators do while clients write, by the calls that {@code etcdctl} makes. */
 final class EtcdOperators implements Operators {
     /** A key that nobody writes. */
     private static final String READ = "compacted";
+    /** As the start of a range and as its end. */
+    private static final ByteString ALL_KEYS = ByteString.copyFrom(new byte[1]);
+    private static final int VALUE_BYTES_SHOWN = 40;
 
     private final EtcdNodes nodes;
     private final Operator operator;
@@ -58,7 +71,33 @@ final class EtcdOperators implements Operators {
 
     @Override
     public String snapshot(String node) throws IOException {
-        return Snapshot.bytes(URI.create(nodes.member(node).url())) + " bytes, as their hash says";
+        return Snapshot.bytes(URI.create(nodes.member(node).url()), OutputStream.nullOutputStream()) + " bytes, as their hash says";
+    }
+
+    @Override
+    public void backUp(String node, Path file) throws IOException {
+        try (OutputStream copy = Files.newOutputStream(file)) {
+            Snapshot.bytes(URI.create(nodes.member(node).url()), copy);
+        }
+    }
+
+    /** In one answer: between pages the load might compact the revision away. */
+    @Override
+    public Contents contents(String node, long revision) throws IOException {
+        EtcdClient member = nodes.member(node).operator();
+        RangeRequest.Builder everything = RangeRequest.newBuilder().setKey(ALL_KEYS).setRangeEnd(ALL_KEYS);
+        RangeResponse answer = ok("range", member.await(Rpc.RANGE, everything.build()));
+        long latest = answer.getHeader().getRevision();
+        if (revision < latest) {
+            answer = ok("range at revision " + revision, member.await(Rpc.RANGE, everything.setRevision(revision).build()));
+        }
+        return new Contents(Math.min(revision, latest), answer.getKvsList().stream().collect(Collectors.toMap(kv -> kv.getKey().toStringUtf8(), EtcdOperators::words)));
+    }
+
+    private static String words(KeyValue kv) {
+        ByteString value = kv.getValue();
+        String shown = value.size() <= VALUE_BYTES_SHOWN ? value.toStringUtf8() : value.size() + " bytes with the hash " + Integer.toHexString(value.hashCode());
+        return shown + " (create " + kv.getCreateRevision() + ", mod " + kv.getModRevision() + ", version " + kv.getVersion() + ", lease " + kv.getLease() + ")";
     }
 
     @Override

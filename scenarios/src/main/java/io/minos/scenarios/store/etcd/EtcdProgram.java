@@ -8,6 +8,7 @@ import io.minos.scenarios.store.StoreNodes;
 import io.minos.scenarios.store.StoreProgram;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A program that takes etcd's flags and speaks its API. */
 public interface EtcdProgram extends StoreProgram {
@@ -54,6 +56,13 @@ public interface EtcdProgram extends StoreProgram {
     @Override
     default List<String> commandToJoin(NodePlace node, Map<String, String> flags) {
         return command(node, flags).stream().map(word -> word.equals(NEW) ? "--initial-cluster-state=existing" : word).toList();
+    }
+
+    /** The flags that say who a member is are those of its start. */
+    @Override
+    default List<String> restoreArguments(Path backup, NodePlace node) {
+        Stream<String> identity = command(node, Map.of()).stream().filter(word -> word.matches("--(name|data-dir|initial-advertise-peer-urls|initial-cluster|initial-cluster-token)=.*"));
+        return Stream.concat(Stream.of(backup.toString()), identity).toList();
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.minos.etcd.api.MaintenanceGrpc;
 import io.minos.etcd.api.SnapshotRequest;
 import io.minos.etcd.api.SnapshotResponse;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.URI;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -16,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** A backup as {@code etcdctl snapshot save} takes it: a member's database in pieces, and after them the SHA-256 of all. It is checked, and not kept. */
+/** A backup as {@code etcdctl snapshot save} takes it: a member's database in pieces, and after them the SHA-256 of all. */
 final class Snapshot {
     private static final int SECONDS_MAX = 20;
 
@@ -32,13 +33,14 @@ final class Snapshot {
     /**
      * Takes one.
      *
+     * @param copy gets it, with its hash
      * @return its size
      * @throws IOException it broke off, or is not what its hash says
      */
-    static long bytes(URI member) throws IOException {
+    static long bytes(URI member, OutputStream copy) throws IOException {
         ManagedChannel channel = NettyChannelBuilder.forAddress(member.getHost(), member.getPort()).usePlaintext().build();
         try {
-            return checked(MaintenanceGrpc.newBlockingStub(channel).withDeadlineAfter(SECONDS_MAX, TimeUnit.SECONDS).snapshot(SnapshotRequest.getDefaultInstance()));
+            return checked(MaintenanceGrpc.newBlockingStub(channel).withDeadlineAfter(SECONDS_MAX, TimeUnit.SECONDS).snapshot(SnapshotRequest.getDefaultInstance()), copy);
         } catch (StatusRuntimeException e) {
             throw new IOException("the snapshot broke off: " + e.getStatus(), e);
         } finally {
@@ -46,7 +48,7 @@ final class Snapshot {
         }
     }
 
-    private static long checked(Iterator<SnapshotResponse> pieces) throws IOException {
+    private static long checked(Iterator<SnapshotResponse> pieces, OutputStream copy) throws IOException {
         MessageDigest digest = sha256();
         ByteString last = ByteString.EMPTY;
         long bytes = 0;
@@ -54,6 +56,7 @@ final class Snapshot {
             digest.update(last.asReadOnlyByteBuffer());
             bytes += last.size();
             last = pieces.next().getBlob();
+            last.writeTo(copy);
         }
         if (!MessageDigest.isEqual(digest.digest(), last.toByteArray())) {
             throw new IOException("the snapshot of " + bytes + " bytes is not what its hash says");

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,6 +49,11 @@ public record ReferenceNode(List<String> command) implements EtcdProgram {
     @Override
     public Map<String, String> named(Map<String, String> flags) {
         return RenamedFlags.named(flags, flag -> !RenamedFlags.isNewName(flag));
+    }
+
+    @Override
+    public List<String> restoreTool() {
+        return Stream.concat(command.stream(), Stream.of("restore")).toList();
     }
 
     @Override

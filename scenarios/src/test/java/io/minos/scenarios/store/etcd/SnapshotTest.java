@@ -11,6 +11,7 @@ import io.minos.etcd.api.MaintenanceGrpc;
 import io.minos.etcd.api.SnapshotRequest;
 import io.minos.etcd.api.SnapshotResponse;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -44,7 +45,7 @@ final class SnapshotTest {
     }
 
     private long taken() throws IOException {
-        return Snapshot.bytes(URI.create("http://127.0.0.1:" + server.getPort()));
+        return Snapshot.bytes(URI.create("http://127.0.0.1:" + server.getPort()), OutputStream.nullOutputStream());
     }
 
     @Test

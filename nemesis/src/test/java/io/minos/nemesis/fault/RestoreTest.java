@@ -1,0 +1,69 @@
+package io.minos.nemesis.fault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.minos.checker.check.Backups;
+import io.minos.checker.history.HistoryReader;
+import io.minos.checker.history.HistoryWriter;
+import io.minos.checker.linear.Budget;
+import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Verdict;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** From what a restored node holds to the verdict. */
+class RestoreTest {
+    private static final Contents HELD = new Contents(9, Map.of("a", "1", "b", "2"));
+
+    @TempDir
+    Path directory;
+
+    private CheckResult judged(Contents original, Contents copy) throws IOException {
+        var cluster = new ChangingCluster(directory) {
+            @Override
+            public Contents.Restored restoreBeside(String node) {
+                return new Contents.Restored(original, copy);
+            }
+        };
+        Path file = directory.resolve("history.jsonl");
+        try (HistoryWriter history = HistoryWriter.create(file, JsonNodeFactory.instance.objectNode())) {
+            var nemesis = new Nemesis(cluster, cluster, history, new SplittableRandom(1));
+            nemesis.heal(nemesis.inject(FaultSpec.of(FaultKind.RESTORE, new Target.Leader())));
+        }
+        return new Backups().check(HistoryReader.read(file), new Budget(() -> 0, 1, 1));
+    }
+
+    @Test
+    void a_backup_with_the_same_keys_is_good() throws IOException {
+        assertThat(judged(HELD, HELD).verdict()).isEqualTo(Verdict.VALID);
+    }
+
+    @Test
+    void keys_that_are_lost_changed_or_made_up_break_the_promise() throws IOException {
+        assertThat(judged(HELD, new Contents(9, Map.of("b", "0", "c", "3"))).anomalies()).extracting(Anomaly::summary).containsExactly(
+                "The backup of n1 differs at revision 9: a was 1 and is missing.",
+                "The backup of n1 differs at revision 9: b was 2 and is 0.",
+                "The backup of n1 differs at revision 9: c was missing and is 3.");
+    }
+
+    @Test
+    void a_backup_that_ends_too_early_breaks_it() throws IOException {
+        CheckResult result = judged(HELD, new Contents(8, HELD.keys()));
+
+        assertThat(result.verdict()).isEqualTo(Verdict.INVALID);
+        assertThat(result.reason()).isEqualTo("The backup of n1 ends at revision 8, and revision 9 was read before it began.");
+    }
+
+    @Test
+    void a_backup_of_nothing_proves_nothing() throws IOException {
+        var nothing = new Contents(1, Map.of());
+
+        assertThat(judged(nothing, nothing).verdict()).isEqualTo(Verdict.UNKNOWN);
+    }
+}

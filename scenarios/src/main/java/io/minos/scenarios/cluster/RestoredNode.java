@@ -1,0 +1,74 @@
+package io.minos.scenarios.cluster;
+
+import io.minos.nemesis.fault.Contents;
+import io.minos.nemesis.fault.Operators;
+import io.minos.nemesis.network.NodeAddress;
+import io.minos.nemesis.process.Commands;
+import io.minos.scenarios.process.Pause;
+import io.minos.scenarios.process.Tether;
+import io.minos.scenarios.store.Journal;
+import io.minos.scenarios.store.NodePlace;
+import io.minos.scenarios.store.StoreNodes;
+import io.minos.scenarios.store.StoreProgram;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/**
+ * A cluster of one node on this machine that is made from a backup, and lives until it is read.
+ *
+ * @param directory made for it; only the node's log stays
+ */
+record RestoredNode(StoreProgram program, Path directory) {
+    private static final String NAME = "restored";
+    private static final Duration WITHIN = Duration.ofSeconds(60);
+
+    /** What the store lacks for it, and what to do; empty: nothing. */
+    static Optional<String> missing(StoreProgram program) {
+        return program.restoreTool().isEmpty() ? Optional.of("needs the store's tool for backups; for etcd, put etcdutl or etcdctl beside its program") : Optional.empty();
+    }
+
+    Contents.Restored from(Operators cluster, String node) throws IOException {
+        Optional<String> missing = missing(program);
+        if (missing.isPresent()) {
+            throw new IOException("restoring " + missing.get());
+        }
+        Path files = Files.createDirectories(directory.toAbsolutePath().resolve("files"));
+        try {
+            Path backup = files.resolve("backup.db");
+            Contents original = cluster.contents(node, Long.MAX_VALUE);
+            cluster.backUp(node, backup);
+            NodeAddress address = Addresses.free(program, 1).get(0);
+            var place = new NodePlace(NAME, files.resolve("data"), address.peers(), address.client(), Map.of(NAME, address.peers()), OptionalLong.empty());
+            Commands.run(Stream.of(Tether.words(), program.restoreTool(), program.restoreArguments(backup, place)).flatMap(List::stream).toList(), WITHIN);
+            return new Contents.Restored(original, read(place, original.revision()));
+        } finally {
+            Trees.delete(files);
+        }
+    }
+
+    private Contents read(NodePlace place, long revision) throws IOException {
+        List<String> command = new StartLine(place, program, Map.of()).words();
+        var process = new NodeProcess(NAME, command, program.withheld(System.getenv().keySet()), directory.resolve(NAME + RunLogs.SUFFIX), (status, wanted) -> { });
+        Journal unrecorded = (node, client, operation) -> client.perform(operation); // the history is that of the other cluster
+        try (StoreNodes alone = program.nodes(List.of(place), node -> process.isAlive(), unrecorded, directory)) {
+            process.start();
+            long deadline = System.nanoTime() + WITHIN.toNanos();
+            while (!alone.serves(NAME)) {
+                if (!process.isAlive() || System.nanoTime() - deadline > 0) {
+                    throw new IOException("the restored node does not serve; " + process.lastWords());
+                }
+                Pause.brief();
+            }
+            return alone.operators().contents(NAME, revision);
+        } finally {
+            process.abandon();
+        }
+    }
+}
