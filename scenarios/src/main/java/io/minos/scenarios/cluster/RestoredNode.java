@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 record RestoredNode(StoreProgram program, Path directory) {
     private static final String NAME = "restored";
     private static final Duration WITHIN = Duration.ofSeconds(60);
+    private static final int ATTEMPTS = 5;
 
     /** What the store lacks for it, and what to do; empty: nothing. */
     static Optional<String> missing(StoreProgram program) {
@@ -42,14 +43,29 @@ record RestoredNode(StoreProgram program, Path directory) {
         Path files = Files.createDirectories(directory.toAbsolutePath().resolve("files"));
         try {
             Path backup = files.resolve("backup.db");
-            Contents original = cluster.contents(node, Long.MAX_VALUE);
-            cluster.backUp(node, backup);
+            Contents original = backUp(cluster, node, backup);
             NodeAddress address = Addresses.free(program, 1).get(0);
             var place = new NodePlace(NAME, files.resolve("data"), address.peers(), address.client(), Map.of(NAME, address.peers()), OptionalLong.empty());
             Commands.run(Stream.of(Tether.words(), program.restoreTool(), program.restoreArguments(backup, place)).flatMap(List::stream).toList(), WITHIN);
             return new Contents.Restored(original, read(place, original.revision()));
         } finally {
             Trees.delete(files);
+        }
+    }
+
+    /** Returns what the node held just before. If the load has compacted that revision by the end, the backup may rightly lack it, and another is taken. */
+    private static Contents backUp(Operators cluster, String node, Path backup) throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            Contents before = cluster.contents(node, Long.MAX_VALUE);
+            cluster.backUp(node, backup);
+            try {
+                cluster.contents(node, before.revision());
+                return before;
+            } catch (IOException e) {
+                if (attempt == ATTEMPTS) {
+                    throw e;
+                }
+            }
         }
     }
 
