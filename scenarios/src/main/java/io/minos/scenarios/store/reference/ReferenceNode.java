@@ -51,6 +51,12 @@ public record ReferenceNode(List<String> command) implements EtcdProgram {
         return RenamedFlags.named(flags, flag -> !RenamedFlags.isNewName(flag));
     }
 
+    /** Its launcher then starts it for a short life. */
+    @Override
+    public Map<String, String> environment(NodePlace node) {
+        return Map.of("MINOS_JUDGED", "1");
+    }
+
     @Override
     public List<String> restoreTool() {
         return Stream.concat(command.stream(), Stream.of("restore")).toList();
