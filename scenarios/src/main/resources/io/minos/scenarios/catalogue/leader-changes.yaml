@@ -1,18 +1,28 @@
 name: leader-changes
-description: leaders cut off or killed soon after their election, while those before them come back with entries that nobody else has
+description: leaders that come back with entries that nobody else has, and leaders that do not know yet what is committed
 
 workloads:
   - {kind: register}
-  - {kind: readers, rate: 20}
+  - {kind: readers, rate: 40}
   - {kind: txn}
-  - {kind: watch}
 
-concurrency: 24       # many and slow: what they have under way at a leader that is cut off may outnumber what the next one commits
-rate: 60
+concurrency: 24       # what they have under way at a leader that is cut off stays in its log
+rate: 200
 timeout: 1s
-compactEvery: 10s
-duration: 60s
+duration: 36s
 
 faults:
-  - {kind: partition, target: leader, at: 2s, every: 2500ms, for: 1500ms, overlaps: true}   # about as long as it takes to elect another
-  - {kind: kill, target: leader, at: 3s, every: 4s, for: 300ms, overlaps: true}
+  # Far from each other, followers hear of a commit long after the client has.
+  - {kind: latency, target: all, parameters: {latency: 60ms}, at: 1s, for: 16s}
+  - {kind: partition, target: leader, at: 4s, for: 2s}
+  - {kind: partition, target: leader, at: 9s, for: 2s}
+  - {kind: partition, target: leader, at: 14s, for: 2s}
+  # No client reaches the next leader, so the old one comes back with the longer log. Each line hits another follower.
+  - {kind: client-partition, target: follower, at: 19s, for: 5s}
+  - {kind: client-partition, target: follower, at: 19s, for: 5s}
+  - {kind: partition, target: leader, at: 20s, for: 2500ms}
+  # The same, and when it comes back its successor is gone.
+  - {kind: client-partition, target: follower, at: 27s, for: 7s}
+  - {kind: client-partition, target: follower, at: 27s, for: 7s}
+  - {kind: partition, target: leader, at: 28s, for: 3s}
+  - {kind: pause, target: leader, at: 30500ms, for: 3s}

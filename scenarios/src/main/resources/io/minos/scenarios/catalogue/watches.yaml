@@ -1,0 +1,15 @@
+name: watches
+description: many short watches from the past, from compactions and from the future, at nodes that fall behind or have started from a snapshot
+
+workloads:
+  - {kind: register}
+  - {kind: watch, streams: 6, old: 4, restartEvery: 1s, future: true, askProgress: true}
+
+concurrency: 12
+rate: 200
+compactEvery: 20s
+duration: 36s
+
+faults:
+  - {kind: partition, target: follower, at: 8s, for: 6s}
+  - {kind: kill, target: all, at: 24s, for: 300ms}   # they start from snapshots that are newer than the compaction
