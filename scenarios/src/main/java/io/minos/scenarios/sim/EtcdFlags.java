@@ -11,9 +11,11 @@ import java.util.TreeMap;
 /** What a cluster's flags and disks mean in a simulated world; all else is as in a quiet one. */
 final class EtcdFlags {
     static final String WATCH_PROGRESS = "experimental-watch-progress-notify-interval";
+    private static final String CATCH_UP = "experimental-snapshot-catchup-entries";
+    private static final int CATCH_UP_ENTRIES_MAX = 1_000_000;
     private static final long MILLI = 1_000_000;
     private static final List<String> KNOWN = List.of("snapshot-count", "quota-backend-bytes", "heartbeat-interval", "election-timeout",
-            "auto-compaction-mode", "auto-compaction-retention", WATCH_PROGRESS);
+            "auto-compaction-mode", "auto-compaction-retention", WATCH_PROGRESS, CATCH_UP);
 
     private final Map<String, String> flags;
 
@@ -35,9 +37,11 @@ final class EtcdFlags {
     /** etcd 3.6 dropped the prefix. */
     private static Map<String, String> inOldSpelling(Map<String, String> flags) {
         Map<String, String> old = new TreeMap<>(flags);
-        String interval = old.remove(WATCH_PROGRESS.replace("experimental-", ""));
-        if (interval != null) {
-            old.put(WATCH_PROGRESS, interval);
+        for (String flag : List.of(WATCH_PROGRESS, CATCH_UP)) {
+            String value = old.remove(flag.replace("experimental-", ""));
+            if (value != null) {
+                old.put(flag, value);
+            }
         }
         return old;
     }
@@ -53,7 +57,13 @@ final class EtcdFlags {
         int electionTicks = (int) (electionMillis / tickMillis);
         return new WorldOptions.Node(tickMillis * MILLI, electionTicks, Math.max(1, electionTicks / 2), (int) (heartbeatMillis / tickMillis),
                 5_000 * MILLI + 2 * electionMillis * MILLI, quota(quiet.quotaBytes()), Math.max(1, number("snapshot-count", quiet.snapshotCount())),
-                quiet.catchUpEntries(), quiet.snapshotPartBytes(), quiet.appendBytesMax(), quiet.inflightMax(), quiet.watchFragmentBytes(), watchProgress(quiet.watchProgress()), compactRetention());
+                catchUpEntries(quiet.catchUpEntries()),
+                quiet.snapshotPartBytes(), quiet.appendBytesMax(), quiet.inflightMax(), quiet.watchFragmentBytes(), watchProgress(quiet.watchProgress()), compactRetention());
+    }
+
+    private int catchUpEntries(int otherwise) {
+        long entries = number(CATCH_UP, 0);
+        return entries < 1 ? otherwise : (int) Math.min(entries, CATCH_UP_ENTRIES_MAX);
     }
 
     /** 0 is etcd's 2 GiB, which no simulation writes. */

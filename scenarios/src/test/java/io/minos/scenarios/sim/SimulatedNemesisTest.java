@@ -13,6 +13,7 @@ import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -25,12 +26,18 @@ class SimulatedNemesisTest {
     /** A loaded cluster of three with these faults. */
     private static final class World {
         private final Scenario scenario;
-        private final Promises promises = new Promises(WorldOptions.quiet(3));
-        private final SimulatedCluster cluster = new SimulatedCluster(WorldOptions.quiet(3), 7, List.of(promises));
-        private final MemoryRecorder recorder = new MemoryRecorder(cluster::now);
+        private final SimulatedCluster cluster;
+        private final MemoryRecorder recorder;
         private final SimulatedNemesis nemesis;
 
         World(String faults) {
+            this(faults, WorldOptions.quiet(3));
+        }
+
+        World(String faults, WorldOptions options) {
+            Promises promises = new Promises(options);
+            cluster = new SimulatedCluster(options, 7, List.of(promises));
+            recorder = new MemoryRecorder(cluster::now);
             scenario = ScenarioFile.parse("f.yaml", "name: faults\nworkloads: [{kind: register}]\nduration: 60s\nrate: 100\nfaults: " + faults + "\n");
             cluster.agenda().runUntil(3_000_000_000L);
             SimulatedLoad load = new SimulatedLoad(new SimulatedSystem(cluster, promises, recorder, Caller.NOBODY), scenario, Long.MAX_VALUE);
@@ -129,6 +136,16 @@ class SimulatedNemesisTest {
         World world = new World("[{kind: partition, target: n2, at: 1s, for: 4s}, {kind: pause, target: follower, when: {followerLags: 100}, for: 1s}]").after(9);
 
         assertThat(world.events(F.FAULT_INJECT)).hasSize(2).last().satisfies(event -> assertThat(event.value().at("/target/0").asText()).isEqualTo("n2"));
+    }
+
+    @Test
+    void a_fault_waits_for_a_snapshot_and_hits_whom_it_is_sent_to() {
+        String faults = "[{kind: latency, target: n2, at: 1s, for: 11s}, {kind: kill, target: n2, at: 1s, for: 6s}, {kind: pause, target: follower, when: {snapshotOnItsWay: true}, for: 1s}]";
+        var forgetful = new Scenario.Cluster("reference", 3, Map.of("snapshot-count", "20", "snapshot-catchup-entries", "10"), 1L << 30);
+
+        assertThat(new World(faults).after(12).events(F.FAULT_INJECT)).as("where the log reaches back far enough").hasSize(2);
+        assertThat(new World(faults, EtcdFlags.world(forgetful)).after(12).events(F.FAULT_INJECT)).hasSize(3)
+                .last().satisfies(event -> assertThat(event.value().at("/target/0").asText()).isEqualTo("n2"));
     }
 
     @Test

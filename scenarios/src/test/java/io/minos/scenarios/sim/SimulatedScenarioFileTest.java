@@ -131,7 +131,8 @@ class SimulatedScenarioFileTest {
                 Arguments.of(SMALL + "simulation: 3\n", "simulation must be a mapping with network, disk, clocks, node, settleWithin, leases, users, askProgressEvery, operationsMax"),
                 Arguments.of(SMALL + "cluster: {target: etcd}\n", "cluster.target cannot be etcd in the simulator, only reference"),
                 Arguments.of(SMALL + "cluster: {flags: {pre-vote: false}}\n", "cluster.flags.pre-vote means nothing in the simulator; it knows "
-                        + "snapshot-count, quota-backend-bytes, heartbeat-interval, election-timeout, auto-compaction-mode, auto-compaction-retention, experimental-watch-progress-notify-interval"),
+                        + "snapshot-count, quota-backend-bytes, heartbeat-interval, election-timeout, auto-compaction-mode, auto-compaction-retention, experimental-watch-progress-notify-interval, "
+                        + "experimental-snapshot-catchup-entries"),
                 Arguments.of(SMALL + "cluster: {flags: {auto-compaction-retention: 1h}}\n",
                         "cluster.flags.auto-compaction-mode must be revision: the simulator does not compact by age"),
                 Arguments.of(SMALL + "faults: [{kind: command, inject: a, heal: b}]\n", "command exists only in real runs: ./minos run f.yaml"),
