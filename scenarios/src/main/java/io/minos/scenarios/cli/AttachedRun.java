@@ -1,6 +1,8 @@
 package io.minos.scenarios.cli;
 
 import io.minos.checker.verdict.Judgement;
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.fault.Ground;
 import io.minos.scenarios.attach.Access;
 import io.minos.scenarios.attach.AttachedCluster;
 import io.minos.scenarios.runner.Faults;
@@ -43,7 +45,9 @@ record AttachedRun(Attached attached, long seed, String again, Access access, bo
 
     /** A sentence; empty: nothing is. */
     static String leftOut(Attached attached) {
-        return attached.leftOut().isEmpty() ? "" : "left out, since Minos has not started these nodes: " + String.join(", ", attached.leftOut());
+        boolean hostsWouldHelp = attached.leftOut().stream().map(FaultKind::parse).anyMatch(kind -> kind.exists(Ground.ATTACHED));
+        return attached.leftOut().isEmpty() ? ""
+                : "left out, since Minos has not started these nodes: " + String.join(", ", attached.leftOut()) + (hostsWouldHelp ? "; with --hosts it can break their network" : "");
     }
 
     private Judgement perform(Options options, PrintWriter terminal) throws Exception {

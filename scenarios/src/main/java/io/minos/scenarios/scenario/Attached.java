@@ -20,13 +20,14 @@ public record Attached(Scenario scenario, Endpoints endpoints, List<String> left
     /**
      * Empty: the scenario's cluster is to be started.
      *
-     * @throws ScenarioException a command wants to know what nobody knows of such a cluster
+     * @throws ScenarioException a command wants to know what nobody knows of such a cluster, or the hosts are not one for each member
      */
     public static Optional<Attached> of(Scenario s) {
         return Endpoints.of(s.cluster().target()).map(endpoints -> {
-            Optional<Hosts> hosts = s.cluster().hosts();
-            if (hosts.filter(Hosts::areNamespaces).isPresent()) {
-                throw new ScenarioException(s.name() + ": Minos makes namespaces for nodes that it starts; name the hosts of these, such as {n1: ssh a, n2: ssh b, n3: ssh c}");
+            boolean filters = s.faultKinds().stream().anyMatch(kind -> kind.exists(Ground.ATTACHED) && kind.needsPacketFilter());
+            Optional<Hosts> hosts = s.cluster().hosts().filter(any -> filters);
+            if (hosts.filter(all -> all.places().size() != endpoints.urls().size()).isPresent()) {
+                throw new ScenarioException(s.name() + ": hosts must lead to each of the " + endpoints.urls().size() + " members that run already, such as {n1: ssh a, n2: ssh b, n3: ssh c}");
             }
             List<FaultSpec> faults = s.faults().stream().filter(fault -> fault.kind().exists(Ground.ATTACHED) && (hosts.isPresent() || !fault.kind().needsPacketFilter())).toList();
             if (faults.stream().anyMatch(fault -> fault.parameters().values().stream().anyMatch(line -> line.contains("{pid}")))) {

@@ -1,0 +1,47 @@
+package io.minos.scenarios.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class AttachedTest {
+    private static final Scenario THEIRS = ScenarioFile.parse("f.yaml", """
+            name: theirs
+            cluster: {attach: 'a:1,b:1'}
+            workloads: [{kind: set}]
+            faults: [{kind: kill}, {kind: loss}]
+            """);
+
+    private static Scenario on(String hosts) {
+        return RealRun.checked(Overrides.none().on(Optional.of(Hosts.parse("--hosts", hosts))).apply(THEIRS), "f.yaml");
+    }
+
+    @Test
+    void faults_of_the_network_are_left_out_unless_the_hosts_are_named() {
+        assertThat(Attached.of(RealRun.checked(THEIRS, "f.yaml")).orElseThrow().leftOut()).containsExactly("kill", "loss");
+        assertThat(Attached.of(on("{n1: ssh a, n2: ssh b}")).orElseThrow().leftOut()).containsExactly("kill");
+    }
+
+    @Test
+    void hosts_are_left_alone_if_no_fault_needs_them() {
+        assertThat(Attached.of(on("{n1: ssh a, n2: ssh b}").withFaults(List.of())).orElseThrow().scenario().cluster().hosts()).isEmpty();
+    }
+
+    @Test
+    void hosts_are_written_down_with_the_urls() {
+        Scenario scenario = on("{n1: ssh a, n2: ssh b}");
+
+        assertThat(ScenarioFile.parse("again.yaml", ScenarioText.of(scenario).toString())).isEqualTo(scenario);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"namespaces", "{n1: ssh a}"})
+    void hosts_that_are_not_one_for_each_member_are_refused(String hosts) {
+        assertThatThrownBy(() -> Attached.of(on(hosts))).isInstanceOf(ScenarioException.class).hasMessageStartingWith("theirs: hosts must lead to each of the 2 members");
+    }
+}
