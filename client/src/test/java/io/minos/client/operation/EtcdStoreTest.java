@@ -21,12 +21,12 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.jspecify.annotations.Nullable;
 
 /** The operations against the real etcd: what it answers, in the history's words. Skipped where there is none. */
 @Timeout(60)
@@ -180,6 +180,19 @@ class EtcdStoreTest {
         assertThat(sink.next().at("/events/0/type").asText()).isEqualTo("delete");
         stream.close();
         assertThat(sink.ends.poll(20, TimeUnit.SECONDS)).isEqualTo(new WatchEnd.Closed());
+    }
+
+    @Test
+    void a_watch_that_asks_for_progress_is_told_the_revision() throws Exception {
+        long revision = facts(new Operation.Write("asked/1", "a")).revision();
+        var sink = new Seen();
+        WatchedStream stream = store().watch("w0", new WatchSpec("asked/", 0, false, true), sink);
+
+        assertThat(sink.next().get("created").asBoolean()).isTrue();
+        JsonNode progress = sink.next();
+        assertThat(progress.path("progress").asBoolean()).isTrue();
+        assertThat(progress.get("revision").asLong()).isGreaterThanOrEqualTo(revision);
+        stream.close();
     }
 
     @Test

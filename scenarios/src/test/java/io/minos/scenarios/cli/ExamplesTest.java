@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.minos.reports.Reports;
+import io.minos.scenarios.scenario.RealRun;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.suite.SuiteFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,5 +67,13 @@ class ExamplesTest {
 
         assertThat(shards).isNotEmpty().extracting(JsonNode::asInt).first().isEqualTo(1);
         assertThat(shards.get(shards.size() - 1).asInt()).isEqualTo(shards.size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"faults.yaml", "files.yaml", "links.yaml", "packets.yaml", "operators.yaml", "disks.yaml"})
+    void a_scenario_is_fit_for_real_nodes_and_is_read_as_it_is_written(String file) {
+        Scenario scenario = RealRun.checked(ScenarioFile.read(EXAMPLES.resolve(file)), file);
+
+        assertThat(ScenarioFile.parse(file, ScenarioText.of(scenario).toString())).isEqualTo(scenario);
     }
 }

@@ -69,6 +69,7 @@ class NodeConfigTest {
         assertThat(config.walDir()).isEqualTo(Path.of("default.etcd/member/wal"));
         assertThat(config.snapshotDir()).isEqualTo(Path.of("default.etcd/member/snap"));
         assertThat(config.snapshotCount()).isEqualTo(100_000);
+        assertThat(config.catchUpEntries()).isEqualTo(5_000);
         assertThat(config.heartbeatInterval()).isEqualTo(Duration.ofMillis(100));
         assertThat(config.electionTimeout()).isEqualTo(Duration.ofSeconds(1));
         assertThat(config.electionTicks()).isEqualTo(10);
@@ -97,7 +98,9 @@ class NodeConfigTest {
                 + " --listen-peer-urls http://127.0.0.1:2 --listen-client-urls http://127.0.0.1:20,http://[::1]:20 --advertise-client-urls http://b:20"
                 + " --initial-advertise-peer-urls http://127.0.0.1:2 --initial-cluster a=http://127.0.0.1:1,b=http://127.0.0.1:2,c=http://127.0.0.1:3"
                 + " --initial-cluster-token tok --initial-cluster-state existing --quota-backend-bytes -1 --max-request-bytes 10 --max-txn-ops 11"
-                + " --auto-compaction-mode revision --auto-compaction-retention 1000 --log-level debug --listen-metrics-urls http://0.0.0.0:9 --pre-vote=false");
+                + " --auto-compaction-mode revision --auto-compaction-retention 1000 --log-level debug --listen-metrics-urls http://0.0.0.0:9 --pre-vote=false"
+                + " --experimental-snapshot-catchup-entries 30");
+        assertThat(config.catchUpEntries()).isEqualTo(30);
         assertThat(config.name()).isEqualTo("b");
         assertThat(config.dataDir()).isEqualTo(Path.of("/d"));
         assertThat(config.walDir()).isEqualTo(Path.of("/w"));
