@@ -10,9 +10,9 @@ record Lateness(Duration latency, Duration jitter) {
     /** Of the latency; what jitter leaves of it may be nothing. */
     private static final int LEAST_PART = 5;
 
-    /** So early that one need not look for a faster one. */
+    /** So early that one need not look for a faster one: a probe that is late by the fault alone is so by comparison too. */
     boolean isEarly(long[] before) {
-        return before.length > 0 && before[0] < leastNanos();
+        return before.length > 0 && before[0] <= leastNanos() / 2;
     }
 
     /** All but a third are; also by comparison, since on a very busy machine every probe takes long. */

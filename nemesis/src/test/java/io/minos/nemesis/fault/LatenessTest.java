@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.function.DoubleSupplier;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -35,5 +36,15 @@ final class LatenessTest {
             assertThat(lateness.isLate(before, samples(SAMPLES, link))).as("late").isTrue();
             assertThat(lateness.isLate(before, samples(SAMPLES, machine))).as("not late").isFalse();
         }
+    }
+
+    /** As when the first probes meet code that is not compiled yet. */
+    @Test
+    void a_machine_that_was_slow_only_before_the_fault_is_probed_again() {
+        var lateness = new Lateness(Duration.ofMillis(60), Duration.ZERO);
+
+        assertThat(lateness.isEarly(samples(1, () -> 37))).isFalse();
+        assertThat(lateness.isEarly(samples(1, () -> 30))).isTrue();
+        assertThat(lateness.isLate(samples(1, () -> 30), samples(SAMPLES, () -> 60))).isTrue();
     }
 }
