@@ -1,6 +1,8 @@
 package io.minos.checker.availability;
 
 import io.minos.checker.history.Action;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
@@ -19,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Windows without success, how long each fault was felt, and who led when. Immutable. */
@@ -34,6 +37,8 @@ public final class AvailabilityReckoning {
     private static final long NEVER = Long.MAX_VALUE;
 
     private final List<FaultRecord> faults;
+    /** By fault, when its injection was over: through ssh, or by a command, seconds after it began. */
+    private final Map<String, Long> inForceNanos = new TreeMap<>();
     /** What clients asked in the course of the load, by invocation. */
     private final List<Operation> asked;
     /** By completion. */
@@ -43,6 +48,9 @@ public final class AvailabilityReckoning {
 
     private AvailabilityReckoning(History history) {
         this.faults = Faults.of(history);
+        for (Event active : history.notes(F.FAULT_ACTIVE)) {
+            if (active.value() != null) inForceNanos.putIfAbsent(active.value().path("id").asText(), active.timeNanos());
+        }
         this.asked = history.operations().stream().filter(Operation::ofLoad).toList();
         this.successes = asked.stream().filter(Operation::ok).sorted(Comparator.comparingLong(Operation::completedNanos)).toList();
         this.succession = new Succession(history, successes);
@@ -83,7 +91,7 @@ public final class AvailabilityReckoning {
     /** What a fault took away, and for how long; nothing is told of what it did not take, or nobody looked for. */
     public Map<Measure, Absence> absences(FaultRecord fault) {
         Map<Measure, Absence> absences = new EnumMap<>(Measure.class);
-        succession.absence(fault, hold(fault), loadEndNanos).ifPresent(absence -> absences.put(Measure.NEW_LEADER, absence));
+        succession.absence(fault, hold(fault), lateHold(fault), loadEndNanos).ifPresent(absence -> absences.put(Measure.NEW_LEADER, absence));
         felt(fault, AvailabilityReckoning::writes).ifPresent(absence -> absences.put(Measure.WRITES_AGAIN, absence));
         felt(fault, operation -> !fault.target().contains(String.valueOf(operation.node()))).ifPresent(absence -> absences.put(Measure.ELSEWHERE, absence));
         everywhere(fault).ifPresent(absence -> absences.put(Measure.EVERYWHERE_AFTER_HEAL, absence));
@@ -107,11 +115,27 @@ public final class AvailabilityReckoning {
                 || action instanceof LeaseAction.Put || action instanceof LockAction.GuardedWrite;
     }
 
+    private Optional<Absence> felt(FaultRecord fault, Predicate<Operation> such) {
+        return Stream.concat(feltAtOnce(fault, such).stream(), feltLate(fault, such).stream()).max(Comparator.comparingLong(Absence::nanos));
+    }
+
+    /** The spans without success of such operations that began while a slow injection took hold. Each counts by itself: the time before it was not the store's. */
+    private List<Absence> feltLate(FaultRecord fault, Predicate<Operation> such) {
+        long end = Math.min(end(such).orElse(0), nextInjection(fault.injectedNanos()));
+        long[] times = successes.stream().filter(such).mapToLong(Operation::completedNanos).filter(at -> at > hold(fault)).takeWhile(at -> at <= end).toArray();
+        List<Absence> spans = new ArrayList<>();
+        for (int i = 0; i < times.length && times[i] <= lateHold(fault); i++) {
+            Absence span = i + 1 < times.length ? new Absence(times[i], times[i + 1], true) : new Absence(times[i], end, false);
+            if (span.nanos() >= FELT_NANOS_MIN) spans.add(span);
+        }
+        return spans;
+    }
+
     /**
      * From the injection to the end of the longest span without success of such operations that began with it, if it was long enough to
      * be felt: what was under way succeeds for a moment after the injection, and says nothing. Else to the first success.
      */
-    private Optional<Absence> felt(FaultRecord fault, Predicate<Operation> such) {
+    private Optional<Absence> feltAtOnce(FaultRecord fault, Predicate<Operation> such) {
         long injected = fault.injectedNanos();
         Predicate<Operation> later = operation -> operation.invokedNanos() > injected && such.test(operation);
         OptionalLong tried = end(later);
@@ -162,7 +186,16 @@ public final class AvailabilityReckoning {
 
     /** When the fault has done what it does, or is over. */
     private static long hold(FaultRecord fault) {
-        long latest = fault.injectedNanos() + HOLD_NANOS_MAX;
+        return hold(fault, fault.injectedNanos());
+    }
+
+    /** The same if it came only at the end of its injection. */
+    private long lateHold(FaultRecord fault) {
+        return hold(fault, inForceNanos.getOrDefault(fault.id(), fault.injectedNanos()));
+    }
+
+    private static long hold(FaultRecord fault, long sinceNanos) {
+        long latest = sinceNanos + HOLD_NANOS_MAX;
         return fault.healedNanos() == null ? latest : Math.min(latest, fault.healedNanos());
     }
 

@@ -10,6 +10,7 @@ import io.minos.checker.verdict.Judgement.LeaderChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Who led when, and how long there was none when a fault had hit the old one. */
 final class Succession {
@@ -30,9 +31,10 @@ final class Succession {
      * Empty: the fault did not hit a leader, or that one went on leading.
      *
      * @param holdNanos by when the fault has taken hold, or is over
+     * @param lateHoldNanos the same if its injection was slow; the absence then begins when the old leader was last seen to lead
      * @param endNanos up to when a new leader is looked for
      */
-    Optional<Absence> absence(FaultRecord fault, long holdNanos, long endNanos) {
+    Optional<Absence> absence(FaultRecord fault, long holdNanos, long lateHoldNanos, long endNanos) {
         long injected = fault.injectedNanos();
         Optional<LeaderChange> led = changes.stream().filter(change -> change.timeNanos() <= injected).reduce((one, other) -> other);
         if (led.isEmpty() || !fault.target().contains(led.get().node())) return Optional.empty();
@@ -40,13 +42,15 @@ final class Succession {
         long to = next.map(LeaderChange::timeNanos).orElse(endNanos);
         // without terms nobody knows whether the old leader led on after the heal
         boolean known = !successes.isEmpty() || next.isPresent() && (fault.healedNanos() == null || to < fault.healedNanos());
-        if (!known || to <= injected || led(led.get().term(), holdNanos, to)) return Optional.empty();
-        return Optional.of(new Absence(injected, to, next.isPresent()));
+        OptionalLong last = lastLed(led.get().term(), holdNanos, to);
+        if (!known || to <= injected || last.orElse(0) > lateHoldNanos) return Optional.empty();
+        return Optional.of(new Absence(last.orElse(injected), to, next.isPresent()));
     }
 
     /** A linearizable success takes a leader and a majority that follows. */
-    private boolean led(long term, long fromNanos, long toNanos) {
-        return successes.stream().anyMatch(success -> term(success) == term && success.invokedNanos() > fromNanos && success.completedNanos() < toNanos);
+    private OptionalLong lastLed(long term, long fromNanos, long toNanos) {
+        return successes.stream().filter(success -> term(success) == term && success.invokedNanos() > fromNanos && success.completedNanos() < toNanos)
+                .mapToLong(Operation::invokedNanos).max();
     }
 
     private static long term(Operation success) {

@@ -71,6 +71,14 @@ class AvailabilityCheckTest {
         expect(new AvailabilityCheck(), expected, line);
     }
 
+    @ParameterizedTest
+    @CsvSource({"late-writes, writesAgain=1900", "valid, writesAgain=2100", "late-elsewhere, elsewhere=1900", "valid, elsewhere=2100", "late-leader, newLeader=1900", "valid, newLeader=2100"})
+    void what_a_slow_injection_takes_away_counts_from_when_it_is_gone(String expected, String limit) {
+        String meanwhile = "+250 | 0:n2 w x 2 @3 | ".repeat(12);
+        expect(new AvailabilityCheck(), expected,
+                "limits " + limit + " | leader n1 1 | 0 w x 1 @2 | fault f1 partition n1 | " + meanwhile + "active f1 | +2000 | leader n2 2 | 0:n2 w x 3 @4 | healed f1 true");
+    }
+
     /** At whichever node; reads do not count, which a member may answer by itself. */
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource(delimiter = ';', textBlock = """
