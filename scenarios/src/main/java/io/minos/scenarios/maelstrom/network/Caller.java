@@ -21,6 +21,7 @@ public final class Caller implements Party {
     private final Network network;
     private long asked;
     private volatile Pending pending = new Pending(0, new CompletableFuture<>());
+    private volatile boolean givenUp;
 
     public Caller(String name, Network network) {
         this.name = name;
@@ -36,8 +37,9 @@ public final class Caller implements Party {
         }
     }
 
-    /** Waits no longer: nobody will answer. */
+    /** Waits no longer, now or for a later question: nobody will answer. */
     public void giveUp() {
+        givenUp = true;
         pending.answer().cancel(false);
     }
 
@@ -49,6 +51,9 @@ public final class Caller implements Party {
     public Outcome<ObjectNode> ask(String node, ObjectNode body, Duration within) throws InterruptedException {
         var waiting = new Pending(++asked, new CompletableFuture<>());
         pending = waiting;
+        if (givenUp) {
+            waiting.answer().cancel(false);
+        }
         network.send(name, new Message(name, node, body).asking(waiting.id()));
         try {
             Message answer = waiting.answer().get(within.toNanos(), TimeUnit.NANOSECONDS);
