@@ -3,9 +3,13 @@ package io.minos.nemesis.network;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -13,7 +17,8 @@ import java.util.stream.IntStream;
 
 /**
  * Free ports of the loopback interface. A process goes through them in an order of its own, so none is given a second time, to
- * somebody who has not yet bound it, before all others were; and two processes seldom meet.
+ * somebody who has not yet bound it, before all others were. For each, another port far above it stays bound for a while. That
+ * tells other runs on this machine that it is taken, also before its node has started and while that is dead.
  */
 public final class Ports {
     private Ports() {}
@@ -21,8 +26,13 @@ public final class Ports {
     private static final int LOWEST = 10_000;
     /** From here on systems take ports for connections that go out: Linux from 32768, others from 49152. */
     private static final int BOUND = 32_768;
+    /** The lower half is given, and the upper one has the claims. */
+    private static final int COUNT = (BOUND - LOWEST) / 2;
     private static final int ATTEMPTS = 1_000;
+    /** Those of many clusters at a time. */
+    private static final int CLAIMS_MAX = 256;
 
+    private static final Deque<Socket> CLAIMS = new ArrayDeque<>();
     private static final List<Integer> ORDER = shuffled();
     private static final AtomicInteger NEXT = new AtomicInteger();
 
@@ -39,8 +49,10 @@ public final class Ports {
     public static int free() throws IOException {
         for (int attempt = 1; ; attempt++) {
             int port = ORDER.get(Math.floorMod(NEXT.getAndIncrement(), ORDER.size()));
-            try (ServerSocket free = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-                return free.getLocalPort();
+            try {
+                claim(port); // first: to try a port takes it from its owner for a moment
+                new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+                return port;
             } catch (BindException taken) {
                 if (attempt == ATTEMPTS) {
                     throw taken;
@@ -49,8 +61,22 @@ public final class Ports {
         }
     }
 
+    private static synchronized void claim(int port) throws IOException {
+        var claim = new Socket();
+        try {
+            claim.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port + COUNT));
+        } catch (IOException e) {
+            claim.close();
+            throw e;
+        }
+        CLAIMS.add(claim);
+        if (CLAIMS.size() > CLAIMS_MAX) {
+            CLAIMS.remove().close();
+        }
+    }
+
     private static List<Integer> shuffled() {
-        List<Integer> ports = IntStream.range(LOWEST, BOUND).boxed().collect(Collectors.toList());
+        List<Integer> ports = IntStream.range(LOWEST, LOWEST + COUNT).boxed().collect(Collectors.toList());
         Collections.shuffle(ports);
         return ports;
     }

@@ -1,10 +1,13 @@
 package io.minos.nemesis.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.list;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -26,6 +29,17 @@ class PortsTest {
             for (ServerSocket socket : bound) {
                 socket.close();
             }
+        }
+    }
+
+    /** A class that is loaded again has an order and claims of its own, as in another process. */
+    @Test
+    void another_run_gets_none_that_was_given_here_and_is_not_bound_yet() throws Exception {
+        List<Integer> ours = Ports.free(200);
+        URL classes = Ports.class.getProtectionDomain().getCodeSource().getLocation();
+        try (var other = new URLClassLoader(new URL[] {classes}, ClassLoader.getPlatformClassLoader())) {
+            Object theirs = other.loadClass(Ports.class.getName()).getMethod("free", int.class).invoke(null, 2_000);
+            assertThat(theirs).asInstanceOf(list(Integer.class)).hasSize(2_000).doesNotContainAnyElementsOf(ours);
         }
     }
 
