@@ -49,9 +49,14 @@ public record RegisterGenerator(String prefix, int operationsPerKey, List<Slot> 
         }
     }
 
+    /** With values as short as can be. */
+    public RegisterGenerator(String prefix, int operationsPerKey, List<Slot> slots, Fresh fresh) {
+        this(prefix, operationsPerKey, slots, fresh, 0);
+    }
+
     public static RegisterGenerator of(String prefix, int keys, int operationsPerKey) {
         List<Slot> slots = IntStream.range(0, keys).mapToObj(i -> new Slot(prefix + i, 0, null)).toList();
-        return new RegisterGenerator(prefix, operationsPerKey, slots, new Fresh(keys, 0), 0);
+        return new RegisterGenerator(prefix, operationsPerKey, slots, new Fresh(keys, 0));
     }
 
     /** The same with values of at least this size. */
