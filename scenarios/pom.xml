@@ -39,6 +39,8 @@
         <binaryMavenPlugins><binaryMavenPlugin><groupId>io.grpc</groupId><artifactId>protoc-gen-grpc-java</artifactId><version>${grpc.version}</version><options>@generated=omit</options></binaryMavenPlugin></binaryMavenPlugins>
         <sourceDirectories><sourceDirectory>${project.basedir}/../client/src/main/proto</sourceDirectory></sourceDirectories>
       </configuration></plugin>
+    <!-- most tests wait for nodes and faults: two JVMs share the processors -->
+    <plugin><artifactId>maven-surefire-plugin</artifactId><configuration><forkCount>2</forkCount></configuration></plugin>
     <plugin><artifactId>maven-dependency-plugin</artifactId>
       <executions><execution><phase>package</phase><goals><goal>copy-dependencies</goal></goals>
         <configuration><includeScope>runtime</includeScope><outputDirectory>${project.build.directory}/lib</outputDirectory></configuration></execution></executions></plugin>
