@@ -18,6 +18,7 @@ public final class Progress {
     private final AtomicLong info = new AtomicLong();
     private final AtomicLong errors = new AtomicLong();
     private volatile String phase = "setup";
+    private volatile String reason = "";
     private volatile String leader = "";
     private volatile String faults = "";
     private volatile String remark = "";
@@ -45,6 +46,12 @@ public final class Progress {
 
     void phase(String name) {
         phase = name;
+        reason = "";
+    }
+
+    /** Why this phase is, which is shown until the next. */
+    void because(String text) {
+        reason = "(" + text + ")";
     }
 
     void leader(Optional<String> node) {
@@ -70,6 +77,6 @@ public final class Progress {
             rateAtOk = ok.get();
         }
         return String.format(Locale.ROOT, "%5.1f s  %-8s  %,7d ok %,5d fail %,5d info  %4d ok/s  leader %-3s  %s %s",
-                (now - startNanos) / NANOS, phase, ok.get(), fail.get(), info.get(), rate, leader.isEmpty() ? "?" : leader, faults, remark).stripTrailing();
+                (now - startNanos) / NANOS, phase, ok.get(), fail.get(), info.get(), rate, leader.isEmpty() ? "?" : leader, faults, remark.isEmpty() ? reason : remark).stripTrailing();
     }
 }

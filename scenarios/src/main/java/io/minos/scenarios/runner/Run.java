@@ -224,7 +224,7 @@ public final class Run {
         try (load) {
             load.run(() -> brake.isPulled() || vigil.flatMap(Vigil::found).isPresent(), schedule::isThrough, () -> {
                 phase(recorder, "overtime");
-                progress.remark("the load is longer than planned, so that every fault has its turn");
+                progress.because("the load is longer than planned, so that every fault has its turn");
             });
             recorder.record(Event.RUNNER, null, Event.Type.INFO, F.RATE, load.rate(), null, null);
         }
