@@ -3,6 +3,7 @@ package io.minos.scenarios.attach;
 import io.grpc.netty.shaded.io.netty.handler.ssl.JdkSslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
+import io.grpc.netty.shaded.io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.File;
 import java.security.NoSuchAlgorithmException;
@@ -24,15 +25,22 @@ public record Access(SSLContext tls, String user, String password) {
      * @throws ScenarioException one of them is none; one line
      */
     public static SSLContext tls(String cacert, String cert, String key) {
+        return tls(cacert, cert, key, true);
+    }
+
+    /** @param verifies false: whoever answers is taken for the member */
+    public static SSLContext tls(String cacert, String cert, String key, boolean verifies) {
         if (cert.isEmpty() != key.isEmpty()) {
             throw new ScenarioException("--cert and --key belong together");
         }
         try {
-            if (cacert.isEmpty() && cert.isEmpty()) {
+            if (verifies && cacert.isEmpty() && cert.isEmpty()) {
                 return SSLContext.getDefault();
             }
             SslContextBuilder client = SslContextBuilder.forClient().sslProvider(SslProvider.JDK);
-            if (!cacert.isEmpty()) {
+            if (!verifies) {
+                client.trustManager(InsecureTrustManagerFactory.INSTANCE);
+            } else if (!cacert.isEmpty()) {
                 client.trustManager(new File(cacert));
             }
             if (!cert.isEmpty()) {
@@ -41,7 +49,7 @@ public record Access(SSLContext tls, String user, String password) {
             return ((JdkSslContext) client.build()).context();
         } catch (IllegalArgumentException | SSLException e) {
             boolean isKey = !key.isEmpty() && String.valueOf(e.getMessage()).endsWith(key);
-            String hint = isKey ? "; it must be in PKCS#8, which it is after: openssl pkcs8 -topk8 -nocrypt -in KEY -out NEW_KEY" : "";
+            String hint = isKey ? "; it must be a PEM file without a password" : "";
             throw new ScenarioException("--cacert, --cert or --key: " + e.getMessage() + hint);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("this Java has no TLS", e);

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -27,8 +28,14 @@ final class AttachOptions {
     @Option(names = "--key", paramLabel = "FILE", description = "With --attach: the certificate's key (or $ETCDCTL_KEY).")
     private @Nullable String key;
 
-    @Option(names = "--user", paramLabel = "NAME[:PASSWORD]", description = "With --attach: who asks (or $ETCDCTL_USER, and $ETCDCTL_PASSWORD).")
+    @Option(names = "--insecure-skip-tls-verify", description = "With --attach: do not check the members' certificates.")
+    private boolean unverified;
+
+    @Option(names = "--user", paramLabel = "NAME[:PASSWORD]", description = "With --attach: who asks (or $ETCDCTL_USER).")
     private @Nullable String user;
+
+    @Option(names = "--password", paramLabel = "PASSWORD", description = "With --attach: the user's password (or $ETCDCTL_PASSWORD).")
+    private @Nullable String password;
 
     @Option(names = "--yes", description = "With --attach: break the cluster as the scenario says, without a question.")
     private boolean yes;
@@ -45,11 +52,12 @@ final class AttachOptions {
     /** @throws ScenarioException a file is not what it should be, or a password is missing */
     Access access(Map<String, String> variables) {
         String[] who = given(user, "ETCDCTL_USER", variables).split(":", 2);
-        String password = who.length > 1 ? who[1] : given(null, "ETCDCTL_PASSWORD", variables);
-        if (!who[0].isEmpty() && password.isEmpty()) {
+        String secret = who.length > 1 && password == null ? who[1] : given(password, "ETCDCTL_PASSWORD", variables);
+        if (!who[0].isEmpty() && secret.isEmpty()) {
             throw new ScenarioException("--user " + who[0] + " has no password: write " + who[0] + ":PASSWORD, or set ETCDCTL_PASSWORD");
         }
-        return new Access(Access.tls(given(cacert, "ETCDCTL_CACERT", variables), given(cert, "ETCDCTL_CERT", variables), given(key, "ETCDCTL_KEY", variables)), who[0], password);
+        SSLContext tls = Access.tls(given(cacert, "ETCDCTL_CACERT", variables), given(cert, "ETCDCTL_CERT", variables), given(key, "ETCDCTL_KEY", variables), !unverified);
+        return new Access(tls, who[0], secret);
     }
 
     private static String given(@Nullable String option, String variable, Map<String, String> variables) {
@@ -58,7 +66,8 @@ final class AttachOptions {
 
     /** The same options for the command line that does it again; a password is nobody else's business. */
     RunLine in(RunLine line) {
-        return line.with("--attach", urls).with("--cacert", cacert).with("--cert", cert).with("--key", key).with("--user", user == null ? null : user.replaceFirst(":.*", ""));
+        return line.with("--attach", urls).with("--cacert", cacert).with("--cert", cert).with("--key", key).flag("--insecure-skip-tls-verify", unverified)
+                .with("--user", user == null ? null : user.replaceFirst(":.*", ""));
     }
 
     /**

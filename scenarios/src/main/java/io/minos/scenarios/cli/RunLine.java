@@ -24,6 +24,11 @@ final class RunLine {
         return this;
     }
 
+    RunLine flag(String option, boolean given) {
+        text.append(given ? " " + option : "");
+        return this;
+    }
+
     @Override
     public String toString() {
         return text.toString();
