@@ -83,6 +83,7 @@ final class Cut implements Fault {
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {
         List<Passage> before = network.probe(ways, BEFORE);
+        network.traffic(ways); // hosts begin to count when they are first asked, which must not make the cut longer
         blocking.run();
         awaitQuiet();
         Duration within = within(before);

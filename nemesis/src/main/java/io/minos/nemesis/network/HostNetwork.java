@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -21,6 +22,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -29,18 +32,19 @@ import java.util.stream.Collectors;
  */
 public final class HostNetwork implements Network, AutoCloseable {
     /**
-     * Arguments: how many seconds a probe has, and where to. Prints those that were reached: a node that has died refuses, and has been reached too. The shell must be bash,
-     * which can dial.
+     * Arguments: how many seconds a probe has, and where to. Prints those that were reached, each with the seconds that it took: a node that has died refuses,
+     * and has been reached too. The shell must be bash, which can dial. The time is taken there, since a login by ssh may take a thousand times as long.
      */
     private static final String PROBE = """
             export LC_ALL=C
             within=$1; shift
             for target in "$@"; do
-              { said=$(timeout "$within" bash -c 'exec 3<>"/dev/tcp/${0%:*}/${0#*:}"' "$target" 2>&1)
-                case "$? $said" in "0 "*|*refused*) echo "$target";; esac; } &
+              { said=$(timeout "$within" bash -c 'TIMEFORMAT=" %3R"; time { true 3<>"/dev/tcp/${0%:*}/${0#*:}"; }' "$target" 2>&1)
+                case "$? $said" in "0 "*|*refused*) echo "$target ${said##* }";; esac; } &
             done
             wait
             """;
+    private static final Pattern REACHED = Pattern.compile("(?m)^(\\S+) (\\d+)\\.(\\d{3})$");
     private static final Duration TO_REACH_HOST = Duration.ofSeconds(10);
     private static final String METER = "meter";
     private static final String FILTER = "printf %s \"$2\" | nft -f - || exit 1";
@@ -176,10 +180,15 @@ public final class HostNetwork implements Network, AutoCloseable {
     private List<Passage> probe(String dialer, List<Way> ways, Duration deadline) throws IOException {
         List<String> arguments = new ArrayList<>(List.of(Long.toString(deadline.plusMillis(999).toSeconds())));
         ways.forEach(way -> arguments.add(target(way)));
-        long began = System.nanoTime();
-        List<String> reached = List.of(nodes.get(dialer).host().run(deadline.plus(TO_REACH_HOST), PROBE, arguments.toArray(String[]::new)).split("\n"));
-        long halfNanos = (System.nanoTime() - began) / 2; // more than it took, since the way to the host is in it
-        return ways.stream().map(way -> reached.contains(target(way)) ? new Passage(dialer, way.to(), halfNanos, halfNanos) : new Passage(dialer, way.to(), -1, -1)).toList();
+        Matcher reached = REACHED.matcher(nodes.get(dialer).host().run(deadline.plus(TO_REACH_HOST), PROBE, arguments.toArray(String[]::new)));
+        Map<String, Long> halfNanos = new HashMap<>();
+        while (reached.find()) {
+            halfNanos.put(reached.group(1), Duration.ofMillis(Long.parseLong(reached.group(2) + reached.group(3))).toNanos() / 2);
+        }
+        return ways.stream().map(way -> {
+            long nanos = halfNanos.getOrDefault(target(way), -1L);
+            return new Passage(dialer, way.to(), nanos, nanos);
+        }).toList();
     }
 
     private String target(Way way) {

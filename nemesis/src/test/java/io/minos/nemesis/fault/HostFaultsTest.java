@@ -9,8 +9,10 @@ import io.minos.nemesis.network.HostNetwork;
 import io.minos.nemesis.network.HostedNode;
 import io.minos.nemesis.network.Namespaces;
 import io.minos.nemesis.network.NodeAddress;
+import io.minos.nemesis.network.Passage;
 import io.minos.nemesis.network.Traffic;
 import io.minos.nemesis.network.Way;
+import io.minos.nemesis.process.Host;
 import io.minos.nemesis.testkit.ListRecorder;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -34,6 +36,7 @@ class HostFaultsTest {
     private static final Target FIRST = Target.parse("n1");
     private static final List<Way> FIRST_TO_SECOND = List.of(new Way("n1", "n2"));
 
+    private final List<HostedNode> nodes = new ArrayList<>();
     private Namespaces hosts;
     private HostNetwork network;
     private Nemesis nemesis;
@@ -46,7 +49,6 @@ class HostFaultsTest {
             assumeTrue(false, e.getMessage());
         }
         assumeTrue(HostNetwork.missing(hosts.host(0)).isEmpty(), "needs nft: apt install nftables");
-        List<HostedNode> nodes = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
             InetAddress ip = InetAddress.getByName(hosts.address(i));
             nodes.add(new HostedNode(new NodeAddress("n" + (i + 1), new InetSocketAddress(ip, 2380), new InetSocketAddress(ip, 2379)), hosts.host(i)));
@@ -81,6 +83,19 @@ class HostFaultsTest {
         assertThat(active.effective()).as(active.evidence().toString()).isTrue();
         assertThat(network.probe(FIRST_TO_SECOND, WITHIN)).allMatch(passage -> passage.returned());
         assertThat(hosts.host(1).run("nft list tables")).contains("meter").doesNotContain("-f1-");
+    }
+
+    /** A cut stays for four times as long as a probe took, to see that none passes. */
+    @Test
+    void the_time_of_a_probe_leaves_out_the_way_to_its_host() throws IOException {
+        List<String> slowLogin = new ArrayList<>(List.of("sh", "-c", "sleep 3; exec \"$@\"", "login"));
+        slowLogin.addAll(hosts.host(0).prefix());
+
+        try (var far = new HostNetwork(List.of(new HostedNode(nodes.get(0).address(), new Host(slowLogin, false)), nodes.get(1)), "far")) {
+            Passage passage = far.probe(FIRST_TO_SECOND, Duration.ofSeconds(10)).get(0);
+
+            assertThat(Duration.ofNanos(passage.upNanos() + passage.downNanos())).isBetween(Duration.ZERO, Duration.ofMillis(2_999));
+        }
     }
 
     @Test
