@@ -138,7 +138,7 @@ public final class AttachedCluster implements SystemUnderTest, ClusterControl {
         for (String node : nodes()) {
             Outcome<StatusResponse> answer = client(node, TIMEOUT).status();
             if (answer.problem().isPresent()) {
-                throw new IOException(named(node) + " does not answer as etcd does: " + answer.problem().get());
+                throw new IOException(named(node) + " does not answer as etcd does: " + Refusals.explained(answer.problem().get()));
             }
             StatusResponse status = answer.orElseThrow();
             String known = nodeOfMember.putIfAbsent(status.getHeader().getMemberId(), node);

@@ -85,6 +85,7 @@ final class AttachOptions {
             TimeLine.faults(terminal, run.scenario());
             run.scenario().cluster().hosts().ifPresent(hosts ->
                     terminal.println("  packet filters are changed through: " + String.join(", ", hosts.places().stream().map(Hosts.Place::run).toList())));
+            terminal.println("  a fault lasts longer by the time that it takes to inject and prove it");
             TimeLine.experiment(terminal, run.scenario());
         }
         terminal.flush();

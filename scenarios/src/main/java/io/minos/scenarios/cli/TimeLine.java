@@ -16,11 +16,15 @@ import java.io.PrintWriter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** What a scenario would do, and when. */
 final class TimeLine {
+    private static final List<String> COMMANDS = List.of("inject", "heal", "evidence");
+
     private TimeLine() {}
 
     static void print(PrintWriter out, Scenario asked) {
@@ -40,9 +44,12 @@ final class TimeLine {
         out.println("  about " + RealRun.length(scenario).toSeconds() + " s in all, more if nodes are slow to come back");
     }
 
-    /** A line each, in their order. */
+    /** A line each, in their order; below it the user's own commands, to be read before they are agreed to. */
     static void faults(PrintWriter out, Scenario scenario) {
-        scenario.faults().stream().sorted(Comparator.comparing(fault -> fault.trigger().first())).forEach(fault -> line(out, when(fault), what(fault)));
+        scenario.faults().stream().sorted(Comparator.comparing(fault -> fault.trigger().first())).forEach(fault -> {
+            line(out, when(fault), what(fault));
+            COMMANDS.stream().filter(fault.parameters()::containsKey).forEach(name -> line(out, "", "  " + name + ": " + fault.parameters().get(name)));
+        });
     }
 
     /** How much is broken at a time, when that ends early, and what for. */
@@ -68,7 +75,9 @@ final class TimeLine {
     }
 
     private static String what(FaultSpec fault) {
-        String parameters = fault.parameters().isEmpty() ? "" : " " + fault.parameters();
+        Map<String, String> others = new TreeMap<>(fault.parameters());
+        COMMANDS.forEach(others::remove);
+        String parameters = others.isEmpty() ? "" : " " + others;
         String moment = fault.trigger().moment().map(awaited -> ", once " + awaited.words()).orElse("");
         String again = fault.trigger().repetition().map(every -> ", every " + YamlText.duration(every.period())).orElse("");
         String lasts = fault.duration().isZero() ? " until the load ends" : " for " + YamlText.duration(fault.duration());

@@ -132,7 +132,7 @@ class AttachTest {
         int exit = execute("run", scenario("paused", 3, pause), "--attach", urls(), "--yes", "--seed", "3", "--out", run.toString());
 
         assertThat(exit).as(out + "" + err).isZero();
-        assertThat(out.toString()).contains("paused breaks the cluster at " + urls() + ", which Minos has not started:", "command of leader {",
+        assertThat(out.toString()).contains("paused breaks the cluster at " + urls() + ", which Minos has not started:", "command of leader for ", "  inject: kill -STOP ",
                 "left out, since Minos has not started these nodes: kill");
         Judgement judgement = JudgementFile.read(run.resolve("result.json"));
         assertThat(judgement.faults()).singleElement().satisfies(fault -> assertThat(fault.effective()).isTrue());
