@@ -57,6 +57,9 @@ public final class NodeLogs implements Check {
     /** With this an entry of a log begins. What Go prints of a panic and Java of an exception, after the entry about it, has no such lines. */
     private static final Pattern ENTRY = Pattern.compile("^(\\{|\\d{4}-\\d\\d-\\d\\d[ T])");
 
+    /** Of an entry of etcd's, after which it panics with these words alone. */
+    private static final Pattern PANIC_MESSAGE = Pattern.compile("^\\{\"level\":\"panic\".*?\"msg\":\"([^\"]+)\"");
+
     private static final int LINE_SHOWN_MAX = 300;
 
     private final Map<String, Supplier<Stream<String>>> logs;
@@ -105,6 +108,8 @@ public final class NodeLogs implements Check {
         private final Ruling ruling;
         /** Within what is printed of an end that was excused. */
         private boolean dying;
+        /** Of the last panic that was excused, until Go has printed it. */
+        private Optional<String> lastWords = Optional.empty();
 
         Reader(String node, List<String> faults, List<String> excused, Ruling ruling) {
             this.node = node;
@@ -116,15 +121,24 @@ public final class NodeLogs implements Check {
         void judge(String line) {
             dying &= !ENTRY.matcher(line).find();
             Optional<Sign> sign = SIGNS.stream().filter(one -> one.pattern().matcher(line).find()).findFirst();
-            if (sign.isEmpty() || dying) return;
+            if (sign.isEmpty()) return;
+            dying |= repeatsLastWords(line);
+            if (line.startsWith("panic: ")) lastWords = Optional.empty();
+            if (dying) return;
             Optional<Excuse> excuse = EXCUSES.stream().filter(one -> faults.stream().anyMatch(kind -> kind.matches(one.fault())) && one.pattern().matcher(line).find()).findFirst();
             if (excuse.isPresent()) {
                 excused.add(node + ": " + excuse.get().why());
                 dying = true;
+                lastWords = PANIC_MESSAGE.matcher(line).results().findFirst().map(found -> found.group(1));
                 return;
             }
             String shown = line.length() > LINE_SHOWN_MAX ? line.substring(0, LINE_SHOWN_MAX) + "…" : line;
             ruling.anomaly(sign.get().kind(), node + " logged: " + shown.strip(), null, List.of(), List.of(shown));
+        }
+
+        /** Other entries may come between the one about a panic and Go's words of it; and etcd 3.6 catches it, logs it again without its cause, and panics anew. */
+        private boolean repeatsLastWords(String line) {
+            return lastWords.filter(words -> line.startsWith("panic: " + words) || line.contains("\"panic\":\"" + words + "\"")).isPresent();
         }
     }
 }

@@ -434,6 +434,19 @@ class ChecksTest {
     }
 
     @Test
+    void an_excused_panic_stays_so_when_etcd_repeats_it_or_logs_in_between_and_the_same_words_later_are_not() {
+        List<String> end = List.of("{\"level\":\"panic\",\"msg\":\"failed to save snapshot\",\"error\":\"write 1.snap: no space left on device\"}",
+                "{\"level\":\"panic\",\"msg\":\"execute job failed\",\"job\":\"server_applyAll\",\"panic\":\"failed to save snapshot\"}",
+                "{\"level\":\"warn\",\"msg\":\"apply request took too long\"}",
+                "panic: failed to save snapshot [recovered]", "\tpanic: execute job failed", "", "goroutine 186 [running]:");
+        List<String> later = List.of("{\"level\":\"info\",\"msg\":\"starting\"}", "panic: failed to save snapshot");
+        String filled = "fault f1 disk-full n1 | healed f1 true";
+
+        expect(new NodeLogs(Map.of("n1", end::stream)), "valid", filled);
+        expect(new NodeLogs(Map.of("n1", () -> Stream.concat(end.stream(), later.stream()))), "panic", filled);
+    }
+
+    @Test
     void a_panic_that_a_failpoint_was_told_is_excused() {
         List<String> panic = List.of("panic: failpoint panic: raftBeforeSave", "", "goroutine 171 [running]:");
 
