@@ -5,6 +5,6 @@ duration: 36s
 faults:
   - {kind: restore, target: follower, at: 4s, for: 1s}
   - {kind: member-add-learner, at: 7s, for: 3s}
-  - {kind: slow-link, target: n2, parameters: {rate: 128KiB}, at: 12s, for: 20s}   # a small snapshot would arrive before anybody sees it
+  - {kind: slow-link, target: n2, parameters: {rate: 32KiB}, at: 12s, for: 20s}   # a small snapshot would arrive before anybody sees it
   - {kind: partition, target: n2, at: 13s, for: 12s}
   - {kind: kill, target: follower, at: 25s, when: {snapshotOnItsWay: true}, for: 1s}
