@@ -29,7 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
@@ -40,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 final class OtherHosts implements Site {
     /**
      * Arguments: the node's directory, its program, the address (or nothing), and how Minos itself is connected by ssh, which a host that is this machine inherits. Prints the
-     * address, and the ports that are taken.
+     * address.
      */
     private static final String OPEN = """
             command -v setsid >/dev/null || { echo 'there is no setsid: apt install util-linux'; exit 1; }
@@ -50,19 +49,17 @@ final class OtherHosts implements Site {
             [ -n "$address" ] || [ "$SSH_CONNECTION" = "$4" ] || address=$(set -- $SSH_CONNECTION; echo "$3")
             [ -n "$address" ] || address=$(hostname -I 2>/dev/null || hostname -i)
             echo "address ${address%% *}"
-            cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | while read -r number local more; do echo "${local##*:}"; done
             """;
     /** A node that is killed at the same time may still write for a moment. */
     private static final String CLEAR = "for try in 1 2 3 4 5; do rm -rf \"$1\" && exit; sleep 1; done";
-    /** Nodes listen from here on, so that a firewall can let them. */
-    private static final int FIRST_PORT = 23790;
     private static final long FETCH_MINUTES_MAX = 5;
 
-    private record Seat(String name, String called, Host host, Path directory, Held kept, String address, Set<Integer> taken) {}
+    private record Seat(String name, String called, Host host, Path directory, Held kept, String address) {}
 
     private final @Nullable Namespaces namespaces;
     private final Map<String, Seat> seats = new LinkedHashMap<>();
     private final List<NodePlace> places = new ArrayList<>();
+    private final HostPorts claimed = new HostPorts();
     private final HostNetwork network;
 
     /** @throws ScenarioException a host cannot be reached, or lacks something; one line */
@@ -127,23 +124,13 @@ final class OtherHosts implements Site {
             kept.letGo();
             throw new IOException("it does not know its address: write {run: \"" + called + "\", address: 10.0.0.1}");
         }
-        Set<Integer> taken = kept.said().stream().filter(line -> line.matches("[0-9A-F]{4}")).map(port -> Integer.valueOf(port, 16)).collect(Collectors.toCollection(TreeSet::new));
-        return new Seat(name, called, host, directory, kept, own, taken);
+        return new Seat(name, called, host, directory, kept, own);
     }
 
-    /** The first ports that are free. Hosts may share an address. */
     private List<NodeAddress> addresses(StoreProgram program) throws IOException {
-        Map<String, Set<Integer>> taken = new LinkedHashMap<>();
-        seats.values().forEach(seat -> taken.computeIfAbsent(seat.address(), address -> new TreeSet<>()).addAll(seat.taken()));
         List<NodeAddress> addresses = new ArrayList<>();
         for (Seat seat : seats.values()) {
-            InetAddress ip = InetAddress.getByName(seat.address());
-            List<InetSocketAddress> ports = new ArrayList<>();
-            for (int port = FIRST_PORT; ports.size() < 1 + program.peerPorts(); port++) {
-                if (taken.get(seat.address()).add(port)) {
-                    ports.add(new InetSocketAddress(ip, port));
-                }
-            }
+            List<InetSocketAddress> ports = new ArrayList<>(claimed.claim(seat.host(), seat.address(), 1 + program.peerPorts()));
             InetSocketAddress client = program.peersUseClientPort() ? ports.get(0) : ports.remove(0);
             addresses.add(new NodeAddress(seat.name(), ports, client));
         }
@@ -245,6 +232,7 @@ final class OtherHosts implements Site {
 
     private void leave() {
         seats.values().parallelStream().forEach(seat -> seat.kept().letGo());
+        claimed.close();
         if (namespaces != null) {
             namespaces.close();
         }

@@ -1,0 +1,57 @@
+package io.minos.scenarios.cluster;
+
+import io.minos.nemesis.process.Held;
+import io.minos.nemesis.process.Host;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The ports of one run on other hosts. Each is claimed there, so that no other run takes it before its node has started, or while that is dead. */
+final class HostPorts implements AutoCloseable {
+    /** Nodes listen from here on, so that a firewall can let them. */
+    private static final int FIRST = 23790;
+    /**
+     * Arguments: the address, the first port to try, and how many are wanted. Prints them. A claim is a link to the script's process, and so is void when that was
+     * killed. A host without a /tmp to write in gives its free ports unclaimed.
+     */
+    private static final String CLAIM = """
+            used=$(cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | while read -r number local more; do echo "${local##*:}"; done)
+            port=$(($2 - 1)) wanted=$3 mine=
+            while [ "$wanted" -gt 0 ]; do
+              port=$((port + 1))
+              case $used in *$(printf %04X "$port")*) continue;; esac
+              claim=/tmp/minos-port-$1-$port
+              [ -L "$claim" ] && [ ! -e "$(readlink "$claim")" ] && rm -f "$claim" 2>/dev/null
+              if ln -s "/proc/$$/stat" "$claim" 2>/dev/null; then mine="$mine $port"; elif [ -L "$claim" ]; then continue; fi
+              echo "port $port"
+              wanted=$((wanted - 1))
+            done
+            """;
+    private static final String GIVE_UP = "for port in $mine; do rm -f \"/tmp/minos-port-$1-$port\"; done";
+    private static final String PORT = "port ";
+
+    private final List<Held> claims = new ArrayList<>();
+    /** Hosts may share an address and not see each other's claims, as containers do. */
+    private final Map<String, Integer> nextAt = new HashMap<>();
+
+    /** The first ones that are free at this address of the host. */
+    List<InetSocketAddress> claim(Host host, String address, int count) throws IOException {
+        InetAddress ip = InetAddress.getByName(address);
+        String at = ip.getHostAddress();
+        Held claim = Held.on(host, CLAIM, GIVE_UP, at, Integer.toString(nextAt.getOrDefault(at, FIRST)), Integer.toString(count));
+        claims.add(claim);
+        List<Integer> ports = claim.said().stream().filter(line -> line.startsWith(PORT)).map(line -> Integer.valueOf(line.substring(PORT.length()))).toList();
+        nextAt.put(at, ports.get(count - 1) + 1);
+        return ports.stream().map(port -> new InetSocketAddress(ip, port)).toList();
+    }
+
+    @Override
+    public void close() {
+        claims.forEach(Held::release);
+        claims.forEach(Held::letGo);
+    }
+}
