@@ -3,8 +3,6 @@ package io.minos.nemesis.network;
 import io.minos.nemesis.process.Held;
 import io.minos.nemesis.process.Host;
 import java.io.IOException;
-import java.net.NetworkInterface;
-import java.net.SocketException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -17,7 +15,7 @@ public final class Namespaces implements AutoCloseable {
     /** RFC 2544 keeps 198.18.0.0/15 for tests of networks; one run has 256 addresses of it. */
     private static final String SUBNET = "198.18.";
     private static final int SUBNETS = 256;
-    private static final String UPLINK = "minos";
+    private static final String NAME_TAKEN = "File exists";
     private static final int OURS = 254;
     private static final int NAME_SERVER = 253;
     /** Arguments: the subnet, its number, our own address in it, how many nodes, and more options of unshare. Prints a process in each node's namespace, and one in the switch's. */
@@ -90,26 +88,22 @@ public final class Namespaces implements AutoCloseable {
         }
     }
 
+    /** The name of the uplink claims a subnet: of two runs that try the same at once, one is refused and takes the next. */
     private static Namespaces open(int nodes, boolean ownMounts) throws IOException {
-        int number = free();
-        String subnet = SUBNET + number;
-        try {
-            Held held = Held.on(Host.HERE, MAKE, "", subnet, Integer.toString(number), Integer.toString(OURS), Integer.toString(nodes), ownMounts ? "--mount" : "");
-            return new Namespaces(held, subnet, ownMounts);
-        } catch (IOException e) {
-            throw new IOException("network namespaces need root on Linux, and ip (apt install iproute2): " + e.getMessage(), e);
-        }
-    }
-
-    private static int free() throws SocketException {
         int first = (int) (ProcessHandle.current().pid() % SUBNETS);
         for (int i = 0; i < SUBNETS; i++) {
             int number = (first + i) % SUBNETS;
-            if (NetworkInterface.getByName(UPLINK + number) == null) {
-                return number;
+            String subnet = SUBNET + number;
+            try {
+                Held held = Held.on(Host.HERE, MAKE, "", subnet, Integer.toString(number), Integer.toString(OURS), Integer.toString(nodes), ownMounts ? "--mount" : "");
+                return new Namespaces(held, subnet, ownMounts);
+            } catch (IOException e) {
+                if (!String.valueOf(e.getMessage()).contains(NAME_TAKEN)) {
+                    throw new IOException("network namespaces need root on Linux, and ip (apt install iproute2): " + e.getMessage(), e);
+                }
             }
         }
-        return first;
+        throw new IOException("all " + SUBNETS + " networks for namespaces are in use: wait until another run has ended");
     }
 
     /** @param node counted from 0 */
