@@ -203,7 +203,7 @@ class MembersTest {
             assertThat(cluster.until(() -> cluster.removeMember(0, gone)).status()).isEqualTo(200);
             await("the other to know", () -> cluster.node(0).published().members().size() == 2 && cluster.node(1).published().members().size() == 2);
             for (int node : List.of(0, 1)) {
-                assertThat(cluster.node(node).peers()).as("links").allMatch(link -> !Long.toUnsignedString(link.peer()).equals(gone));
+                await("its links to go", () -> cluster.node(node).peers().stream().noneMatch(link -> Long.toUnsignedString(link.peer()).equals(gone)));
             }
             cluster.start(2);
             await("its end", () -> cluster.broken.get() != null);
