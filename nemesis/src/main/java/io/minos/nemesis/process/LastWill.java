@@ -33,7 +33,7 @@ public final class LastWill {
     public LastWill(String line, Path output, Duration within) throws IOException {
         Files.createDirectories(output.toAbsolutePath().getParent());
         this.line = line;
-        executor = new ProcessBuilder("sh", "-c", IN_ITS_SESSION, "sh", "sh", "-c", WAIT, "minos", line, Long.toString(within.toSeconds() + 1))
+        executor = new ProcessBuilder(DefaultSignals.around("sh", "-c", IN_ITS_SESSION, "sh", "sh", "-c", WAIT, "minos", line, Long.toString(within.toSeconds() + 1)))
                 .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile())).start();
     }
 

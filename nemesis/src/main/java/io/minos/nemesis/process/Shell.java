@@ -34,7 +34,7 @@ public final class Shell {
         Files.createDirectories(output.toAbsolutePath().getParent());
         Files.writeString(output, "$ " + line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         long printedFrom = Files.size(output);
-        Process shell = new ProcessBuilder("sh", "-c", IN_ITS_SESSION, "sh", line)
+        Process shell = new ProcessBuilder(DefaultSignals.around("sh", "-c", IN_ITS_SESSION, "sh", line))
                 .redirectInput(Path.of("/dev/null").toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()))
@@ -56,8 +56,7 @@ public final class Shell {
             throw new IOException("interrupted while a command was running", e);
         } finally {
             if (!ended) {
-                shell.descendants().forEach(ProcessHandle::destroyForcibly);
-                shell.destroyForcibly();
+                Commands.kill(shell);
             }
         }
     }

@@ -19,11 +19,12 @@ import java.util.function.Supplier;
  * input does: when this process is gone, or the way to the host.
  */
 final class HostNode extends NodeProcess {
-    /** Arguments: a file for the node's pid, and the node's command, which begins a session. */
+    /** Arguments: a file for the node's pid, and the node's command, which begins a session. In the background it would ignore SIGINT and SIGQUIT. */
     private static final String RUN = """
             pid=$1; shift
             exec 3<&0
-            setsid "$@" </dev/null 3<&- &
+            signals='env --default-signal'; $signals true 2>/dev/null || signals=
+            $signals setsid "$@" </dev/null 3<&- &
             node=$!
             end() { kill -s KILL -- "-$node" || kill -s KILL "$node"; } 2>/dev/null
             trap '' INT HUP TERM
@@ -31,7 +32,7 @@ final class HostNode extends NodeProcess {
             { while read -r nothing; do :; done <&3; end; } >/dev/null 2>&1 &
             watch=$!
             exec 3<&-
-            wait "$node"; status=$?
+            wait "$node" 2>/dev/null; status=$?
             end
             kill -s KILL "$watch"
             exit "$status"

@@ -1,5 +1,6 @@
 package io.minos.scenarios.process;
 
+import io.minos.nemesis.process.DefaultSignals;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Tether {
     private static final List<String> DEATH_SIGNAL = List.of("setpriv", "--pdeathsig", "KILL", "--");
-    private static final List<String> OWN_SESSION = List.of("setsid");
+    private static final List<String> OWN_SESSION = DefaultSignals.around("setsid");
     private static final long SECONDS_MAX = 5;
     /**
      * prctl(2), PR_SET_PDEATHSIG: the parent that must not die is the <em>thread</em> that started the process. This one lives
@@ -44,8 +45,8 @@ public final class Tether {
     }
 
     /**
-     * To be put in front of a command: a terminal's signals, and those to our own group, do not reach it then. The process
-     * stays the same. None where it cannot work.
+     * To be put in front of a command: a terminal's signals, and those to our own group, do not reach it then, and it ignores
+     * none that this JVM was started to ignore. The process stays the same. None where it cannot work.
      */
     static List<String> ownSession() {
         return Tried.SESSION;

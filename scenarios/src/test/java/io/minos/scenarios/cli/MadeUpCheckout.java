@@ -85,7 +85,7 @@ record MadeUpCheckout(Path home) {
     /** @param javaDoes in bash */
     ProcessBuilder launcher(String javaDoes, String... arguments) {
         // where tests run in the background of a script, Ctrl-C is switched off, and would stay so
-        List<String> words = new ArrayList<>(List.of("env", "--default-signal=INT,HUP", home.resolve("minos").toString()));
+        List<String> words = new ArrayList<>(List.of("env", "--default-signal", home.resolve("minos").toString()));
         words.addAll(List.of(arguments));
         var builder = new ProcessBuilder(words).directory(home.toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("MINOS_"));

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What comes of a node ends with it, and with the harness. */
 @Timeout(60)
@@ -96,6 +98,15 @@ class TetherTest {
         } finally {
             harness.destroyForcibly();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"HUP, 129", "INT, 130"})
+    void a_node_dies_of_a_signal_that_the_harness_was_started_to_ignore(String signal, int status) throws Exception {
+        List<String> command = new ArrayList<>(List.of("sh", "-c", "trap '' HUP INT; exec \"$@\"", "sh"));
+        command.addAll(command("kill -" + signal + " $$"));
+
+        assertThat(new ProcessBuilder(command).start().waitFor()).isEqualTo(status);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.minos.node.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.nemesis.network.Ports;
+import io.minos.nemesis.process.DefaultSignals;
 import io.minos.node.wal.chronicle.ChildJvm;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +28,8 @@ class DeadlySignalsTest {
     void member_closes_in_order_and_dies_of_the_signal_itself(String signal, String shellsWord, int status) throws Exception {
         String peer = "http://127.0.0.1:" + Ports.free();
         String client = "http://127.0.0.1:" + Ports.free();
-        List<String> command = new ArrayList<>(List.of("bash", "-c", "\"$@\"; exit $?", "bash"));
+        // Tests that run in the background of a script inherit an ignored SIGINT, and a JVM then installs no handler.
+        List<String> command = new ArrayList<>(DefaultSignals.around("bash", "-c", "\"$@\"; exit $?", "bash"));
         command.addAll(ChildJvm.command(Main.class, "--data-dir=" + directory.resolve("data"), "--listen-peer-urls=" + peer, "--initial-advertise-peer-urls=" + peer,
                 "--initial-cluster=default=" + peer, "--listen-client-urls=" + client, "--advertise-client-urls=" + client));
         Path log = directory.resolve("log");
