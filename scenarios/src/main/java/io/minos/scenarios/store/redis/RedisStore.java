@@ -8,12 +8,14 @@ import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
@@ -56,14 +58,33 @@ record RedisStore(RedisNodes nodes, String node, Map<String, InetSocketAddress> 
     /** @param own whether a server may answer that is not the master */
     private static Outcome<Answer> told(Action action, Wire wire, boolean own) {
         try {
-            Wire.Told told = wire.together(Commands.of(action));
-            return own || told.role().master() ? Outcome.ok(new Answer(Commands.told(action, told.answers()))) : problem("not-master", true, "");
+            return outcome(action, wire.together(Commands.of(action)), own);
         } catch (JedisConnectionException e) {
             return problem("connection", false, String.valueOf(e.getMessage()));
         } catch (JedisDataException e) {
-            String says = String.valueOf(e.getMessage());
-            return problem(says.split(" ", 2)[0].toLowerCase(Locale.ROOT), true, says);
+            return problem(e, true);
         }
+    }
+
+    /**
+     * EXEC reports a command that failed as an error inside its array, and does not roll the other commands back. So the operation has failed
+     * only if none of its writes ran; otherwise it is indeterminate.
+     */
+    static Outcome<Answer> outcome(Action action, Wire.Told told, boolean own) {
+        List<Object> answers = told.answers();
+        for (Object answer : answers) {
+            if (answer instanceof JedisDataException error) {
+                boolean wrote = action instanceof Action.Txn txn && IntStream.range(0, answers.size())
+                        .anyMatch(i -> !(txn.micros().get(i) instanceof Action.Micro.Read) && !(answers.get(i) instanceof JedisDataException));
+                return problem(error, !wrote);
+            }
+        }
+        return own || told.role().master() ? Outcome.ok(new Answer(Commands.told(action, answers))) : problem("not-master", true, "");
+    }
+
+    private static Outcome<Answer> problem(JedisDataException error, boolean definite) {
+        String says = String.valueOf(error.getMessage());
+        return problem(says.split(" ", 2)[0].toLowerCase(Locale.ROOT), definite, says);
     }
 
     private static Outcome<Answer> problem(String name, boolean definite, String detail) {

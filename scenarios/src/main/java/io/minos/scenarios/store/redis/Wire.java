@@ -10,7 +10,6 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.RedisProtocol;
-import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.util.SafeEncoder;
@@ -39,6 +38,7 @@ final class Wire implements AutoCloseable {
      * What a transaction was told.
      *
      * @param role of the server at that moment
+     * @param answers one for each command; a {@link JedisDataException} for a command that failed while it ran
      */
     record Told(Role role, List<Object> answers) {}
 
@@ -49,7 +49,7 @@ final class Wire implements AutoCloseable {
     /**
      * All of them at one moment.
      *
-     * @throws JedisDataException the server refused one, and did none
+     * @throws JedisDataException the server refused to queue one, and did none
      */
     Told together(List<List<String>> commands) {
         connection.sendCommand(Command.MULTI);
