@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.checker.interop.EdnKv;
+import io.minos.checker.interop.GeneratedHistories;
 import io.minos.checker.interop.JepsenLog;
 import io.minos.checker.knossos.Knossos.Algorithm;
 import io.minos.checker.linear.Budget;
@@ -14,13 +15,10 @@ import io.minos.checker.linear.Span;
 import io.minos.checker.linear.Wgl;
 import io.minos.checker.model.AppendRegister;
 import io.minos.checker.model.Cell;
-import io.minos.checker.model.Register.Action;
 import io.minos.checker.model.Register;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.minos.checker.model.Register.Action;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -36,7 +34,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class KnossosTest {
     private static final String CLASS_PATH = System.getProperty("minos.knossos.classpath", "");
-    private static final Path HISTORIES = Path.of("src/test/testdata/histories");
     private static final Register REGISTER = new Register("x");
     private static final int RANDOM_HISTORIES = 500;
 
@@ -59,23 +56,18 @@ class KnossosTest {
     }
 
     @Test
-    void every_jepsen_log_gets_its_known_verdict() throws Exception {
-        for (String row : Files.readAllLines(HISTORIES.resolve("jepsen-etcd/verdicts.tsv"))) {
-            String[] columns = row.split("\t");
-            if (columns.length != 2) continue;
-            List<Span<Action>> spans = JepsenLog.read(Files.readAllLines(HISTORIES.resolve("jepsen-etcd").resolve(columns[0])));
-            assertThat(wgl.check(spans, JepsenLog.MODEL, seconds(120)) instanceof Finding.Linearizable).as(columns[0]).isEqualTo(columns[1].equals("valid"));
+    void generated_register_logs_get_their_known_verdicts() {
+        for (int seed = 0; seed < 20; seed++) {
+            List<Span<Action>> spans = JepsenLog.read(GeneratedHistories.registerLog(seed, seed % 2 == 0));
+            assertThat(wgl.check(spans, JepsenLog.MODEL, seconds(120))).as("seed " + seed).isInstanceOf(seed % 2 == 0 ? Finding.Linearizable.class : Finding.NotLinearizable.class);
         }
     }
 
     @Test
-    void every_kv_file_gets_the_verdict_in_its_name() throws Exception {
-        try (Stream<Path> files = Files.list(HISTORIES.resolve("kv"))) {
-            for (Path file : files.sorted().toList()) {
-                Map<String, List<Span<AppendRegister.Action>>> keys = EdnKv.read(Files.readAllLines(file));
-                boolean linearizable = keys.entrySet().stream().allMatch(key -> wgl.check(key.getValue(), new AppendRegister(key.getKey()), seconds(120)) instanceof Finding.Linearizable);
-                assertThat(linearizable).as(file.toString()).isEqualTo(file.toString().endsWith("-ok.txt"));
-            }
+    void generated_kv_histories_get_their_known_verdicts() {
+        for (int seed = 0; seed < 6; seed++) {
+            List<Span<AppendRegister.Action>> spans = EdnKv.read(GeneratedHistories.kvHistory(seed, seed % 2 == 0)).get("k");
+            assertThat(wgl.check(spans, new AppendRegister("k"), seconds(120))).as("seed " + seed).isInstanceOf(seed % 2 == 0 ? Finding.Linearizable.class : Finding.NotLinearizable.class);
         }
     }
 

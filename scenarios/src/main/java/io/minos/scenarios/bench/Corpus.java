@@ -1,11 +1,11 @@
 package io.minos.scenarios.bench;
 
-import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.interop.EdnKv;
 import io.minos.checker.interop.JepsenLog;
 import io.minos.checker.linear.Groups.Group;
 import io.minos.checker.model.AppendRegister;
 import io.minos.checker.verdict.Verdict;
+import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,42 +29,46 @@ record Corpus(String name, List<HistoryText> histories, Map<String, Verdict> ver
         return histories.stream().mapToInt(history -> history.groups().stream().mapToInt(group -> group.spans().size()).sum()).sum();
     }
 
-    /** {@code jepsen-etcd/*.log}, their verdicts in {@code verdicts.tsv}. */
-    static Corpus jepsen(Path logs) throws IOException {
-        Path directory = present(logs.resolve("jepsen-etcd"));
+    /** @throws ScenarioException if the directory holds no recorded history */
+    static List<Corpus> in(Path logs) throws IOException {
+        List<Corpus> all = List.of(jepsen(logs), jepsen(logs.resolve("jepsen")), jepsen(logs.resolve("jepsen-etcd")), kv(logs.resolve("kv")));
+        List<Corpus> found = all.stream().filter(corpus -> !corpus.histories().isEmpty()).toList();
+        if (found.isEmpty()) throw new ScenarioException("--logs " + logs + " has no recorded histories: *.log, jepsen/*.log, jepsen-etcd/*.log or kv/*.txt");
+        return found;
+    }
+
+    /** {@code *.log}, their verdicts in {@code verdicts.tsv} if there is one. */
+    private static Corpus jepsen(Path directory) throws IOException {
         Map<String, Verdict> verdicts = new LinkedHashMap<>();
-        for (String line : Files.readAllLines(directory.resolve("verdicts.tsv"))) {
+        Path table = directory.resolve("verdicts.tsv");
+        for (String line : Files.isRegularFile(table) ? Files.readAllLines(table) : List.<String>of()) {
             String[] row = line.split("\t");
             if (row.length == 2) verdicts.put(row[0], row[1].equals("valid") ? Verdict.VALID : Verdict.INVALID);
         }
         var histories = new ArrayList<HistoryText>();
-        for (String file : verdicts.keySet()) {
-            histories.add(new HistoryText(file, "register", List.of(new Group<>(JepsenLog.read(Files.readAllLines(directory.resolve(file))), JepsenLog.MODEL))));
+        for (Path file : files(directory, ".log")) {
+            histories.add(new HistoryText(file.getFileName().toString(), "register", List.of(new Group<>(JepsenLog.read(Files.readAllLines(file)), JepsenLog.MODEL))));
         }
-        return new Corpus("jepsen-etcd (" + histories.size() + ")", histories, verdicts);
+        return new Corpus(directory.getFileName() + " (" + histories.size() + ")", histories, verdicts);
     }
 
-    /** {@code kv/*.txt}, their verdicts in their names. */
-    static Corpus kv(Path logs) throws IOException {
+    /** {@code *.txt}, their verdicts in their names. */
+    private static Corpus kv(Path directory) throws IOException {
         Map<String, Verdict> verdicts = new LinkedHashMap<>();
         var histories = new ArrayList<HistoryText>();
-        for (Path file : files(present(logs.resolve("kv")))) {
+        for (Path file : files(directory, ".txt")) {
             String name = file.getFileName().toString();
-            verdicts.put(name, name.endsWith("-ok.txt") ? Verdict.VALID : Verdict.INVALID);
+            verdicts.put(name, name.endsWith("-ok.txt") ? Verdict.VALID : name.endsWith("-bad.txt") ? Verdict.INVALID : Verdict.UNKNOWN);
             histories.add(new HistoryText(name, "text", EdnKv.read(Files.readAllLines(file)).entrySet().stream()
                     .map(key -> new Group<>(key.getValue(), new AppendRegister(key.getKey()))).toList()));
         }
         return new Corpus("kv (" + histories.size() + ")", histories, verdicts);
     }
 
-    private static List<Path> files(Path directory) throws IOException {
+    private static List<Path> files(Path directory, String ending) throws IOException {
+        if (!Files.isDirectory(directory)) return List.of();
         try (Stream<Path> files = Files.list(directory)) {
-            return files.sorted().toList();
+            return files.filter(file -> file.toString().endsWith(ending)).sorted().toList();
         }
-    }
-
-    private static Path present(Path directory) {
-        if (!Files.isDirectory(directory)) throw new HarnessFailure("There are no recorded histories in " + directory + ": give --logs DIR");
-        return directory;
     }
 }

@@ -35,10 +35,10 @@ public final class LinearBench {
      * @param values how many are written; {@link Shape#UNIQUE}: each once
      * @param histories of each line
      * @param limit for one history
-     * @param logs a directory with {@code jepsen-etcd} and {@code kv}
-     * @param warmUp how long each of these two is judged, again and again, before it counts as warm
+     * @param logs a directory with recorded histories; null: only generated ones are measured
+     * @param warmUp how long each set of recorded histories is judged, again and again, before it counts as warm
      */
-    public record Plan(List<Integer> operations, List<Integer> clients, List<Double> indefinite, List<Integer> keys, List<Integer> values, int histories, Duration limit, Path logs, Duration warmUp, long seed) {}
+    public record Plan(List<Integer> operations, List<Integer> clients, List<Double> indefinite, List<Integer> keys, List<Integer> values, int histories, Duration limit, @Nullable Path logs, Duration warmUp, long seed) {}
 
     private final Plan plan;
     private final boolean beside;
@@ -57,10 +57,13 @@ public final class LinearBench {
 
     /** @return whether no verdict is wrong, as far as the right one is known, and none differs from Porcupine's */
     public boolean run() throws IOException, InterruptedException {
+        List<Corpus> corpora = plan.logs() == null ? List.of() : Corpus.in(plan.logs());
         try (run; @Nullable Porcupine porcupine = porcupine()) {
-            out.accept("recorded histories    operations     cold ms     warm ms   porcupine ms   ratio");
-            for (Corpus corpus : List.of(Corpus.jepsen(plan.logs()), Corpus.kv(plan.logs()))) recorded(corpus, porcupine);
-            out.accept("");
+            if (!corpora.isEmpty()) {
+                out.accept("recorded histories    operations     cold ms     warm ms   porcupine ms   ratio");
+                for (Corpus corpus : corpora) recorded(corpus, porcupine);
+                out.accept("");
+            }
             out.accept("operations clients indefinite   keys  values  made    median ms      max ms  verdicts             by      porcupine ms  ratio  verdicts");
             for (int operations : plan.operations()) for (int values : plan.values()) for (int keys : plan.keys()) {
                 if (keys > operations) continue;
@@ -94,7 +97,10 @@ public final class LinearBench {
         String beside = "             -       -";
         if (porcupine != null) {
             Map<String, Porcupine.Told> told = porcupine.judge(corpus.histories(), plan.limit());
-            for (HistoryText history : corpus.histories()) compare(history.name(), corpus.verdict(history), told.get(history.name()).verdict());
+            for (HistoryText history : corpus.histories()) {
+                Verdict known = corpus.verdict(history);
+                compare(history.name(), known == Verdict.UNKNOWN ? run.judge(history).verdict() : known, told.get(history.name()).verdict());
+            }
             long theirs = told.values().stream().mapToLong(Porcupine.Told::nanos).sum();
             beside = String.format(Locale.ROOT, "%14.1f  1/%.1f", theirs / MILLI, (double) theirs / median);
         }

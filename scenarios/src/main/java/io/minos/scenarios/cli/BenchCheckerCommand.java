@@ -1,22 +1,18 @@
 package io.minos.scenarios.cli;
 
 import io.minos.scenarios.bench.LinearBench;
-import io.minos.scenarios.cluster.Launcher;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 @Command(name = "checker",
-        description = "Measures how fast linearizability is decided: recorded histories cold and warm, generated ones right and with one wrong read; beside Porcupine, where Go is.",
+        description = "Measures how fast linearizability is decided: generated histories, right and with one wrong read, and with --logs recorded ones, cold and warm; beside Porcupine, where Go is.",
         footer = {"  minos bench checker", "  minos bench checker --operations 1000000 --clients 10 --keys 1,1000 --indefinite 0"})
 final class BenchCheckerCommand extends Subcommand {
-    private static final String RECORDED = "checker/src/test/testdata/histories";
-
     @Option(names = "--operations", split = ",", defaultValue = "1000,10000", paramLabel = "N", description = "In each generated history (default: ${DEFAULT-VALUE}).")
     private List<Integer> operations;
 
@@ -44,7 +40,7 @@ final class BenchCheckerCommand extends Subcommand {
     @Option(names = "--porcupine", negatable = true, defaultValue = "true", fallbackValue = "true", description = "Whether to build and measure Porcupine as well, which takes Go (default: yes).")
     private boolean porcupine;
 
-    @Option(names = "--logs", paramLabel = "DIR", description = "Recorded histories, in jepsen-etcd and kv (default: those of this checkout).")
+    @Option(names = "--logs", paramLabel = "DIR", description = "Also measure recorded histories: Jepsen logs of a register in DIR, DIR/jepsen or DIR/jepsen-etcd, and DIR/kv, as in Porcupine's test_data.")
     private @Nullable Path logs;
 
     @Option(names = "--seed", defaultValue = "1", paramLabel = "N", description = "Decides the histories (default: ${DEFAULT-VALUE}).")
@@ -57,12 +53,8 @@ final class BenchCheckerCommand extends Subcommand {
         if (!values.stream().allMatch(n -> n >= 0)) throw new ScenarioException("--values must be 0 or more");
         if (!indefinite.stream().allMatch(percent -> percent >= 0 && percent < 100)) throw new ScenarioException("--indefinite must be from 0 to below 100");
         List<Double> fractions = indefinite.stream().map(percent -> percent / 100).toList();
-        var plan = new LinearBench.Plan(operations, clients, fractions, keys, values, histories, Overrides.duration(limit), recorded(), Overrides.duration(warmUp), seed);
+        var plan = new LinearBench.Plan(operations, clients, fractions, keys, values, histories, Overrides.duration(limit), logs, Overrides.duration(warmUp), seed);
         boolean right = new LinearBench(plan, porcupine, terminal()::println).run();
         return right ? 0 : Main.HARNESS_FAILED;
-    }
-
-    private Path recorded() {
-        return Objects.requireNonNullElseGet(logs, () -> Path.of(System.getProperty(Launcher.HOME_PROPERTY, ".")).resolve(RECORDED));
     }
 }

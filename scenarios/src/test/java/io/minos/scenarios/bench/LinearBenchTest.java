@@ -1,6 +1,7 @@
 package io.minos.scenarios.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minos.checker.linear.sample.Shape;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,12 +37,23 @@ class LinearBenchTest {
         assertThat(lines).anyMatch(line -> line.contains("WRONG: a.log is INVALID and was judged VALID"));
     }
 
+    @Test
+    void recorded_histories_are_optional_but_a_directory_without_any_is_refused() throws Exception {
+        assertThat(new LinearBench(plan(null), false, lines::add).run()).isTrue();
+        assertThat(lines.get(0)).startsWith("operations clients");
+        assertThatThrownBy(() -> new LinearBench(plan(logs), false, lines::add).run()).hasMessageContaining("has no recorded histories");
+    }
+
+    private static LinearBench.Plan plan(@Nullable Path logs) {
+        return new LinearBench.Plan(List.of(200), List.of(3), List.of(0.0), List.of(1), List.of(3, Shape.UNIQUE), 2, Duration.ofSeconds(20), logs, Duration.ZERO, 1);
+    }
+
     private boolean bench(String verdict) throws IOException, InterruptedException {
         Files.createDirectories(logs.resolve("kv"));
         Files.createDirectories(logs.resolve("jepsen-etcd"));
         Files.writeString(logs.resolve("kv/c-ok.txt"), KV);
         Files.writeString(logs.resolve("jepsen-etcd/a.log"), VALID);
         Files.writeString(logs.resolve("jepsen-etcd/verdicts.tsv"), "a.log\t" + verdict + "\n");
-        return new LinearBench(new LinearBench.Plan(List.of(200), List.of(3), List.of(0.0), List.of(1), List.of(3, Shape.UNIQUE), 2, Duration.ofSeconds(20), logs, Duration.ZERO, 1), false, lines::add).run();
+        return new LinearBench(plan(logs), false, lines::add).run();
     }
 }
