@@ -27,7 +27,10 @@ public sealed interface Action extends Value
 
     /** A component that only an answer has. */
     @Retention(RetentionPolicy.RUNTIME)
-    @interface Answer {}
+    @interface Answer {
+        /** Whether an {@code ok} without it is a damaged history. A new component is optional: older histories lack it. */
+        boolean required() default false;
+    }
 
     /** A component that is left out unless it is true. */
     @Retention(RetentionPolicy.RUNTIME)
@@ -54,7 +57,7 @@ public sealed interface Action extends Value
     }
 
     @Name(F.READ)
-    record Read(String key, @Flag boolean serializable, @Answer @Name("kv") @Nullable Seen seen) implements OfKey {}
+    record Read(String key, @Flag boolean serializable, @Answer(required = true) @Name("kv") @Nullable Seen seen) implements OfKey {}
 
     /** An element of a set ({@code add}) is a key of its own, written once. */
     @Name({F.WRITE, F.ADD})
@@ -80,7 +83,7 @@ public sealed interface Action extends Value
      * @param seen what was there, when it did not succeed
      */
     @Name(F.CAS)
-    record Cas(String key, @Nullable String expect, String value, @Answer @Nullable Boolean succeeded, @Answer @Name("kv") @Nullable Seen seen) implements OfKey {
+    record Cas(String key, @Nullable String expect, String value, @Answer(required = true) @Nullable Boolean succeeded, @Answer @Name("kv") @Nullable Seen seen) implements OfKey {
         @Override
         public String says() {
             String words = "cas " + key + " " + (expect == null ? "missing" : expect) + "→" + value;
@@ -114,7 +117,7 @@ public sealed interface Action extends Value
 
     /** Every key that begins with {@code prefix}, without a limit: {@code members} asks for a whole set, {@code final-read} asks each node after the heal. */
     @Name({F.RANGE, F.MEMBERS, F.FINAL_READ})
-    record Range(String prefix, @Flag boolean serializable, @Answer @Nullable List<Kv> kvs, @Answer long count) implements Action {
+    record Range(String prefix, @Flag boolean serializable, @Answer(required = true) @Nullable List<Kv> kvs, @Answer(required = true) long count) implements Action {
         public Range(String prefix, boolean serializable) {
             this(prefix, serializable, null, 0);
         }
@@ -143,7 +146,7 @@ public sealed interface Action extends Value
 
     /** The key as it was at an old revision; that of the answer's header is the newest. */
     @Name(F.READ_AT)
-    record ReadAt(String key, long revision, @Flag boolean serializable, @Answer @Name("kv") @Nullable Seen seen) implements Action {
+    record ReadAt(String key, long revision, @Flag boolean serializable, @Answer(required = true) @Name("kv") @Nullable Seen seen) implements Action {
         @Override
         public String says() {
             return "read " + key + " at revision " + revision + (serializable ? " (serializable)" : "") + (seen == null ? "" : " → " + seen);
@@ -162,7 +165,7 @@ public sealed interface Action extends Value
         }
 
         @Name(F.MEMBER_LIST)
-        record MemberList(@Answer @Nullable List<Member> members) implements Administration {
+        record MemberList(@Answer(required = true) @Nullable List<Member> members) implements Administration {
             public MemberList {
                 members = members == null ? null : List.copyOf(members);
             }
@@ -180,7 +183,7 @@ public sealed interface Action extends Value
 
         /** @param id of the new member, as the answer tells it */
         @Name(F.MEMBER_ADD)
-        record MemberAdd(boolean learner, @Answer @Nullable String id) implements Administration {
+        record MemberAdd(boolean learner, @Answer(required = true) @Nullable String id) implements Administration {
             @Override
             public String says() {
                 return "add a " + (learner ? "learner" : "voter") + (id == null ? "" : " → " + id);
@@ -205,7 +208,7 @@ public sealed interface Action extends Value
         }
 
         @Name(F.ALARMS)
-        record Alarms(@Answer @Nullable List<Alarm> alarms) implements Administration {
+        record Alarms(@Answer(required = true) @Nullable List<Alarm> alarms) implements Administration {
             public Alarms {
                 alarms = alarms == null ? null : List.copyOf(alarms);
             }
@@ -242,7 +245,7 @@ public sealed interface Action extends Value
 
         /** The ids of those that are granted, in hex. */
         @Name(F.LEASES)
-        record Leases(@Answer @Name("leases") @Nullable List<String> ids) implements Administration {
+        record Leases(@Answer(required = true) @Name("leases") @Nullable List<String> ids) implements Administration {
             public Leases {
                 ids = ids == null ? null : List.copyOf(ids);
             }

@@ -3,6 +3,7 @@ package io.minos.checker.history;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,6 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /** What a client asked or was told, from its JSON, as the action's {@link Form} has it. For one thread. */
 final class ActionParser {
+    private static final int ELEMENTS_MAX = 1_000_000;
+    private static final String OPS = "ops";
+    private static final String EVENT_KV = "events.kv";
+
     /** As last read, by key. Most of what answers show was shown before: it is kept once, and its strings are hashed once. */
     private final Map<String, Kv> newest = new HashMap<>();
 
@@ -25,12 +30,13 @@ final class ActionParser {
         return form == null ? null : (Action) record(json, form, ok, false);
     }
 
-    /** @throws IOException with what is missing */
+    /** @throws MalformedEvent if a field is missing or of the wrong type */
     Action parse(JsonNode whole, String f, boolean ok) throws IOException {
         Form form = Form.named(f);
         if (form == null) return new Action.Other(whole);
-        try (JsonParser json = whole.traverse()) {
+        try (JsonParser json = (whole.isMissingNode() ? JsonNodeFactory.instance.objectNode() : whole).traverse()) {
             json.nextToken();
+            FieldTypes.requireObject(json, "value");
             return (Action) record(json, form, ok, true);
         }
     }
@@ -39,91 +45,80 @@ final class ActionParser {
     private @Nullable Object record(JsonParser json, Form form, boolean ok, boolean whole) throws IOException {
         Form.Part[] parts = form.parts();
         Object[] values = new Object[parts.length];
-        for (String field = first(json); field != null; field = json.nextFieldName()) {
+        int present = 0;
+        for (String field = json.nextFieldName(); field != null; field = json.nextFieldName()) {
             int place = form.place(field);
-            JsonToken token = json.nextToken();
-            if (place >= 0 && !whole && !isUsual(token, parts[place])) return null;
-            if (place >= 0 && (ok || !parts[place].answer())) values[place] = value(json, token, parts[place], ok);
+            json.nextToken();
+            if (place >= 0 && (ok || !parts[place].answer())) values[place] = value(json, parts[place], ok);
+            if (place >= 0) present |= 1 << place;
             json.skipChildren();
         }
         for (int i = 0; i < parts.length; i++) {
             if (values[i] != null) continue;
-            if (!whole && parts[i].asked()) return null;
+            boolean repeated = parts[i].answer() || parts[i].flag() || (present & 1 << i) != 0;
+            if (!whole && !repeated) return null;
             values[i] = unsaid(parts[i], ok);
         }
         return form.make(values);
     }
 
-    /** A list that an answer leaves out is empty, but keys must be shown to be judged. */
     private static @Nullable Object unsaid(Form.Part part, boolean ok) throws IOException {
-        boolean list = ok && part.answer() && part.element() != null;
-        if (part.asked() && part.nothing() == null || list && part.element() == Kv.class) throw missing(part.field());
-        return list ? List.of() : part.nothing();
+        if (part.asked() || ok && part.requiredAnswer()) throw MalformedEvent.missing(part.field());
+        return part.nothing();
     }
 
-    /** Whether it is as this program writes it; {@link #value} takes others for what they say. */
-    private static boolean isUsual(JsonToken token, Form.Part part) {
+    private @Nullable Object value(JsonParser json, Form.Part part, boolean ok) throws IOException {
         Class<?> type = part.type();
-        return switch (token) {
-            case VALUE_STRING -> type == String.class;
-            case VALUE_NUMBER_INT -> type == long.class || type == Long.class;
-            case VALUE_TRUE, VALUE_FALSE -> type == boolean.class || type == Boolean.class;
-            case VALUE_NULL -> type == Seen.class || part.nullable() && !part.answer();
-            case START_OBJECT -> type == Seen.class;
-            case START_ARRAY -> type == List.class;
-            default -> false;
-        };
+        String field = part.field();
+        if (json.currentToken() == JsonToken.VALUE_NULL) return type == Seen.class ? Seen.MISSING : null;
+        if (type == Seen.class) return new Seen(kv(json, field));
+        if (type == String.class) return FieldTypes.string(json, field);
+        if (type == long.class || type == Long.class) return FieldTypes.integer(json, field);
+        return type == List.class ? list(json, field, part.element(), ok) : (Object) FieldTypes.bool(json, field);
     }
 
-    private @Nullable Object value(JsonParser json, JsonToken token, Form.Part part, boolean ok) throws IOException {
-        Class<?> type = part.type();
-        if (type == Seen.class) return token == JsonToken.VALUE_NULL ? Seen.MISSING : new Seen(kv(json));
-        if (token == JsonToken.VALUE_NULL) return null;
-        if (type == String.class) return json.getValueAsString("");
-        if (type == long.class || type == Long.class) return json.getValueAsLong();
-        return type == List.class ? list(json, part.element(), ok) : (Object) json.getValueAsBoolean();
-    }
-
-    private @Nullable List<Object> list(JsonParser json, Class<?> element, boolean ok) throws IOException {
-        if (json.currentToken() != JsonToken.START_ARRAY) return null;
+    private List<Object> list(JsonParser json, String field, Class<?> element, boolean ok) throws IOException {
+        FieldTypes.requireList(json, field);
         List<Object> all = new ArrayList<>();
         while (json.nextToken() != JsonToken.END_ARRAY) {
-            all.add(element == Kv.class ? kv(json) : element == Action.Micro.class ? micro(json, ok) : element == String.class ? json.getValueAsString("") : record(json, Form.of(element), ok, true));
+            if (all.size() == ELEMENTS_MAX) throw new MalformedEvent("\"" + field + "\" has more than a million elements");
+            all.add(element(json, field, element, ok));
         }
         return all;
     }
 
-    /** @throws IOException with what is missing */
-    Kv kv(JsonNode node) throws IOException {
-        try (JsonParser json = node.traverse()) {
-            json.nextToken();
-            return kv(json);
-        }
+    private Object element(JsonParser json, String field, Class<?> type, boolean ok) throws IOException {
+        if (type == Kv.class) return kv(json, field);
+        if (type == Action.Micro.class) return micro(json, ok);
+        if (type == String.class) return FieldTypes.string(json, field);
+        FieldTypes.requireObject(json, field);
+        return record(json, Form.of(type), ok, true);
     }
 
     /** By hand: most of a history is this. */
-    private Kv kv(JsonParser json) throws IOException {
+    private Kv kv(JsonParser json, String name) throws IOException {
+        FieldTypes.requireObject(json, name);
         String key = null;
-        String value = "";
+        String value = null;
         long create = 0;
         long mod = 0;
         long version = 0;
         long lease = 0;
-        for (String field = first(json); field != null; field = json.nextFieldName()) {
+        for (String field = json.nextFieldName(); field != null; field = json.nextFieldName()) {
             json.nextToken();
             switch (field) {
-                case "key" -> key = json.getValueAsString();
-                case "value" -> value = json.getValueAsString("");
-                case "create" -> create = json.getValueAsLong();
-                case "mod" -> mod = json.getValueAsLong();
-                case "version" -> version = json.getValueAsLong();
-                case "lease" -> lease = json.getValueAsLong();
-                default -> { }
+                case "key" -> key = FieldTypes.string(json, field);
+                case "value" -> value = FieldTypes.stringOrNull(json, field);
+                case "create" -> create = FieldTypes.integerOrZero(json, field);
+                case "mod" -> mod = FieldTypes.integerOrZero(json, field);
+                case "version" -> version = FieldTypes.integerOrZero(json, field);
+                case "lease" -> lease = FieldTypes.integerOrZero(json, field);
+                default -> json.skipChildren();
             }
-            json.skipChildren();
         }
-        if (key == null) throw missing("key");
-        Kv kv = new Kv(key, value, create, mod, version, lease);
+        // The kv of a delete event has no value.
+        if (key == null || value == null && !name.equals(EVENT_KV)) throw new MalformedEvent("\"" + name + "\" has no \"" + (key == null ? "key" : "value") + "\"");
+        Kv kv = new Kv(key, value == null ? "" : value, create, mod, version, lease);
         Kv before = newest.get(key);
         if (kv.equals(before)) return before;
         newest.put(key, kv);
@@ -132,30 +127,78 @@ final class ActionParser {
 
     /** {@code ["r",key,value,mod]}, the last of which may be left out, {@code ["w",key,value]}, {@code ["d",key,null]}. */
     private static Action.Micro micro(JsonParser json, boolean ok) throws IOException {
-        if (json.currentToken() != JsonToken.START_ARRAY) throw new IOException("\"ops\" has " + json.getText());
+        FieldTypes.requireList(json, OPS);
         String[] words = new String[3];
         long mod = 0;
-        for (int i = 0; json.nextToken() != JsonToken.END_ARRAY; i++) {
-            if (i < words.length) words[i] = json.getValueAsString();
-            else mod = json.getValueAsLong();
-            json.skipChildren();
+        int length = 0;
+        for (; json.nextToken() != JsonToken.END_ARRAY; length++) {
+            if (length < words.length) words[length] = FieldTypes.stringOrNull(json, OPS);
+            else if (length == words.length) mod = FieldTypes.integerOrZero(json, "mod");
+            else json.skipChildren();
         }
-        String key = words[1] == null ? "" : words[1];
+        String key = words[1];
         String value = words[2];
-        return switch (words[0] == null ? "" : words[0]) {
-            case "r" -> new Action.Micro.Read(key, !ok ? null : value == null ? Seen.MISSING : new Seen(new Kv(key, value, 0, mod, 0, 0)));
-            case "w" -> new Action.Micro.Write(key, value == null ? "" : value);
-            case "d" -> new Action.Micro.Delete(key);
-            default -> throw new IOException("\"ops\" has \"" + words[0] + "\"");
-        };
+        if (key != null && "d".equals(words[0])) return new Action.Micro.Delete(key);
+        if (key != null && "w".equals(words[0]) && value != null) return new Action.Micro.Write(key, value);
+        if (key != null && "r".equals(words[0]) && (!ok || length >= words.length)) {
+            return new Action.Micro.Read(key, !ok ? null : value == null ? Seen.MISSING : new Seen(new Kv(key, value, 0, mod, 0, 0)));
+        }
+        throw new MalformedEvent("each of \"ops\" must be [\"r\",key,value or null], [\"w\",key,value] or [\"d\",key,null]");
     }
 
-    /** The object's first field; null: it has none, or is no object. */
-    private static @Nullable String first(JsonParser json) throws IOException {
-        return json.currentToken() == JsonToken.START_OBJECT ? json.nextFieldName() : null;
+    /** @throws MalformedEvent if a field is missing or of the wrong type */
+    WatchStream.Message message(JsonNode value) throws IOException {
+        String watch = "";
+        String cancelReason = "";
+        long revision = 0;
+        long compactRevision = 0;
+        boolean created = false;
+        boolean canceled = false;
+        boolean progress = false;
+        List<WatchStream.WatchEvent> events = new ArrayList<>();
+        try (JsonParser json = value.traverse()) {
+            json.nextToken();
+            for (String field = json.nextFieldName(); field != null; field = json.nextFieldName()) {
+                if (json.nextToken() == JsonToken.VALUE_NULL) continue;
+                switch (field) {
+                    case "watch" -> watch = FieldTypes.string(json, field);
+                    case "cancelReason" -> cancelReason = FieldTypes.string(json, field);
+                    case "revision" -> revision = FieldTypes.integer(json, field);
+                    case "compactRevision" -> compactRevision = FieldTypes.integer(json, field);
+                    case "created" -> created = FieldTypes.bool(json, field);
+                    case "canceled" -> canceled = FieldTypes.bool(json, field);
+                    case "progress" -> progress = FieldTypes.bool(json, field);
+                    case "events" -> {
+                        FieldTypes.requireList(json, field);
+                        while (json.nextToken() != JsonToken.END_ARRAY) events.add(watchEvent(json));
+                    }
+                    default -> json.skipChildren();
+                }
+            }
+        }
+        if (!value.hasNonNull("events") && !created && !canceled && !progress) throw MalformedEvent.missing("events");
+        if (!value.hasNonNull("revision") && !canceled) throw MalformedEvent.missing("revision");
+        return new WatchStream.Message(watch, revision, created, canceled, compactRevision, cancelReason, progress, events);
     }
 
-    private static IOException missing(String field) {
-        return new IOException("no \"" + field + "\"");
+    private WatchStream.WatchEvent watchEvent(JsonParser json) throws IOException {
+        FieldTypes.requireObject(json, "events");
+        String type = null;
+        Kv kv = null;
+        Kv prev = null;
+        for (String field = json.nextFieldName(); field != null; field = json.nextFieldName()) {
+            if (json.nextToken() == JsonToken.VALUE_NULL) continue;
+            switch (field) {
+                case "type" -> {
+                    type = json.getText();
+                    if (!type.equals("put") && !type.equals("delete")) throw FieldTypes.mismatch(json, field, "put or delete");
+                }
+                case "kv" -> kv = kv(json, EVENT_KV);
+                case "prev" -> prev = kv(json, field);
+                default -> json.skipChildren();
+            }
+        }
+        if (type == null || kv == null) throw MalformedEvent.missing(type == null ? "type" : "kv");
+        return new WatchStream.WatchEvent(type.equals("delete"), kv, prev);
     }
 }

@@ -80,6 +80,8 @@ public final class F {
     public static final String PHASE = "phase";
     public static final String LEADER = "leader";
     public static final String NODE_STATE = "node-state";
+    /** {@code {"node","state":"restarted|snapshot-installed"}}: what a simulator saw and a real node logs. No check reads it. */
+    public static final String NODE_EVENT = "node-event";
     public static final String PROBE = "probe";
     public static final String FAIL_FAST = "fail-fast";
     public static final String ABORT = "abort";

@@ -30,6 +30,11 @@ final class Form {
                     type == long.class ? (Object) 0L : type == boolean.class ? false : null, component.getAccessor());
         }
 
+        /** Whether an {@code ok} always has it, and an invocation never. */
+        boolean requiredAnswer() {
+            return answer && accessor.getAnnotation(Action.Answer.class).required();
+        }
+
         /** Whether an invocation always has it. */
         boolean asked() {
             return !answer && !flag && !nullable;

@@ -28,7 +28,7 @@ public final class GrowingHistory {
             while (lines.next() && lines.whole()) {
                 Event event = parser.parse(lines.buffer(), lines.from(), lines.length());
                 if (readBytes == 0) {
-                    HistoryReader.checkVersion(file, 1, event);
+                    EventLines.checkVersion(file, 1, event);
                 }
                 readBytes += lines.length() + 1;
                 consumer.accept(event);

@@ -1,13 +1,9 @@
 package io.minos.checker.history;
 
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads history files, line by line; see docs/histories.md. */
 public final class HistoryReader {
+    /** The fact of a run whose history ends in the middle of a line: the number of that line, which was dropped. */
+    public static final String CUT_OFF_LINE = "cutOffLine";
+
     private HistoryReader() {}
 
     /**
@@ -29,14 +28,12 @@ public final class HistoryReader {
     public record Summary(long events, @Nullable String tornLine) {}
 
     /**
-     * The whole file as a history.
+     * The whole file as a history. If its last line was cut off, its run event gets the fact {@value #CUT_OFF_LINE}.
      *
      * @throws HarnessFailure if it cannot be read, is no history, or breaks the harness's rules; one line, with the line number
      */
     public static History read(Path file) {
-        List<Event> events = new ArrayList<>();
-        forEach(file, events::add);
-        return History.of(events);
+        return opened(file, stream -> history(file, stream, Runtime.getRuntime().maxMemory()));
     }
 
     /**
@@ -46,69 +43,62 @@ public final class HistoryReader {
      * @throws HarnessFailure as {@link #read(Path)}
      */
     public static History read(Path file, InputStream stream) {
-        List<Event> events = new ArrayList<>();
         try (stream) {
-            forEach(file, stream, events::add);
+            return history(file, stream, Runtime.getRuntime().maxMemory());
         } catch (IOException e) {
-            throw new HarnessFailure("The history " + file + " cannot be read: " + e.getMessage(), e);
+            throw unreadable(file, e);
         }
-        return History.of(events);
+    }
+
+    static History history(Path file, InputStream stream, long heapBytes) throws IOException {
+        EventLines lines = new EventLines(file, stream);
+        List<Event> events = new ArrayList<>();
+        Summary summary = lines.forEach(event -> {
+            events.add(event);
+            lines.requireRoom(heapBytes);
+        });
+        if (summary.tornLine() != null && events.get(0).value() instanceof ObjectNode run) run.put(CUT_OFF_LINE, lines.number());
+        try {
+            return History.of(events);
+        } catch (HarnessFailure e) {
+            throw lines.located(e);
+        }
     }
 
     /** What a history's first event says of the run, as far as there is one; nothing else is read. */
     public static Optional<JsonNode> run(Path file) {
         try (InputStream stream = SavedText.open(file)) {
-            Lines lines = new Lines(stream);
-            while (lines.next()) if (lines.first() == '{') return Optional.ofNullable(new LineParser().parse(lines.buffer(), lines.from(), lines.length()).value());
-        } catch (IOException e) {
-            // whoever reads on is told
+            return new EventLines(file, stream).first().map(Event::value);
+        } catch (IOException | HarnessFailure e) {
+            return Optional.empty(); // whoever reads on is told
         }
-        return Optional.empty();
     }
 
     /**
      * Gives each event on, in order, without keeping any.
      *
-     * @throws HarnessFailure as {@link #read}, except for the rules between events, which are not looked at
+     * @throws HarnessFailure as {@link #read}, except for the rules of invocations and completions, which are not looked at
      */
     public static Summary forEach(Path file, Consumer<Event> consumer) {
+        return opened(file, stream -> new EventLines(file, stream).forEach(consumer));
+    }
+
+    private interface Reading<T> {
+        T from(InputStream stream) throws IOException;
+    }
+
+    private static <T> T opened(Path file, Reading<T> reading) {
         try (InputStream stream = SavedText.open(file)) {
-            return forEach(file, stream, consumer);
+            return reading.from(stream);
         } catch (NoSuchFileException e) {
             throw new HarnessFailure("There is no history " + file + ".", e);
         } catch (IOException e) {
-            throw new HarnessFailure("The history " + file + " cannot be read: " + e.getMessage(), e);
+            throw unreadable(file, e);
         }
     }
 
-    private static Summary forEach(Path file, InputStream stream, Consumer<Event> consumer) throws IOException {
-        LineParser parser = new LineParser();
-        Lines lines = new Lines(stream);
-        long events = 0;
-        boolean titled = false;
-        while (lines.next()) {
-            int first = lines.first();
-            boolean title = first != 0 && first != '{' && events == 0;
-            titled |= title;
-            if (first == 0 || title) continue;
-            try {
-                Event event = parser.parse(lines.buffer(), lines.from(), lines.length());
-                if (events++ == 0) checkVersion(file, lines.number(), event);
-                consumer.accept(event);
-            } catch (JsonProcessingException | CharacterCodingException e) {
-                if (lines.last() && events > 0) return new Summary(events, lines.text());
-                throw new HarnessFailure(file + " line " + lines.number() + " is no event of a history: " + why(e), e);
-            }
-        }
-        if (titled && events == 0) throw new HarnessFailure(file + " line 1 is no event of a history, and no other line is.");
-        return new Summary(events, null);
-    }
-
-    private static String why(IOException e) {
-        if (e instanceof CharacterCodingException) return "it is neither UTF-8 nor UTF-16";
-        if (e instanceof StreamConstraintsException) return "it is nested too deep, or a value in it is too long";
-        JsonLocation place = ((JsonProcessingException) e).getLocation();
-        return e instanceof MismatchedInputException ? "a field is missing, or of another kind than it should be" : "it is broken" + (place == null ? "" : " at character " + place.getColumnNr());
+    private static HarnessFailure unreadable(Path file, IOException e) {
+        return new HarnessFailure("The history " + file + " cannot be read: " + e.getMessage(), e);
     }
 
     /** What a history has besides operations. */
@@ -126,11 +116,5 @@ public final class HistoryReader {
             pairing.end();
             return new Rest(pairing.notes(), pairing.watches(), summary);
         }
-    }
-
-    static void checkVersion(Path file, long line, Event first) {
-        int version = first.value() == null ? 0 : first.value().path(HistoryFormat.VERSION_FIELD).asInt();
-        if (!first.f().equals(F.RUN) || version == 0) throw new HarnessFailure(file + " is no history: line " + line + ", its first, is not a run event with a " + HistoryFormat.VERSION_FIELD + ".");
-        if (version > HistoryFormat.VERSION) throw new HarnessFailure(file + " has history format " + version + "; this Minos reads up to " + HistoryFormat.VERSION + ".");
     }
 }

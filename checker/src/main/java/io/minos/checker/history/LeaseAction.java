@@ -21,7 +21,7 @@ public sealed interface LeaseAction extends Action {
 
     /** @param ttl seconds the lease lives on; 0: it is gone; null until it is answered */
     @Name(F.LEASE_KEEP_ALIVE)
-    record KeepAlive(long lease, @Answer @Nullable Long ttl) implements LeaseAction {
+    record KeepAlive(long lease, @Answer(required = true) @Nullable Long ttl) implements LeaseAction {
         @Override
         public String says() {
             return "keep lease " + lease + " alive" + (ttl == null ? "" : ttl == 0 ? " → it is gone" : " → " + ttl + " s");

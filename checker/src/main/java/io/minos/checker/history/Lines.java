@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** A file's lines as bytes: a torn one may end inside a character. */
+/** A file's lines as bytes: a torn one may end inside a character. LF, CR LF and CR alone each end a line. */
 public final class Lines {
     private static final int FIRST_ROOM = 1 << 18;
     /** In bytes. More than any event takes; a file without line ends must not fill the memory. */
@@ -35,12 +35,6 @@ public final class Lines {
         return true;
     }
 
-    /** Whether no line follows this one. */
-    boolean last() throws IOException {
-        if (next < filled) return false;
-        return ended || !fill();
-    }
-
     /** Whether the line's end is there: a file that grows may have a part of its last line. */
     boolean whole() {
         return next > to;
@@ -49,16 +43,18 @@ public final class Lines {
     private int endOfLine() throws IOException {
         int looked = from;
         while (true) {
-            for (; looked < filled; looked++) if (buffer[looked] == '\n') return looked;
-            if (ended) return -1;
+            while (looked < filled && buffer[looked] != '\n' && buffer[looked] != '\r') looked++;
+            if (looked < filled && buffer[looked] == '\n') return looked;
+            if (looked + 1 < filled) return buffer[looked + 1] == '\n' ? looked + 1 : looked;
+            if (ended) return looked < filled ? looked : -1;
             int before = from;
-            if (!fill()) return -1;
+            fill();
             looked -= before - from;
         }
     }
 
-    /** Reads on; what was before the line is gone then. @return false: the file has ended */
-    private boolean fill() throws IOException {
+    /** Reads on; what was before the line is gone then. */
+    private void fill() throws IOException {
         if (from > 0) {
             System.arraycopy(buffer, from, buffer, 0, filled - from);
             filled -= from;
@@ -73,7 +69,6 @@ public final class Lines {
         int read = in.read(buffer, filled, buffer.length - filled);
         if (read < 0) ended = true;
         else filled += read;
-        return read >= 0;
     }
 
     /** Of this line, from 1. */

@@ -15,7 +15,8 @@ public sealed interface LockAction extends Action {
      * @param owner the oldest key under the lock's prefix; null until it is answered
      */
     @Name(F.LOCK_TRY)
-    record Try(String lock, String key, long lease, @Answer boolean entered, @Answer long create, @Answer @Nullable Seen owner) implements LockAction {
+    record Try(String lock, String key, long lease, @Answer(required = true) boolean entered, @Answer(required = true) long create,
+            @Answer(required = true) @Nullable Seen owner) implements LockAction {
         public Try(String lock, String key, long lease) {
             this(lock, key, lease, false, 0, null);
         }
@@ -33,7 +34,7 @@ public sealed interface LockAction extends Action {
 
     /** Deletes the contender's key. */
     @Name(F.LOCK_RELEASE)
-    record Release(String key, @Answer @Nullable Long deleted) implements LockAction {
+    record Release(String key, @Answer(required = true) @Nullable Long deleted) implements LockAction {
         @Override
         public String says() {
             return "release " + key + (deleted == null ? "" : " → " + deleted + " deleted");
@@ -46,7 +47,7 @@ public sealed interface LockAction extends Action {
      * @param holder the owner's key
      */
     @Name(F.GUARDED_READ)
-    record GuardedRead(String key, String holder, @Answer @Name("kv") @Nullable Seen seen) implements LockAction {
+    record GuardedRead(String key, String holder, @Answer(required = true) @Name("kv") @Nullable Seen seen) implements LockAction {
         @Override
         public String says() {
             return "read " + key + " as " + holder + (seen == null ? "" : " → " + seen);
@@ -63,7 +64,8 @@ public sealed interface LockAction extends Action {
      * @param prev what was there before, when it succeeded
      */
     @Name(F.GUARDED_WRITE)
-    record GuardedWrite(String key, String value, String holder, long create, boolean fenced, @Answer @Nullable Boolean succeeded, @Answer @Nullable Seen prev) implements LockAction {
+    record GuardedWrite(String key, String value, String holder, long create, boolean fenced, @Answer(required = true) @Nullable Boolean succeeded,
+            @Answer @Nullable Seen prev) implements LockAction {
         @Override
         public String says() {
             String words = "write " + key + "=" + value + " as " + holder + (fenced ? ", fenced by " + create : ", unfenced");

@@ -109,6 +109,6 @@ final class Pairing {
     }
 
     private static HarnessFailure broken(Event event, String why) {
-        return new HarnessFailure("The history breaks its own rules at event #" + event.index() + " (" + event.f() + "): " + why + ".");
+        return HarnessFailure.at(event, "The history breaks its own rules at event #" + event.index() + " (" + event.f() + "): " + why + ".");
     }
 }

@@ -5,9 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Iterator;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What the events of one history say, typed: as {@link F} describes it where it is JSON. For one thread. */
@@ -16,14 +14,21 @@ public final class Values {
 
     /** @param completion the ok completion, whose value adds the answers to the arguments; null when there is none */
     public Action action(Event invocation, @Nullable Event completion) {
+        Action asked = invocation.said() instanceof Action typed ? typed : parsed(invocation, whole(invocation.value(), null), false);
+        if (completion == null) return asked;
         // An answer repeats the arguments, as a rule: then it is the whole.
-        if (completion != null && completion.said() instanceof Action answered) return answered;
-        if (completion == null && invocation.said() instanceof Action asked) return asked;
-        JsonNode value = whole(invocation.value(), completion == null ? null : completion.value());
+        if (completion.said() instanceof Action answered && answered.serializable() == asked.serializable()) return answered;
+        JsonNode answers = completion.value();
+        // The invocation's reads would pass for reads of missing keys.
+        if (asked instanceof Action.Txn txn && txn.reads() && (answers == null || !answers.has("ops"))) throw misshapen(completion, MalformedEvent.missing("ops"));
+        return parsed(completion, whole(invocation.value(), answers), true);
+    }
+
+    private Action parsed(Event event, JsonNode value, boolean ok) {
         try {
-            return parser.parse(value, invocation.f(), completion != null);
+            return parser.parse(value, event.f(), ok);
         } catch (IOException e) {
-            throw misshapen(invocation, e);
+            throw misshapen(event, e);
         }
     }
 
@@ -50,21 +55,14 @@ public final class Values {
     /** @param event of f {@code watch-response} */
     public WatchStream.Message message(Event event) {
         if (event.said() instanceof WatchStream.Message typed) return typed;
-        JsonNode value = event.value() == null ? MissingNode.getInstance() : event.value();
-        List<WatchStream.WatchEvent> events = new ArrayList<>();
         try {
-            for (JsonNode one : value.path("events")) {
-                JsonNode prev = one.path("prev");
-                events.add(new WatchStream.WatchEvent(one.path("type").asText().equals("delete"), parser.kv(one.path("kv")), prev.isObject() ? parser.kv(prev) : null));
-            }
+            return parser.message(event.value() == null ? MissingNode.getInstance() : event.value());
         } catch (IOException e) {
             throw misshapen(event, e);
         }
-        return new WatchStream.Message(value.path("watch").asText(), value.path("revision").asLong(), value.path("created").asBoolean(), value.path("canceled").asBoolean(),
-                value.path("compactRevision").asLong(), value.path("cancelReason").asText(), value.path("progress").asBoolean(), events);
     }
 
     private static HarnessFailure misshapen(Event event, IOException why) {
-        return new HarnessFailure("Event #" + event.index() + " (" + event.f() + ") has a value of the wrong shape: " + why.getMessage() + ".", why);
+        return HarnessFailure.at(event, "Event #" + event.index() + " (" + event.f() + ") has a value of the wrong shape: " + why.getMessage() + ".");
     }
 }

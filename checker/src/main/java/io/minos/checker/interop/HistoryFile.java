@@ -1,6 +1,5 @@
 package io.minos.checker.interop;
 
-import io.minos.checker.history.Event;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
@@ -15,7 +14,6 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -83,9 +81,9 @@ public final class HistoryFile {
     }
 
     private static Recording own(Path file) {
-        List<Event> events = new ArrayList<>();
-        boolean torn = HistoryReader.forEach(file, events::add).tornLine() != null;
-        return new Recording(file.toString(), Format.MINOS, MinosHistory.read(History.of(events)), torn ? List.of("its last line is cut off and left out") : List.of());
+        History history = HistoryReader.read(file);
+        boolean torn = history.run().has(HistoryReader.CUT_OFF_LINE);
+        return new Recording(file.toString(), Format.MINOS, MinosHistory.read(history), torn ? List.of("its last line is cut off and left out") : List.of());
     }
 
     /** What a person may have written above the history. @return how many lines it took */

@@ -130,7 +130,7 @@ class ClusterChecksTest {
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource(delimiter = ';', textBlock = """
             unknown;   0? w x 1 #no-space
-            unknown;   0? lease-grant 5 #no-space
+            unknown;   0? grant 5 2 #no-space
             unknown;   0? w x 1 #no-space | 9 alarms NOSPACE,a | 1 r x - @2 | 1 del y 1 @3
             valid;     0? w x 1 #no-space | 9 alarms NOSPACE,a | 1 r x - @2 | 1 del y 1 @3 | (9 disarm NOSPACE,a | 2 w x 2 @4 | 9) | 1 w x 3 @5
             accepted;  0? w x 1 #no-space | 9 alarms NOSPACE,a | 1 r x - @2 | 1 del y 1 @3 | 8! disarm NOSPACE,a | 2 w x 2 @4 | 9 disarm NOSPACE,a | 1 w x 3 @5

@@ -41,7 +41,7 @@ class HistoryFileTest {
         try (HistoryWriter writer = HistoryWriter.create(file, run())) {
             recorded.add(writer.record("0", "n1", Event.Type.INVOKE, F.READ, HistoryFormat.MAPPER.createObjectNode().put("key", "é\n\""), null, null));
             recorded.add(writer.record("0", "n1", Event.Type.OK, F.READ, HistoryFormat.MAPPER.createObjectNode().put("key", "é\n\"").putNull("kv"), null, new Event.Facts(5, 2, "8e9e05c52164694d")));
-            recorded.add(writer.record(Event.NEMESIS, null, Event.Type.INFO, F.FAULT_HEAL, (Value) null, null, null));
+            recorded.add(writer.record(Event.NEMESIS, null, Event.Type.INFO, "of-a-later-version", (Value) null, null, null));
         }
         List<Event> read = new ArrayList<>();
         HistoryReader.Summary summary = HistoryReader.forEach(file, read::add);
@@ -120,7 +120,7 @@ class HistoryFileTest {
     @Test
     void a_line_that_is_not_utf_8_is_a_failure_that_names_the_line() throws IOException {
         Path file = sample();
-        Files.write(file, new byte[] {'"', (byte) 0xc3, '"', '\n', '{', '}', '\n'}, StandardOpenOption.APPEND);
+        Files.write(file, new byte[] {'{', '"', (byte) 0xc3, '"', '\n', '{', '}', '\n'}, StandardOpenOption.APPEND);
         fails(file, "line 3 is no event of a history: it is neither UTF-8 nor UTF-16");
     }
 

@@ -66,7 +66,7 @@ class HistoryTest {
     @Test
     void a_value_of_the_wrong_shape_is_said_in_one_line() {
         Event event = new Event(7, 0, "0", "n1", Event.Type.INVOKE, F.WRITE, HistoryFormat.MAPPER.createObjectNode().put("key", "x"), null, null);
-        broken(List.of(event), "Event #7 (write) has a value of the wrong shape: no \"value\".");
+        broken(List.of(event), "Event #7 (write) has a value of the wrong shape: \"value\" is missing.");
     }
 
     private static Event event(long index, long time, String process, Event.Type type) {

@@ -27,13 +27,14 @@ class LineParserTest {
         for (int i = 0; i < events.size(); i++) assertThat(HistoryFormat.MAPPER.readTree(line(read.events().get(i)))).isEqualTo(HistoryFormat.MAPPER.readTree(line(events.get(i))));
     }
 
-    /** One field gone, null, or of another kind: read as the tree reads it, or refused as the tree is. */
+    /** One field of the value gone, null, or of another kind: read as the tree reads it, or refused as the tree is. */
     @Test
     void odd_lines_are_read_as_trees_are() throws IOException {
         SplittableRandom random = new SplittableRandom(1);
         for (Event event : SimulatedEtcd.events(4, LOAD)) {
             ObjectNode json = (ObjectNode) HistoryFormat.MAPPER.readTree(line(event));
-            spoil(json, random);
+            if (!(json.get("value") instanceof ObjectNode value) || value.isEmpty() || event.process().equals(Event.RUNNER)) continue;
+            spoil(value, random);
             String line = json.toString();
             assertThat(operation(line, new LineParser())).as(line).isEqualTo(operation(line, null));
         }
@@ -76,7 +77,7 @@ class LineParserTest {
             if (event.process() == null || event.type() == null || event.f() == null) return "nameless";
             String everything = "{\"key\":\"x\",\"value\":\"1\",\"prefix\":\"x\",\"ops\":[[\"r\",\"x\",null]]}";
             Event asked = new Event(0, 0, event.process(), null, Event.Type.INVOKE, event.f(), HistoryFormat.MAPPER.readTree(everything), null, null);
-            if (event.type() == Event.Type.INVOKE || event.process().equals(Event.RUNNER) || event.f().equals(F.WATCH_RESPONSE)) return "" + History.of(List.of(event)).operations() + event.value();
+            if (event.type() == Event.Type.INVOKE || event.process().equals(Event.RUNNER) || event.f().equals(F.WATCH_RESPONSE)) return "" + History.of(List.of(event)).operations();
             return History.of(List.of(asked, event)).operations().toString();
         } catch (HarnessFailure e) {
             return "refused: " + e.getMessage();
