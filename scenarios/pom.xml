@@ -11,7 +11,7 @@
     <dependency><groupId>io.minos</groupId><artifactId>node-mutants</artifactId></dependency>
     <dependency><groupId>io.minos</groupId><artifactId>nemesis</artifactId></dependency>
     <dependency><groupId>io.minos</groupId><artifactId>reports</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></dependency> <!-- with SnakeYAML, which resolves aliases -->
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-stub</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-protobuf</artifactId></dependency>

@@ -14,7 +14,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 
 /** {@code result.json}. */
 public final class JudgementFile {
-    private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT).disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+    private static final ObjectMapper JSON = new ObjectMapper(BoundedJson.factory()).enable(SerializationFeature.INDENT_OUTPUT).disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     private JudgementFile() {}
 
@@ -33,7 +33,7 @@ public final class JudgementFile {
     /** @throws HarnessFailure one line, if there is no such file, or it is no judgement of a version this Minos reads */
     public static Judgement read(Path file) {
         try {
-            Judgement judgement = JSON.readValue(Files.readString(file), Judgement.class);
+            Judgement judgement = BoundedJson.read(JSON, file, Judgement.class);
             if (judgement.formatVersion() < 1 || judgement.formatVersion() > Judgement.FORMAT_VERSION) {
                 throw new HarnessFailure(file + " has result format " + judgement.formatVersion() + "; this Minos reads 1 to " + Judgement.FORMAT_VERSION + ".");
             }
@@ -44,7 +44,7 @@ public final class JudgementFile {
         } catch (NoSuchFileException e) {
             throw new HarnessFailure("There is no " + file + ".", e);
         } catch (JsonProcessingException e) {
-            throw new HarnessFailure(file + " is no judgement: " + e.getOriginalMessage(), e);
+            throw new HarnessFailure(file + " is no judgement: " + e.getOriginalMessage().lines().findFirst().orElse(""), e);
         } catch (IOException e) {
             throw new HarnessFailure(file + " cannot be read: " + e.getMessage(), e);
         }

@@ -1,6 +1,7 @@
 package io.minos.scenarios.cli;
 
 import io.minos.reports.FileProblem;
+import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.suite.CampaignDirectory;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -18,7 +19,7 @@ final class FailureLog {
         if (failure instanceof StackOverflowError) return "the stack is too small: something is nested very deeply, and MINOS_JAVA_OPTS=-Xss64m may be enough for it";
         if (failure instanceof OutOfMemoryError) return "out of memory: give Java more, as in MINOS_JAVA_OPTS=-Xmx4g";
         if (failure.getCause() != null && failure.getCause().toString().equals(failure.getMessage())) return line(failure.getCause()); // it only wraps
-        return FileProblem.in(failure).orElseGet(() -> firstLine(failure));
+        return Passwords.masked(FileProblem.in(failure).orElseGet(() -> firstLine(failure)));
     }
 
     private static String firstLine(Throwable failure) {
@@ -32,7 +33,7 @@ final class FailureLog {
         failure.printStackTrace(new PrintWriter(text, true));
         try {
             Files.createDirectories(directory);
-            Files.writeString(file, text.toString());
+            Files.writeString(file, Passwords.masked(text.toString()));
             return new IllegalStateException(line(failure) + "; details in " + file, failure);
         } catch (IOException e) {
             file.toFile().delete(); // the disk is full, and what there is of it says nothing

@@ -2,6 +2,7 @@ package io.minos.scenarios.cli;
 
 import io.minos.checker.history.HarnessFailure;
 import io.minos.scenarios.cluster.Version;
+import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -72,7 +73,7 @@ public final class Main implements Runnable {
         CommandLine command = new CommandLine(new Main())
                 .setOut(out)
                 .setErr(PlainText.on(err))
-                .setParameterExceptionHandler((e, given) -> usage(e.getCommandLine(), e.getMessage() + meant(e)))
+                .setParameterExceptionHandler((e, given) -> usage(e.getCommandLine(), complaint(e) + meant(e)))
                 .setExecutionExceptionHandler((e, failing, result) -> failed(e, failing))
                 .setExecutionStrategy(Main::run)
                 .setCaseInsensitiveEnumValuesAllowed(true);
@@ -101,6 +102,18 @@ public final class Main implements Runnable {
         return new CommandLine.RunLast().execute(parsed);
     }
 
+    /** Of words that nothing takes, only the first is named, and without its value: a misspelt option may carry a password. */
+    private static String complaint(CommandLine.ParameterException e) {
+        if (!(e instanceof CommandLine.UnmatchedArgumentException unmatched) || unmatched.getUnmatched().isEmpty()) {
+            return e.getMessage();
+        }
+        String first = unmatched.getUnmatched().get(0);
+        if (first.startsWith("-")) {
+            return "Unknown option: '" + first.split("=", 2)[0] + "'";
+        }
+        return unmatched.getUnmatched().size() == 1 ? e.getMessage() : "Unmatched arguments, from '" + first + "' on";
+    }
+
     /** What there is that is spelt like it. */
     private static String meant(CommandLine.ParameterException e) {
         List<String> suggestions = e instanceof CommandLine.UnmatchedArgumentException unmatched ? unmatched.getSuggestions() : List.of();
@@ -112,7 +125,7 @@ public final class Main implements Runnable {
     }
 
     private static int ended(CommandLine command, String message, int code) {
-        command.getErr().println("minos: " + PlainText.line(message));
+        command.getErr().println("minos: " + PlainText.line(Passwords.masked(message)));
         return code;
     }
 

@@ -29,6 +29,9 @@ public record Endpoints(List<URI> urls) {
      * @throws IllegalArgumentException it is something else; the message goes on where the name of the field or option ends
      */
     public static Endpoints parse(String text) {
+        if (text.contains("@")) {
+            throw new IllegalArgumentException("must be URLs without a user or a password; give those by --user and $ETCDCTL_PASSWORD");
+        }
         List<URI> urls = new ArrayList<>();
         for (String one : text.split(",", -1)) {
             urls.add(parsed(one.strip()));
@@ -40,7 +43,7 @@ public record Endpoints(List<URI> urls) {
         try {
             URI url = URI.create(text.contains("://") ? text : "http://" + text);
             boolean complete = List.of("http", "https").contains(url.getScheme()) && url.getHost() != null && url.getPort() > 0;
-            boolean more = url.getRawUserInfo() != null || !List.of("", "/").contains(url.getRawPath()) || url.getRawQuery() != null || url.getRawFragment() != null;
+            boolean more = !List.of("", "/").contains(url.getRawPath()) || url.getRawQuery() != null || url.getRawFragment() != null;
             if (complete && !more) {
                 return URI.create(url.getScheme() + "://" + url.getRawAuthority());
             }

@@ -52,6 +52,7 @@ public record Scenario(
         Experiment experiment) {
     public static final int NODES_MAX = 9;
     public static final int CONCURRENCY_MAX = 200;
+    private static final int NAME_LENGTH_MAX = 200;
 
     /**
      * @param target {@code reference}, {@code etcd} or {@code etcd:PATH}
@@ -84,6 +85,7 @@ public record Scenario(
         faults = List.copyOf(faults);
         checks = List.copyOf(checks);
         require(name.matches("[A-Za-z0-9-]+"), "name must consist of letters, digits and dashes, not \"" + name + "\"");
+        require(name.length() <= NAME_LENGTH_MAX, "name must have at most " + NAME_LENGTH_MAX + " characters, since it is part of a directory's name");
         require(!workloads.isEmpty(), "workloads must name at least one");
         require(workloads.stream().anyMatch(Workload.Operating.class::isInstance), "workloads must name at least one that writes: register, set, txn, lease or lock");
         require(workloads.stream().noneMatch(Workload.Readers.class::isInstance) || workloads.stream().anyMatch(Workload.Register.class::isInstance), "readers read registers: workloads must name register as well");

@@ -6,6 +6,8 @@ import java.util.function.Supplier;
 public final class ScenarioException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
+    private static final int MESSAGE_MAX = 1_500;
+
     private final String file;
     private final String path;
     private final String what;
@@ -20,10 +22,15 @@ public final class ScenarioException extends RuntimeException {
     }
 
     private ScenarioException(String message, String file, String path, String what) {
-        super(message);
+        super(brief(Passwords.masked(message)));
         this.file = file;
         this.path = path;
         this.what = what;
+    }
+
+    /** A message may quote a value of any length. Its beginning says where that is, and its end what is allowed. */
+    private static String brief(String message) {
+        return message.length() <= MESSAGE_MAX ? message : message.substring(0, MESSAGE_MAX / 5) + "…" + message.substring(message.length() - MESSAGE_MAX * 4 / 5);
     }
 
     /** What {@code reader} makes of a file with this text; a complaint says where in the text the field is. */
@@ -31,7 +38,7 @@ public final class ScenarioException extends RuntimeException {
         try {
             return reader.get();
         } catch (ScenarioException e) {
-            throw e.path.isEmpty() ? e : YamlPlaces.of(yaml, e.path).map(e::at).orElse(e);
+            throw e.path.isEmpty() ? e : YamlTree.place(yaml, e.path).map(e::at).orElse(e);
         }
     }
 

@@ -1,9 +1,6 @@
 package io.minos.scenarios.scenario;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.minos.checker.history.SavedText;
 import io.minos.checker.verdict.Measure;
 import io.minos.nemesis.fault.FaultKind;
@@ -32,7 +29,7 @@ import java.util.stream.Stream;
 
 /** Reads scenarios. Strict: what it does not know is an error, never skipped. */
 public final class ScenarioFile {
-    private static final YAMLMapper YAML = YAMLMapper.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
+    private static final int FILE_BYTES_MAX = 1 << 20;
 
     /** More than any run writes; a file system in memory takes no more than what is written. */
     private static final long DISK_BYTES = 1L << 30;
@@ -62,7 +59,11 @@ public final class ScenarioFile {
     /** @throws ScenarioException one line, if it cannot be read */
     public static String text(Path file) {
         try (InputStream text = SavedText.open(file)) {
-            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(text.readAllBytes())).toString();
+            byte[] bytes = text.readNBytes(FILE_BYTES_MAX + 1);
+            if (bytes.length > FILE_BYTES_MAX) {
+                throw new ScenarioException(file + " is larger than " + (FILE_BYTES_MAX >> 20) + " MiB, the limit for a scenario, a suite or a policy");
+            }
+            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
         } catch (NoSuchFileException e) {
             throw new ScenarioException("there is no file " + file);
         } catch (CharacterCodingException e) {
@@ -84,14 +85,7 @@ public final class ScenarioFile {
 
     /** @param allowed every field that there may be */
     public static Fields fields(String file, String yaml, List<String> allowed) {
-        JsonNode tree;
-        try {
-            tree = YAML.readTree(yaml);
-        } catch (JsonProcessingException e) {
-            String where = e.getLocation() == null ? "" : " line " + e.getLocation().getLineNr() + ", column " + e.getLocation().getColumnNr();
-            throw new ScenarioException(file + where + ": is not YAML: " + e.getOriginalMessage().lines().findFirst().orElse(""));
-        }
-        return Fields.of(file, "", tree, allowed);
+        return Fields.of(file, "", YamlTree.read(file, yaml), allowed);
     }
 
     public static Scenario scenario(Fields fields) {
@@ -184,7 +178,7 @@ public final class ScenarioFile {
      * @throws ScenarioException one line, if one of them is no kind
      */
     public static List<Workload> workloads(String from, List<String> kinds) {
-        return kinds.stream().map(kind -> WorkloadForm.read(new Fields.Element(from, "", YAML.createObjectNode().put("kind", kind)))).toList();
+        return kinds.stream().map(kind -> WorkloadForm.read(new Fields.Element(from, "", JsonNodeFactory.instance.objectNode().put("kind", kind)))).toList();
     }
 
     private static FaultSpec fault(Fields.Element element) {

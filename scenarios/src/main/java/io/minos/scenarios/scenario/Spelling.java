@@ -9,6 +9,8 @@ import java.util.Optional;
 public final class Spelling {
     /** One slip in so many letters. */
     private static final int LETTERS_PER_SLIP = 3;
+    /** A longer word is like no name, and costly to compare. */
+    private static final int LETTERS_MAX = 100;
 
     private Spelling() {}
 
@@ -18,6 +20,9 @@ public final class Spelling {
     }
 
     static Optional<String> meant(String given, Collection<String> known) {
+        if (given.length() > LETTERS_MAX) {
+            return Optional.empty();
+        }
         String word = given.toLowerCase(Locale.ROOT);
         Optional<String> longer = known.stream().filter(other -> word.length() >= LETTERS_PER_SLIP && other.toLowerCase(Locale.ROOT).startsWith(word)).findFirst();
         return longer.or(() -> known.stream().filter(other -> slips(word, other.toLowerCase(Locale.ROOT)) <= Math.max(1, word.length() / LETTERS_PER_SLIP))

@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
  * @param words with the names in them, and without the quotes around blanks
  */
 public record Template(List<String> words) {
-    private static final Pattern WORD = Pattern.compile("(?:[^\\s\"']|\"[^\"]*\"|'[^']*')+");
+    /** Possessive, or else Java's matcher recurses once for each character. */
+    private static final Pattern WORD = Pattern.compile("(?:[^\\s\"']++|\"[^\"]*+\"|'[^']*+')++");
     private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"|'([^']*)'");
     /** Neither JSON nor a shell's variable. */
     private static final Pattern NAME = Pattern.compile("(?<!\\$)\\{([A-Za-z][\\w-]*)}");

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /** The kinds of stores there are: those that come with Minos, and those that the thread's class loader finds beside them. */
 public final class Stores {
     /** The class of a {@link StoreKind}, with its package, and after a colon what else is said of it. */
-    private static final Pattern CLASS = Pattern.compile("((?:[\\p{Alpha}_$][\\w$]*\\.)+[\\p{Alpha}_$][\\w$]*)(?::(.*))?", Pattern.DOTALL);
+    private static final Pattern CLASS = Pattern.compile("((?:[\\p{Alpha}_$][\\w$]*+\\.)++[\\p{Alpha}_$][\\w$]*)(?::(.*))?", Pattern.DOTALL);
 
     private Stores() {}
 
@@ -55,10 +55,10 @@ public final class Stores {
         return kinds().filter(kind -> kind.targets().stream().anyMatch(form -> fits(target, form))).findFirst();
     }
 
-    /** @param form {@code etcd}, or {@code etcd:PATH}, where any text may stand after the colon */
+    /** @param form {@code etcd}, or {@code etcd:PATH}, where any text but the rest of a URL may stand after the colon */
     private static boolean fits(String target, String form) {
         int colon = form.indexOf(':');
-        return colon < 0 ? target.equals(form) : target.startsWith(form.substring(0, colon + 1)) && target.length() > colon + 1;
+        return colon < 0 ? target.equals(form) : target.startsWith(form.substring(0, colon + 1)) && target.length() > colon + 1 && !target.startsWith("://", colon);
     }
 
     private static StoreKind ofClass(String name) throws IOException {

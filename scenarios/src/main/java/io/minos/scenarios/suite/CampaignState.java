@@ -8,10 +8,10 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.judge.BoundedJson;
 import io.minos.reports.FileProblem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -34,7 +34,7 @@ public record CampaignState(int formatVersion, String suite, String suiteSha256,
     static final int FORMAT_VERSION = 1;
     static final String FILE = "campaign.json";
 
-    private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT).disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+    private static final ObjectMapper JSON = new ObjectMapper(BoundedJson.factory()).enable(SerializationFeature.INDENT_OUTPUT).disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     public CampaignState {
         runs = runs == null ? List.of() : List.copyOf(runs);
@@ -82,7 +82,7 @@ public record CampaignState(int formatVersion, String suite, String suiteSha256,
     /** @throws HarnessFailure one line: the file cannot be read, or is none of a version that this Minos reads */
     static CampaignState read(Path file) {
         try {
-            CampaignState campaign = JSON.readValue(Files.readString(file), CampaignState.class);
+            CampaignState campaign = BoundedJson.read(JSON, file, CampaignState.class);
             if (campaign.formatVersion != FORMAT_VERSION) {
                 throw new HarnessFailure(file + " has campaign format " + campaign.formatVersion + "; this Minos reads " + FORMAT_VERSION + ".");
             }

@@ -1,0 +1,29 @@
+package io.minos.scenarios.scenario;
+
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Masks passwords in a message that quotes the user's input, because such messages end up in the logs of CI. */
+public final class Passwords {
+    private static final String NAME = "(?:pass(?:word|wd|phrase)|requirepass|masterauth|secret|token)";
+    private static final String WORD = "(?:'[^']*+'|\\\\?\"[^\"]*+\"|[^\\s\"']++)";
+    /** The first group of each is what comes before the password. */
+    private static final List<Pattern> PLACES = List.of(
+            // in a URL: up to the last @ of the word, since people do not escape what is in a password
+            Pattern.compile("(://[^\\s:/@]{0,200}+:)\\S{1,500}(?=@)"),
+            Pattern.compile("((?:^|[\\s\"'=,])[\\w.-]{1,200}+:)(?!//)\\S{1,500}(?=@[\\w\\[][\\w.:\\]-]{0,300}:\\d)"),
+            Pattern.compile("(?i)(" + NAME + "[=:])" + WORD),
+            Pattern.compile("(?i)((?<![\\w-])--?(?:[\\w-]{0,40}-)?" + NAME + " ++)(?!-)" + WORD),
+            Pattern.compile("((?<![\\w-])(?:--user|-u)[ =]['\"]?[^\\s:\"']{0,200}+:)[^\\s\"']++"),
+            Pattern.compile("(sshpass ++-p *+)" + WORD));
+
+    private Passwords() {}
+
+    public static String masked(String message) {
+        String masked = message;
+        for (Pattern place : PLACES) {
+            masked = place.matcher(masked).replaceAll("$1***");
+        }
+        return masked;
+    }
+}
