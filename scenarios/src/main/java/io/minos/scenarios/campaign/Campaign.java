@@ -24,7 +24,7 @@ public final class Campaign {
      * @param first seed
      * @param last seed, played as well
      * @param jobs threads
-     * @param untilFailure end with the first violation; seeds that are being played then are played to their end
+     * @param untilFailure end with the first violation or failure of Minos; seeds that are being played then are played to their end
      */
     public record Plan(long first, long last, int jobs, boolean untilFailure) {
         public Plan {
@@ -60,7 +60,7 @@ public final class Campaign {
     }
 
     private void work(BooleanSupplier outOfTime) {
-        while (!outOfTime.getAsBoolean() && !(plan.untilFailure() && tally().broken() > 0)) {
+        while (!outOfTime.getAsBoolean() && !(plan.untilFailure() && tally().broken() + tally().failed() > 0)) {
             long seed = nextSeed.getAndIncrement();
             if (seed > plan.last()) {
                 return;

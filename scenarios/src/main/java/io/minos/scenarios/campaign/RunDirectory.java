@@ -109,6 +109,7 @@ public final class RunDirectory {
             Checks.concerning(History.of(played.history()), Map.of()).forEach(check -> names.add(check.name()));
         }
         names.remove(FAULTS);
+        played.scenario().skippedChecks().forEach(names::remove);
         names.add(InnerPromises.NAME);
         return names;
     }

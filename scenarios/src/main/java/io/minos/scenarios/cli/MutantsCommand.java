@@ -61,6 +61,9 @@ final class MutantsCommand extends Subcommand {
         for (Quarry quarry : quarries) {
             long start = System.nanoTime();
             MutantHunt.Outcome outcome = hunt.hunt(quarry);
+            if (outcome.caught().isEmpty() && outcome.tally().firstFailure().isPresent()) {
+                throw new IllegalStateException(quarry.id() + ": " + FailureLog.line(outcome.tally().firstFailure().get().cause()));
+            }
             terminal.println(line(outcome, System.nanoTime() - start));
             caught += outcome.caught().isPresent() ? 1 : 0;
         }

@@ -1,5 +1,6 @@
 package io.minos.scenarios.cli;
 
+import io.minos.reports.RunFacts;
 import io.minos.scenarios.campaign.Replayable;
 import io.minos.scenarios.campaign.Shrinker;
 import io.minos.scenarios.campaign.Size;
@@ -69,7 +70,7 @@ final class ShrinkCommand extends Subcommand {
         if (output != null) {
             Files.writeString(output, file);
         }
-        terminal.println("replay " + Launcher.command("sim ") + Optional.ofNullable(output).map(Path::toString).orElse("FILE") + " --seed " + smallest.seed());
+        terminal.println("replay " + Launcher.command("sim ") + Optional.ofNullable(output).map(path -> RunFacts.quoted(path.toString())).orElse("FILE") + " --seed " + smallest.seed());
         terminal.println("SEED=" + smallest.seed());
     }
 }

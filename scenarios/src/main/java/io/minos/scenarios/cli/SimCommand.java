@@ -88,12 +88,18 @@ final class SimCommand extends Subcommand {
         terminal.print(scenario.describe());
         terminal.flush();
         long start = System.nanoTime();
-        Played played = played(scenario, chosen);
+        Played played;
+        try {
+            played = played(scenario, chosen);
+        } catch (IllegalStateException e) {
+            throw failures().harnessFailure(e, chosen);
+        }
         terminal.println();
         terminal.println(SimulationText.result(played, System.nanoTime() - start));
-        played.doubts().forEach(doubt -> terminal.println("  " + doubt));
         if (played.violation().isPresent() || keep) {
             failures().tell(played);
+        } else {
+            played.doubts().forEach(doubt -> terminal.println("  " + doubt));
         }
         terminal.println("SEED=" + chosen);
         return SimulationText.verdict(played).exitCode();
@@ -158,7 +164,7 @@ final class SimCommand extends Subcommand {
         Violation violation = played.violation().orElseThrow();
         if (told.merge(violation.promise(), 1, Integer::sum) <= TOLD_MAX) {
             ProgressLine.clear();
-            terminal().println("seed " + played.seed() + "  " + SimulationText.violation(violation));
+            terminal().println("seed " + played.seed() + "  " + violation.promise());
         }
     }
 }

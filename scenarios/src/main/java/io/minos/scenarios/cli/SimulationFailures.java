@@ -3,6 +3,8 @@ package io.minos.scenarios.cli;
 import io.minos.checker.check.Checks;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.campaign.RunDirectory;
 import io.minos.scenarios.campaign.Tally;
 import io.minos.scenarios.cluster.Version;
@@ -16,6 +18,7 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
+import java.util.List;
 import java.util.function.LongFunction;
 
 /** What a person is told of failures, and the run directories they leave. */
@@ -34,16 +37,30 @@ final class SimulationFailures {
         this.runs = runs;
     }
 
-    /** Everything about one seed; writes its run directory. */
+    /** Everything about one seed; writes its run directory. What the judgement of that directory says is not said before it. */
     void tell(Played played) throws IOException {
-        played.violation().ifPresent(violation -> violation(played, violation));
+        Path directory = null;
+        Judgement judgement = null;
+        String trouble = "";
         try {
-            write(played);
+            directory = directory(simulation.name() + played.seed());
+            var origin = new RunDirectory.Origin(simulation.command("sim", played.seed()), Version.withCommit(), RunCommand.TIME_PER_CHECK);
+            judgement = RunDirectory.write(directory, played, SimulatedRun::play, origin);
         } catch (IOException | UncheckedIOException | HarnessFailure | ScenarioException e) {
             if (played.violation().isEmpty()) {
                 throw e;
             }
-            out.println("  its run directory is not whole: " + PlainText.line(FailureLog.line(e))); // what was found stands all the same
+            trouble = FailureLog.line(e); // what was found stands all the same
+        }
+        List<String> reasons = judgement == null ? List.of() : judgement.checks().stream().map(check -> check.check() + ": " + check.reason()).toList();
+        played.doubts().stream().filter(doubt -> !reasons.contains(doubt)).forEach(doubt -> out.println("  " + doubt));
+        if (played.violation().isPresent()) {
+            violation(played, played.violation().get(), judgement != null && judgement.verdict() == Verdict.INVALID);
+        }
+        if (judgement == null) {
+            out.println("  its run directory is not whole: " + PlainText.line(trouble));
+        } else {
+            Conclusion.print(out, judgement, directory);
         }
         if (played.violation().isPresent()) {
             out.println("replay " + simulation.command("sim", played.seed()));
@@ -51,10 +68,9 @@ final class SimulationFailures {
         }
     }
 
-    private void write(Played played) throws IOException {
-        Path directory = directory(simulation.name() + played.seed());
-        var origin = new RunDirectory.Origin(simulation.command("sim", played.seed()), Version.withCommit(), RunCommand.TIME_PER_CHECK);
-        Conclusion.print(out, RunDirectory.write(directory, played, SimulatedRun::play, origin), directory);
+    /** Writes down an exception of Minos's own, and returns the one for the command line, which names that file. */
+    RuntimeException harnessFailure(Throwable failure, long seed) {
+        return FailureLog.written(failure, directory(Long.toString(seed)));
     }
 
     private Path directory(String name) {
@@ -62,8 +78,10 @@ final class SimulationFailures {
     }
 
     /** What a check of the history found is in the past; only what broke inside the world broke just after the last transition. */
-    private void violation(Played played, Violation violation) {
-        out.println("  " + SimulationText.violation(violation));
+    private void violation(Played played, Violation violation, boolean judgementFollows) {
+        if (!judgementFollows) {
+            out.println("  " + SimulationText.violation(violation));
+        }
         out.println("  version " + Version.withCommit());
         if (!Checks.names().contains(violation.promise())) {
             out.println();
@@ -75,17 +93,18 @@ final class SimulationFailures {
     /** Every promise that was broken, and a run directory for the first few. */
     void tell(Tally tally, LongFunction<SimulatedScenario> scenarios) throws IOException {
         tally.firstFailure().ifPresent(failure -> out.println("HARNESS FAILED at " + Quantity.of(tally.failed(), "seed") + ", first " + failure.seed() + ": "
-                + FailureLog.written(failure.cause(), directory(Long.toString(failure.seed()))).getMessage()));
+                + harnessFailure(failure.cause(), failure.seed()).getMessage()));
         if (tally.undecided() > 0) {
             out.println("UNKNOWN  " + Quantity.of(tally.undecided(), "seed") + " of " + tally.seeds() + " showed a check too little to decide");
         }
         if (tally.violations().isEmpty()) {
-            out.println("no promise was broken");
+            out.println(tally.seeds() == tally.failed() ? "no seed was played to its end, so nothing was checked" : "no promise was broken");
             return;
         }
         out.println("INVALID  " + Quantity.of(tally.broken(), "seed") + " of " + tally.seeds() + " broke a promise, by the promise broken first:");
-        tally.violations().values().forEach(found -> out.println(SimulationText.found(found)));
-        for (Tally.Found found : tally.violations().values().stream().limit(WRITTEN_MAX).toList()) {
+        List<Tally.Found> written = tally.violations().values().stream().limit(WRITTEN_MAX).toList();
+        tally.violations().values().forEach(found -> out.println(SimulationText.found(found, !written.contains(found))));
+        for (Tally.Found found : written) {
             out.println();
             out.println("SEED=" + found.seed());
             tell(SimulatedRun.play(scenarios.apply(found.seed()), found.seed()));

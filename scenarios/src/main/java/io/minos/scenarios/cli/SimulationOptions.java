@@ -41,7 +41,7 @@ final class SimulationOptions {
         if (scenario == null) {
             return seed -> Swarm.draw(seed, overrides);
         }
-        SimulatedScenario named = SimulatedScenarioFile.find(scenario).with(overrides);
+        SimulatedScenario named = SimulatedScenarioFile.find(scenario, overrides);
         return seed -> named;
     }
 

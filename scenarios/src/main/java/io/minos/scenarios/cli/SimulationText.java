@@ -51,8 +51,9 @@ final class SimulationText {
                 tally.simulatedNanos() / NANOS, Quantity.of(tally.operations(), "operation"), nanos / NANOS, (double) tally.simulatedNanos() / Math.max(1, nanos));
     }
 
-    static String found(Tally.Found found) {
-        return String.format(Locale.ROOT, "  %-24s %s, first %d: %s", found.violation().promise(), Quantity.of(found.seeds(), "seed"), found.seed(), brief(PlainText.line(found.violation().detail())));
+    static String found(Tally.Found found, boolean withDetail) {
+        return String.format(Locale.ROOT, "  %-24s %s, first %d%s", found.violation().promise(), Quantity.of(found.seeds(), "seed"), found.seed(),
+                withDetail ? ": " + brief(PlainText.line(found.violation().detail())) : "");
     }
 
     /** A doubt is no violation, and no pass either. */

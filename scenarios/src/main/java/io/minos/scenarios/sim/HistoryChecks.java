@@ -6,6 +6,7 @@ import io.minos.checker.check.Compactions;
 import io.minos.checker.check.Convergence;
 import io.minos.checker.check.Durability;
 import io.minos.checker.check.EnoughEvidence;
+import io.minos.checker.check.InnerPromises;
 import io.minos.checker.check.LeaseCheck;
 import io.minos.checker.check.LinearizableRegister;
 import io.minos.checker.check.LinearizableTxn;
@@ -14,6 +15,7 @@ import io.minos.checker.check.Members;
 import io.minos.checker.check.Quota;
 import io.minos.checker.check.RevisionMonotonic;
 import io.minos.checker.check.SerializableReads;
+import io.minos.checker.check.SerializableTxn;
 import io.minos.checker.check.Sessions;
 import io.minos.checker.check.SetCheck;
 import io.minos.checker.check.WatchCheck;
@@ -27,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The checks of real runs over a simulation's history, one after the other. What they may spend is counted in steps, so that a
@@ -44,6 +47,16 @@ final class HistoryChecks {
                 new Convergence(WHENEVER), new RevisionMonotonic(), new SerializableReads(), new Sessions(), new Compactions(), new Quota(), new Members(), new AvailabilityCheck(), new EnoughEvidence());
     }
 
+    /** Includes those that run only if a scenario names them. */
+    private static Stream<Check> all(double driftMax) {
+        return Stream.concat(checks(driftMax).stream(), Stream.of(new SerializableTxn()));
+    }
+
+    /** Returns the names of the checks that can decide a simulation. */
+    static List<String> names() {
+        return Stream.concat(all(0).map(Check::name), Stream.of(InnerPromises.NAME)).toList();
+    }
+
     /** @param doubts of the checks that could not decide, a line each */
     record Ruling(Optional<Violation> violation, List<String> doubts) {}
 
@@ -57,8 +70,11 @@ final class HistoryChecks {
         History history = History.of(events);
         List<String> doubts = new ArrayList<>();
         Optional<Violation> violation = Optional.empty();
-        for (Check check : checks(driftMax)) {
-            if (!check.concerns(history) || !names.isEmpty() && !names.contains(check.name())) {
+        for (Check check : names.isEmpty() ? checks(driftMax) : all(driftMax).filter(one -> names.contains(one.name())).toList()) {
+            if (!check.concerns(history)) {
+                if (!names.isEmpty()) {
+                    doubts.add(check.name() + ": the scenario names this check, but its history has nothing for it");
+                }
                 continue;
             }
             CheckResult result = check.check(history, Budget.ofSteps(STEPS_MAX, WORDS_MAX));

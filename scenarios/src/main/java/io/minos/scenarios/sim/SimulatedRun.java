@@ -6,11 +6,13 @@ import io.minos.checker.check.Compactions;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.node.raft.Membership;
+import io.minos.node.replica.Effects;
 import io.minos.node.sim.BrokenPromise;
 import io.minos.node.sim.Observer;
 import io.minos.node.sim.SimulatedCluster;
 import io.minos.node.sim.SimulatedMember;
 import io.minos.node.sim.promise.Promises;
+import io.minos.node.wal.Recovered;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
@@ -49,19 +51,38 @@ public final class SimulatedRun {
         this.seed = seed;
         Promises promises = new Promises(simulated.world());
         this.memberships = new SeenMemberships(promises, Membership.ofVoters(LongStream.rangeClosed(1, simulated.world().members()).boxed().toList()));
-        this.cluster = new SimulatedCluster(simulated.world(), seed, List.of(promises, memberships, new Deaths()));
+        this.cluster = new SimulatedCluster(simulated.world(), seed, List.of(promises, memberships, new Lives()));
         this.recorder = new MemoryRecorder(cluster::now);
         this.system = new SimulatedSystem(cluster, promises, recorder, simulated.users() == 0 ? Caller.NOBODY : Caller.ROOT);
     }
 
-    /** Noted in the history as those of processes are: no client's connection outlasts one. */
-    private final class Deaths implements Observer {
+    /** Deaths are noted in the history as those of processes are: no client's connection outlasts one. */
+    private final class Lives implements Observer {
         @Override
         public void died(SimulatedMember member) {
             system.note(F.NODE_STATE, JsonNodeFactory.instance.objectNode().put("node", SimulatedSystem.name(member.id())).put("state", "exited").put("detail", "life " + member.life()));
         }
+
+        @Override
+        public void started(SimulatedMember member, Recovered recovered) {
+            if (member.life() > 1) {
+                event(member, "restarted");
+            }
+        }
+
+        @Override
+        public void persisted(SimulatedMember member, Effects.Persist persist) {
+            if (persist.durable().snapshot().isPresent()) {
+                event(member, "snapshot-installed");
+            }
+        }
+
+        private void event(SimulatedMember member, String state) {
+            system.note(F.NODE_EVENT, JsonNodeFactory.instance.objectNode().put("node", SimulatedSystem.name(member.id())).put("state", state));
+        }
     }
 
+    /** @throws IllegalStateException if Minos itself failed, which says nothing about the node */
     public static Played play(SimulatedScenario scenario, long seed) {
         return new SimulatedRun(scenario, seed).played();
     }
@@ -81,7 +102,9 @@ public final class SimulatedRun {
         } catch (BrokenPromise broken) {
             ruling = broken(broken.promise(), broken.detail());
         } catch (RuntimeException failed) {
-            // the world's rim or the harness itself: whatever it is, this seed shows it
+            if (!Crashes.isOfNode(failed)) {
+                throw new IllegalStateException("the simulation of seed " + seed + " ended with " + failed, failed);
+            }
             ruling = broken("exception", failed + (failed.getStackTrace().length == 0 ? "" : " at " + failed.getStackTrace()[0]));
         }
         return new Played(seed, simulated, cluster.log().hash(), cluster.now(), operations.getAsLong(), recorder.events(), ruling.doubts(),

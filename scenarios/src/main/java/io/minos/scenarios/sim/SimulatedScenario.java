@@ -8,6 +8,7 @@ import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.scenario.YamlText;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -68,7 +69,15 @@ public record SimulatedScenario(Scenario scenario, WorldOptions world, Duration 
         line(lines, "load", load());
         line(lines, "workloads", workloads());
         line(lines, "faults", faults());
+        if (!skippedChecks().isEmpty()) {
+            line(lines, "skipped", String.join(", ", skippedChecks()) + " (checks that only real runs have)");
+        }
         return lines.toString();
+    }
+
+    /** Returns the checks that the scenario names and the simulator does not have. */
+    public List<String> skippedChecks() {
+        return scenario.checks().stream().filter(check -> !HistoryChecks.names().contains(check)).toList();
     }
 
     private String load() {

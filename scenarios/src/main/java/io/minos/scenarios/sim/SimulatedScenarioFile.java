@@ -1,11 +1,14 @@
 package io.minos.scenarios.sim;
 
+import io.minos.checker.check.Checks;
+import io.minos.checker.history.Quantity;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.node.sim.WorldOptions;
 import io.minos.reports.RunFacts;
 import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.scenario.Fields;
+import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
@@ -13,9 +16,12 @@ import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.scenario.YamlText;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -26,6 +32,8 @@ public final class SimulatedScenarioFile {
     private static final Duration SETTLE_WITHIN = Duration.ofSeconds(60);
     private static final List<String> SECTION = List.of(SimulationSection.NETWORK, SimulationSection.DISK, SimulationSection.CLOCKS, SimulationSection.NODE,
             "settleWithin", "leases", "users", "askProgressEvery", "operationsMax");
+
+    private static final Set<FaultKind> ADDING_MEMBERS = EnumSet.of(FaultKind.MEMBER_REPLACE, FaultKind.MEMBER_ADD_LEARNER, FaultKind.MEMBER_REMOVE, FaultKind.WIPE, FaultKind.BIT_FLIP);
 
     private SimulatedScenarioFile() {}
 
@@ -39,6 +47,16 @@ public final class SimulatedScenarioFile {
         return Catalogue.isFile(fileOrName) ? read(Path.of(fileOrName)) : parse(fileOrName, Catalogue.yaml(Catalogue.find(fileOrName).name()));
     }
 
+    /** As {@link #find(String)}, with the command line's changes; also refuses a fault that could never be injected. */
+    public static SimulatedScenario find(String fileOrName, Overrides overrides) {
+        SimulatedScenario changed = find(fileOrName).with(overrides);
+        String yaml = Catalogue.text(fileOrName);
+        return ScenarioException.located(yaml, () -> {
+            requireFaultsThatCanHit(ScenarioFile.fields(fileOrName, yaml), changed.scenario());
+            return changed;
+        });
+    }
+
     /** @param file how complaints name it */
     public static SimulatedScenario parse(String file, String yaml) {
         return ScenarioException.located(yaml, () -> simulated(file, ScenarioFile.fields(file, yaml)));
@@ -47,6 +65,7 @@ public final class SimulatedScenarioFile {
     private static SimulatedScenario simulated(String file, Fields top) {
         Scenario scenario = ScenarioFile.scenario(top);
         requireSimulable(file, scenario);
+        requireChecks(top, scenario.checks());
         WorldOptions base = top.made(fields -> EtcdFlags.world(scenario.cluster()));
         return top.section(ScenarioFile.SIMULATION, SECTION).made(section -> new SimulatedScenario(
                 scenario,
@@ -56,6 +75,34 @@ public final class SimulatedScenarioFile {
                 section.integer("users", 0),
                 section.duration("askProgressEvery", Duration.ZERO),
                 section.whole("operationsMax").orElse(SimulatedScenario.WITHOUT_END)));
+    }
+
+    /** A file that also serves real runs may name checks that only those have, but not only such checks. */
+    private static void requireChecks(Fields top, List<String> checks) {
+        for (int i = 0; i < checks.size(); i++) {
+            if (!Checks.names().contains(checks.get(i))) {
+                throw top.unknown("checks[" + i + "]", checks.get(i), Checks.names());
+            }
+        }
+        if (!checks.isEmpty() && checks.stream().noneMatch(HistoryChecks.names()::contains)) {
+            throw top.complaint("checks", "names no check that the simulator has; it has " + String.join(", ", HistoryChecks.names()));
+        }
+    }
+
+    /** The files that the simulator writes are exempt: a drawn or shrunk schedule may keep a fault that hits nothing. */
+    private static void requireFaultsThatCanHit(Fields top, Scenario scenario) {
+        boolean grows = scenario.faultKinds().stream().anyMatch(ADDING_MEMBERS::contains);
+        for (int i = 0; i < scenario.faults().size() && !top.has(ScenarioFile.SIMULATION); i++) {
+            FaultSpec fault = scenario.faults().get(i);
+            if (fault.trigger().repetition().isEmpty() && fault.trigger().first().compareTo(scenario.duration()) >= 0) {
+                throw top.complaint("faults[" + i + "].at", "is " + YamlText.duration(fault.trigger().first()) + ", and the load ends after " + YamlText.duration(scenario.duration()));
+            }
+            Optional<String> absent = Stream.concat(fault.namedNodes().stream(), fault.target().named())
+                    .filter(node -> Integer.parseInt(node.substring(1)) > scenario.cluster().nodes()).findFirst();
+            if (absent.isPresent() && !grows) {
+                throw top.complaint("faults[" + i + "]", "cannot name " + absent.get() + ": the cluster has " + Quantity.of(scenario.cluster().nodes(), "node"));
+            }
+        }
     }
 
     private static boolean namesOnlyMembers(FaultSpec fault) {

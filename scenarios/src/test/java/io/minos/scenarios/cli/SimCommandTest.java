@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
@@ -81,6 +82,30 @@ class SimCommandTest {
         assertThat(execute("sim", "smoke", "--until-failure", "--seed", "1", "--time-limit", "100ms", "--seconds-simulated", "2", "--nodes", "1")).isBetween(0, 2);
 
         assertThat(out.toString()).startsWith("SEEDS=1..").contains("no promise was broken");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            checks: [durability, wach]                  | line 4, column 22: checks[1] cannot be "wach"
+            checks: [node-logs, raft-log]               | line 4, column 1: checks names no check that the simulator has
+            faults: [{kind: kill, at: 9s}]              | faults[0].at is 9s, and the load ends after 2s
+            faults: [{kind: pause, target: n4, at: 1s}] | faults[0] cannot name n4: the cluster has 3 nodes
+            """)
+    void a_scenario_that_would_test_less_than_it_says_is_refused(String line, String why) throws IOException {
+        assertThat(execute("sim", scenario(line), "--seed", "1")).isEqualTo(Main.USAGE);
+
+        assertThat(err.toString().strip()).contains(why).hasLineCount(1);
+    }
+
+    @Test
+    void a_named_check_with_nothing_to_judge_is_no_pass() throws IOException {
+        assertThat(execute("sim", scenario("checks: [lock, node-logs]"), "--seed", "1")).isEqualTo(2);
+
+        assertThat(out.toString()).contains("lock: the scenario names this check, but its history has nothing for it").containsPattern("skipped +node-logs");
+    }
+
+    private String scenario(String line) throws IOException {
+        return Files.writeString(directory.resolve("s.yaml"), "name: s\nworkloads: [{kind: register}]\nduration: 2s\n" + line).toString();
     }
 
     @Test

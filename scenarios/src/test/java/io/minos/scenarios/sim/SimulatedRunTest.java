@@ -1,6 +1,7 @@
 package io.minos.scenarios.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
@@ -13,8 +14,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SimulatedRunTest {
     private static SimulatedScenario quiet(List<Workload> workloads) {
@@ -92,5 +98,29 @@ class SimulatedRunTest {
             assertThat(violation.promise()).isEqualTo("availability");
             assertThat(violation.detail()).contains("(kill of n", "there was no new leader for", "the limit newLeader is 100 ms");
         });
+    }
+
+    @Test
+    void an_exception_of_the_harness_is_no_violation() {
+        int[] events = {0};
+        Consumer<String> failing = line -> Objects.checkIndex(events[0]++, 500);
+
+        assertThatThrownBy(() -> SimulatedRun.play(quiet(ALL), 1, failing)).isInstanceOf(IllegalStateException.class)
+                .hasMessageContaining("seed 1").hasCauseInstanceOf(IndexOutOfBoundsException.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true,  java.util.ArrayList io.minos.node.mvcc.Store io.minos.node.apply.StateMachine io.minos.node.sim.SnapshotWorker",
+        "true,  io.minos.node.Invariants io.minos.node.wal.MemoryWal io.minos.node.sim.LogWriter io.minos.scenarios.sim.SimulatedRun",
+        "false, io.minos.node.Invariants io.minos.node.sim.Agenda io.minos.scenarios.sim.SimulatedRun",
+        "false, io.minos.node.mvcc.Store io.minos.node.sim.promise.ReadPromise io.minos.node.sim.Life",
+        "false, io.minos.node.raft.Membership io.minos.scenarios.sim.Survivors",
+        "false, io.minos.checker.check.Durability io.minos.scenarios.sim.HistoryChecks"})
+    void a_crash_is_the_nodes_if_its_code_threw_while_a_member_ran_it(boolean ofNode, String classes) {
+        RuntimeException crash = new IllegalStateException();
+        crash.setStackTrace(Stream.of(classes.split(" ")).map(type -> new StackTraceElement(type, "run", null, 1)).toArray(StackTraceElement[]::new));
+
+        assertThat(Crashes.isOfNode(crash)).isEqualTo(ofNode);
     }
 }

@@ -59,7 +59,7 @@ final class Simulation {
     }
 
     private Optional<SimulatedScenario> named() {
-        return wishes.scenario().map(name -> SimulatedScenarioFile.find(name).with(wishes.overrides()));
+        return wishes.scenario().map(name -> SimulatedScenarioFile.find(name, wishes.overrides()));
     }
 
     private Tally played(Campaign.Plan plan, LongFunction<SimulatedScenario> scenarios) throws InterruptedException {
