@@ -1,66 +1,69 @@
 package io.minos.checker.check;
 
-import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.logs.LogClock;
+import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Prelude;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** No node panics, dies of a fatal error or prints a stack trace. What to look for is a table. */
+/** No node panics, dies of a fatal error or prints a stack trace, unless {@link CrashExcuses} finds a fault that made it. */
 public final class NodeLogs implements Check {
-    record Sign(String kind, Pattern pattern) {
-        Sign(String kind, String regex) {
-            this(kind, Pattern.compile(regex));
+    public static final String NAME = "node-logs";
+    /** The fact that lists the excused crashes, one clause each. */
+    public static final String EXCUSED = "excused";
+    private static final String STACK_TRACE = "stack-trace";
+    private static final String GO_PANIC = "panic: ";
+
+    /** @param word a part of every line that matches, which is much quicker to look for */
+    record Sign(String kind, String word, Pattern pattern) {
+        Sign(String kind, String word, String regex) {
+            this(kind, word, Pattern.compile(regex));
+        }
+
+        boolean isIn(String line) {
+            return line.contains(word) && pattern.matcher(line).find();
         }
     }
 
-    /** {@code fault}: the kind of fault that must have been injected for the excuse to hold, or a pattern for several. */
-    record Excuse(Pattern pattern, String fault, String why) {}
-
     static final List<Sign> SIGNS = List.of(
             // Go's runtime, and etcd's two loggers
-            new Sign("panic", "^panic: "),
-            new Sign("panic", "\"level\":\"(panic|dpanic)\""),
-            new Sign("fatal", "^fatal error: "),
-            new Sign("fatal", "\"level\":\"fatal\""),
-            new Sign("fatal", "^\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d\\.\\d+ C \\| "),
-            new Sign("race", "^WARNING: DATA RACE"),
-            new Sign("stack-trace", "^goroutine \\d+ \\["),
+            new Sign("panic", GO_PANIC, "^panic: "),
+            new Sign("panic", "panic\"", "\"level\":\"(panic|dpanic)\""),
+            new Sign("fatal", "fatal error: ", "^fatal error: "),
+            new Sign("fatal", "fatal\"", "\"level\":\"fatal\""),
+            new Sign("fatal", "C | ", "^\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d\\.\\d+ C \\| "),
+            new Sign("race", "DATA RACE", "^WARNING: DATA RACE"),
+            new Sign(STACK_TRACE, "goroutine ", "^goroutine \\d+ \\["),
             // the JVM's
-            new Sign("fatal", "^# A fatal error has been detected by the Java Runtime Environment"),
-            new Sign("fatal", "java\\.lang\\.(OutOfMemoryError|StackOverflowError|NoClassDefFoundError|NoSuchMethodError)"),
-            new Sign("panic", "^Exception in thread \""),
-            new Sign("panic", "\\b[Ii]nvariant (violated|broken|failed)"),
-            new Sign("stack-trace", "^\\s*at [\\w.$/]+\\.[\\w$<>]+\\((\\w+\\.java:\\d+|Native Method|Unknown Source)\\)"),
-            new Sign("fatal", "\\bFATAL\\b"),
-            new Sign("fatal", " ERROR .* cannot go on, it stops at once: ")); // the reference node's
-
-    static final List<Excuse> EXCUSES = List.of(
-            new Excuse(Pattern.compile("no space left on device"), "disk-full", "etcd stops itself when it cannot write to its disk; that is its documented answer to a full one"),
-            new Excuse(Pattern.compile("(?i)input/output error"), "disk-error", "a node stops itself when its disk fails, as it must"),
-            new Excuse(Pattern.compile("(?i)read-only file system"), "read-only-disk", "a node stops itself when its disk turns read-only, as it must"),
-            new Excuse(Pattern.compile("failpoint panic"), "failpoint", "a failpoint was told to panic there"),
-            new Excuse(Pattern.compile("has already been bootstrapped"), "wipe", "a member that has lost its data must not begin as if it had promised nothing"),
-            new Excuse(Pattern.compile("crc mismatch|\\bproto: |\\bwal(pb)?: "), "bit-flip", "a member must not start on a damaged log"),
-            new Excuse(Pattern.compile("Was the raft log corrupted, truncated, or lost"), "torn-end|roll-back|bit-flip", "etcd stops itself when its log lacks what it has promised"),
-            new Excuse(Pattern.compile("failed to find local ID"), "member-.*|torn-end|roll-back|bit-flip|wipe", "etcd stops itself when it is asked something after it was removed"),
-            new Excuse(Pattern.compile("\"listener failed\",\"error\":\"server is stopping\""), "member-.*|torn-end|roll-back|bit-flip|wipe", "etcd ends when it hears while it starts that it was removed"));
+            new Sign("fatal", "# A fatal", "^# A fatal error has been detected by the Java Runtime Environment"),
+            new Sign("fatal", "java.lang.", "java\\.lang\\.(OutOfMemoryError|StackOverflowError|NoClassDefFoundError|NoSuchMethodError)"),
+            new Sign("panic", "Exception in thread", "^Exception in thread \""),
+            new Sign("panic", "variant ", "\\b[Ii]nvariant (violated|broken|failed)"),
+            new Sign(STACK_TRACE, "at ", "^\\s*+at [\\w.$/]+\\.[\\w$<>]++\\((\\w+\\.java:\\d+|Native Method|Unknown Source)\\)"),
+            new Sign("fatal", "FATAL", "\\bFATAL\\b"),
+            new Sign("fatal", "cannot go on", " ERROR .* cannot go on, it stops at once: ")); // the reference node's
 
     /** With this an entry of a log begins. What Go prints of a panic and Java of an exception, after the entry about it, has no such lines. */
-    private static final Pattern ENTRY = Pattern.compile("^(\\{|\\d{4}-\\d\\d-\\d\\d[ T])");
-
+    private static final Pattern ENTRY = Pattern.compile("^(\\{|\\d{4}-\\d\\d-\\d\\d[ T]|\\+ )");
     /** Of an entry of etcd's, after which it panics with these words alone. */
     private static final Pattern PANIC_MESSAGE = Pattern.compile("^\\{\"level\":\"panic\".*?\"msg\":\"([^\"]+)\"");
-
+    /** How many lines may stand between a crash and the first line of its stack trace. */
+    private static final int TRACE_BEGINS_WITHIN = 10;
     private static final int LINE_SHOWN_MAX = 300;
+    private static final int EXCUSED_SHOWN_MAX = 3;
 
     private final Map<String, Supplier<Stream<String>>> logs;
 
@@ -71,7 +74,7 @@ public final class NodeLogs implements Check {
 
     @Override
     public String name() {
-        return "node-logs";
+        return NAME;
     }
 
     @Override
@@ -82,63 +85,109 @@ public final class NodeLogs implements Check {
     @Override
     public CheckResult check(History history, Budget budget) {
         Ruling ruling = new Ruling(name(), "No node panics, dies of a fatal error or prints a stack trace.", history);
-        List<String> faults = history.notes(F.FAULT_INJECT).stream().map(event -> event.value() == null ? "" : event.value().path("kind").asText()).toList();
-        long[] lines = {0};
+        long lines = 0;
         List<String> excused = new ArrayList<>();
         for (Map.Entry<String, Supplier<Stream<String>>> log : logs.entrySet()) {
-            Reader reader = new Reader(log.getKey(), faults, excused, ruling);
+            Reader reader = new Reader(log.getKey(), history, excused, ruling);
             try (Stream<String> all = log.getValue().get()) {
-                all.forEach(line -> {
-                    lines[0]++;
-                    reader.judge(line);
-                });
+                Iterator<String> rest = all.iterator();
+                for (; rest.hasNext() && budget.spend(0); lines++) reader.judge(rest.next());
+                if (rest.hasNext()) ruling.doubt("the time for this check ran out before the end of " + log.getKey() + "'s log");
             }
         }
-        ruling.fact("lines", lines[0]);
-        if (!excused.isEmpty()) ruling.fact("excused", excused.stream().distinct().toList());
-        if (lines[0] == 0) ruling.doubt("no node's log was given, or all are empty");
-        return ruling.result(Quantity.of(lines[0], "line") + " of " + Quantity.of(logs.size(), "node") + " without a panic, fatal error or stack trace");
+        ruling.fact("lines", lines);
+        if (!excused.isEmpty()) ruling.fact(EXCUSED, excused);
+        if (lines == 0) ruling.doubt("no node's log was given, or all are empty");
+        String read = Quantity.of(lines, "line") + " of " + Quantity.of(logs.size(), "node");
+        if (excused.isEmpty()) return ruling.result(read + " without a panic, fatal error or stack trace");
+        String more = excused.size() > EXCUSED_SHOWN_MAX ? "; and " + (excused.size() - EXCUSED_SHOWN_MAX) + " more" : "";
+        return ruling.result(read + " without a panic, fatal error or stack trace, except for what is excused: "
+                + String.join("; ", excused.stream().limit(EXCUSED_SHOWN_MAX).toList()) + more);
     }
 
     /** Of one node's log, in order. */
     private static final class Reader {
         private final String node;
-        private final List<String> faults;
+        private final LogClock clock;
+        private final CrashExcuses excuses;
         private final List<String> excused;
         private final Ruling ruling;
-        /** Within what is printed of an end that was excused. */
-        private boolean dying;
+        private OptionalLong previous = OptionalLong.empty();
+        /** The crash whose output goes on; null if there is none, or if it is an anomaly. */
+        private @Nullable Crash crash;
         /** Of the last panic that was excused, until Go has printed it. */
         private Optional<String> lastWords = Optional.empty();
 
-        Reader(String node, List<String> faults, List<String> excused, Ruling ruling) {
+        Reader(String node, History history, List<String> excused, Ruling ruling) {
             this.node = node;
-            this.faults = faults;
+            this.clock = LogClock.of(history, node);
+            this.excuses = new CrashExcuses(history, node);
             this.excused = excused;
             this.ruling = ruling;
         }
 
         void judge(String line) {
-            dying &= !ENTRY.matcher(line).find();
-            Optional<Sign> sign = SIGNS.stream().filter(one -> one.pattern().matcher(line).find()).findFirst();
-            if (sign.isEmpty()) return;
-            dying |= repeatsLastWords(line);
-            if (line.startsWith("panic: ")) lastWords = Optional.empty();
-            if (dying) return;
-            Optional<Excuse> excuse = EXCUSES.stream().filter(one -> faults.stream().anyMatch(kind -> kind.matches(one.fault())) && one.pattern().matcher(line).find()).findFirst();
-            if (excuse.isPresent()) {
-                excused.add(node + ": " + excuse.get().why());
-                dying = true;
-                lastWords = PANIC_MESSAGE.matcher(line).results().findFirst().map(found -> found.group(1));
-                return;
-            }
-            String shown = line.length() > LINE_SHOWN_MAX ? line.substring(0, LINE_SHOWN_MAX) + "…" : line;
-            ruling.anomaly(sign.get().kind(), node + " logged: " + shown.strip(), null, List.of(), List.of(shown));
+            OptionalLong stamp = clock.nanos(line);
+            Sign sign = sign(line);
+            if (crash != null && (stamp.isPresent() || !crash.goesOnWith(line, sign))) crash = null;
+            if (sign != null && !belongsToLastCrash(line, sign)) judge(line, sign, stamp);
+            if (line.startsWith(GO_PANIC)) lastWords = Optional.empty();
+            if (stamp.isPresent()) previous = stamp;
         }
 
-        /** Other entries may come between the one about a panic and Go's words of it; and etcd 3.6 catches it, logs it again without its cause, and panics anew. */
-        private boolean repeatsLastWords(String line) {
-            return lastWords.filter(words -> line.startsWith("panic: " + words) || line.contains("\"panic\":\"" + words + "\"")).isPresent();
+        private static @Nullable Sign sign(String line) {
+            for (Sign sign : SIGNS) if (sign.isIn(line)) return sign;
+            return null;
+        }
+
+        private boolean belongsToLastCrash(String line, Sign sign) {
+            // Other entries may come between the one about a panic and Go's words of it; and etcd 3.6 catches it, logs it again without its cause, and panics anew.
+            boolean repeats = lastWords.filter(words -> line.startsWith(GO_PANIC + words) || line.contains("\"panic\":\"" + words + "\"")).isPresent();
+            // etcd's older logger panics with the line that it has just logged.
+            if (repeats || crash != null && !crash.panicked && line.startsWith(GO_PANIC) && excuses.mayExplain(line)) {
+                crash = new Crash(line);
+                return true;
+            }
+            return crash != null && sign.kind().equals(STACK_TRACE);
+        }
+
+        private void judge(String line, Sign sign, OptionalLong stamp) {
+            CrashExcuses.Decision decision = excuses.decide(line, stamp, previous);
+            String shown = line.length() > LINE_SHOWN_MAX ? line.substring(0, LINE_SHOWN_MAX) + "…" : line;
+            if (decision.outcome() == CrashExcuses.Outcome.NOT_EXCUSED) {
+                crash = null;
+                Anomaly anomaly = new Anomaly(sign.kind(), node + " logged: " + shown.strip(), null, List.of(),
+                        decision.why().isEmpty() ? List.of(shown) : List.of(shown, "This is not excused: " + decision.why() + "."));
+                ruling.anomaly(decision.nanos().isEmpty() ? anomaly : anomaly.after(new Prelude(decision.nanos().getAsLong(), List.of())));
+                return;
+            }
+            if (decision.outcome() == CrashExcuses.Outcome.EXCUSED) excused.add(decision.why());
+            else ruling.doubt(node + " logged \"" + shown.strip() + "\", and " + decision.why());
+            crash = new Crash(line);
+            lastWords = PANIC_MESSAGE.matcher(line).results().findFirst().map(found -> found.group(1));
+        }
+    }
+
+    /** Finds the end of what a process prints as it dies, also in a log without timestamps. */
+    private static final class Crash {
+        private final boolean panicked;
+        private int linesBeforeTrace;
+        private boolean inGoTrace;
+        private boolean inJavaTrace;
+
+        Crash(String firstLine) {
+            panicked = firstLine.startsWith(GO_PANIC);
+        }
+
+        boolean goesOnWith(String line, @Nullable Sign sign) {
+            if (ENTRY.matcher(line).find()) return false;
+            if (sign != null && sign.kind().equals(STACK_TRACE)) {
+                inGoTrace |= line.startsWith("goroutine ");
+                inJavaTrace = !inGoTrace;
+                return true;
+            }
+            if (inJavaTrace) return line.startsWith("Caused by: ") || !line.equals(line.stripLeading());
+            return inGoTrace ? sign == null : ++linesBeforeTrace <= TRACE_BEGINS_WITHIN;
         }
     }
 }

@@ -19,16 +19,22 @@ import org.jspecify.annotations.Nullable;
  * @param looksLike a known bug of the store in that version which shows like this; null: none that Minos knows
  * @param impossible what of it cannot be; null: no operation shows it
  * @param cycle of transactions, each before the next and the last before the first; empty: it is none
+ * @param prelude what happened to the cluster before it was seen; null: nothing did, or its time is not known
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Anomaly(String kind, String summary, @Nullable String key, List<Long> operations, List<String> steps, @Nullable Impasse impasse, List<Call> calls,
-        @Nullable String shape, @Nullable KnownBug looksLike, @Nullable Impossible impossible, List<Precedence> cycle) {
+        @Nullable String shape, @Nullable KnownBug looksLike, @Nullable Impossible impossible, List<Precedence> cycle, @Nullable Prelude prelude) {
     public Anomaly {
         summary = Brief.of(summary);
         operations = Parts.list(operations);
         steps = Brief.each(steps);
         calls = Parts.list(calls);
         cycle = Parts.list(cycle);
+    }
+
+    public Anomaly(String kind, String summary, @Nullable String key, List<Long> operations, List<String> steps, @Nullable Impasse impasse, List<Call> calls,
+            @Nullable String shape, @Nullable KnownBug looksLike, @Nullable Impossible impossible, List<Precedence> cycle) {
+        this(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, null);
     }
 
     public Anomaly(String kind, String summary, @Nullable String key, List<Long> operations, List<String> steps, @Nullable Impasse impasse, List<Call> calls) {
@@ -41,26 +47,31 @@ public record Anomaly(String kind, String summary, @Nullable String key, List<Lo
 
     /** The same, with its operations as they are to be drawn. */
     public Anomaly with(List<Call> calls) {
-        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle);
+        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude);
     }
 
     /** The same, of this shape. */
     public Anomaly shaped(@Nullable String shape) {
-        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle);
+        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude);
     }
 
     /** The same, with what it looks like. */
     public Anomaly like(KnownBug bug) {
-        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, bug, impossible, cycle);
+        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, bug, impossible, cycle, prelude);
     }
 
     /** The same, and what of it cannot be. */
     public Anomaly with(@Nullable Impossible impossible) {
-        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle);
+        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude);
     }
 
     /** The same, with the cycle that it is. */
     public Anomaly around(List<Precedence> cycle) {
-        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle);
+        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude);
+    }
+
+    /** Returns the same with what happened before it. */
+    public Anomaly after(Prelude prelude) {
+        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude);
     }
 }

@@ -1,0 +1,140 @@
+package io.minos.checker.check;
+
+import io.minos.checker.availability.Faults;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
+import io.minos.checker.history.History;
+import io.minos.checker.verdict.Judgement.FaultRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.regex.Pattern;
+
+/**
+ * Decides whether a fault excuses a crash of one node. It does only if it hit this node, if the crash has the message
+ * that this kind of fault causes, and if the crash came while the fault was in force or soon after it was healed.
+ */
+final class CrashExcuses {
+    /** A write that began under the fault may fail after it, and a busy machine starts a node slowly. */
+    static final long GRACE_NANOS = 5_000_000_000L;
+    /** Logs use the wall clock, some in whole seconds, and a history uses a monotonic clock. */
+    private static final long CLOCK_ERROR_NANOS = 2_000_000_000L;
+    private static final String ADDS_SPARE = "member-add-learner";
+    /** These remove the node from the cluster, or are healed by replacing it. */
+    private static final String REMOVING = "member-.*|torn-end|roll-back|bit-flip|wipe";
+
+    /** @param kinds a pattern for the kinds of faults that cause the message */
+    private record Excuse(Pattern message, String kinds, String why) {
+        Excuse(String message, String kinds, String why) {
+            this(Pattern.compile(message), kinds, why);
+        }
+    }
+
+    private static final List<Excuse> EXCUSES = List.of(
+            new Excuse("(?i)no space left on device", "disk-full", "it could not write to its full disk"),
+            new Excuse("(?i)input/output error", "disk-error", "a node must stop when its disk fails"),
+            new Excuse("(?i)read-only file system", "read-only-disk", "a node must stop when its disk turns read-only"),
+            new Excuse("failpoint panic", "failpoint", "the failpoint was set to panic"),
+            new Excuse("has already been bootstrapped", "wipe", "a member that lost its data must not start as a new one"),
+            new Excuse("crc mismatch|\\bproto: |\\bwal(pb)?: ", "bit-flip", "a member must not start on a damaged log"),
+            new Excuse("Was the raft log corrupted, truncated, or lost", "torn-end|roll-back|bit-flip",
+                    "etcd stops when its log lacks entries that it acknowledged"),
+            new Excuse("failed to find local ID", REMOVING, "etcd stops when it gets a request after its removal"),
+            new Excuse("\"listener failed\",\"error\":\"server is stopping\"", REMOVING,
+                    "etcd stops when it learns of its removal while it starts"));
+
+    enum Outcome { EXCUSED, UNDECIDED, NOT_EXCUSED }
+
+    /**
+     * @param why a clause for a person; empty if no fault comes into question
+     * @param nanos when the crash came, if that is known
+     */
+    record Decision(Outcome outcome, String why, OptionalLong nanos) {}
+
+    private record Candidate(FaultRecord fault, Excuse excuse) {
+        boolean covers(long nanos, long errorNanos) {
+            return nanos >= fault.injectedNanos() - errorNanos
+                    && (fault.healedNanos() == null || nanos <= fault.healedNanos() + GRACE_NANOS);
+        }
+    }
+
+    private final String node;
+    private final List<FaultRecord> faults;
+    private final boolean clockIsOurs;
+    /** The times of the node's exits that no crash in its log accounts for yet, those that Minos did not ask for. */
+    private final List<Long> exits = new ArrayList<>();
+
+    CrashExcuses(History history, String node) {
+        this.node = node;
+        List<String> founders = new ArrayList<>();
+        history.run().path("nodes").forEach(name -> founders.add(name.asText()));
+        // The learner that this fault adds and removes is a node of its own, and not the fault's target.
+        this.faults = Faults.of(history).stream()
+                .filter(fault -> fault.kind().equals(ADDS_SPARE) ? !founders.contains(node) : fault.target().contains(node))
+                .toList();
+        this.clockIsOurs = !history.run().has("hosts") && faults.stream().noneMatch(fault -> fault.kind().startsWith("clock-"));
+        for (Event note : history.notes(F.NODE_STATE)) {
+            if (note.value().path("node").asText().equals(node) && note.value().path("state").asText().equals("exited")
+                    && !note.value().path("detail").asText().startsWith("wanted")) {
+                exits.add(note.timeNanos());
+            }
+        }
+    }
+
+    /** Returns whether the line has a message that some fault on this node causes, whenever that fault was. */
+    boolean mayExplain(String line) {
+        return !candidates(line).isEmpty();
+    }
+
+    private List<Candidate> candidates(String line) {
+        return EXCUSES.stream().flatMap(excuse -> faults.stream().filter(fault -> fault.kind().matches(excuse.kinds()))
+                .map(fault -> new Candidate(fault, excuse))).filter(one -> one.excuse().message().matcher(line).find()).toList();
+    }
+
+    /**
+     * Decides on the log's next crash. Without a timestamp that can be trusted, the node's exits in the history date
+     * it: the first one after the log's previous timestamp or, if there is no such timestamp, any of them.
+     *
+     * @param stamp the line's own time
+     * @param previous the time of the last line before it that has one
+     */
+    Decision decide(String line, OptionalLong stamp, OptionalLong previous) {
+        List<Candidate> candidates = candidates(line);
+        Optional<Long> exitThen = exits.stream()
+                .filter(exit -> stamp.isPresent() && Math.abs(exit - stamp.getAsLong()) <= CLOCK_ERROR_NANOS).findFirst();
+        if (exitThen.isPresent() || (clockIsOurs && stamp.isPresent())) {
+            exitThen.ifPresent(exits::remove);
+            return dated(candidates, stamp.getAsLong(), CLOCK_ERROR_NANOS);
+        }
+        if (candidates.isEmpty()) {
+            return new Decision(Outcome.NOT_EXCUSED, "", OptionalLong.empty());
+        }
+        List<Long> possible = clockIsOurs && previous.isPresent()
+                ? exits.stream().filter(exit -> exit >= previous.getAsLong() - CLOCK_ERROR_NANOS).limit(1).toList()
+                : List.copyOf(exits);
+        List<Decision> decisions = possible.stream().map(exit -> dated(candidates, exit, 0)).toList();
+        if (decisions.stream().map(Decision::outcome).distinct().count() != 1) {
+            return new Decision(Outcome.UNDECIDED, "neither its log nor its exits show whether that was during "
+                    + candidates.get(0).fault().describe(), OptionalLong.empty());
+        }
+        exits.remove(possible.get(0));
+        return decisions.get(0);
+    }
+
+    private Decision dated(List<Candidate> candidates, long nanos, long errorNanos) {
+        OptionalLong when = OptionalLong.of(nanos);
+        Optional<Candidate> cause = candidates.stream().filter(one -> one.covers(nanos, errorNanos)).reduce((earlier, later) -> later);
+        if (cause.isPresent()) {
+            return new Decision(Outcome.EXCUSED, node + " at " + seconds(nanos) + " under " + cause.get().fault().describe()
+                    + ", because " + cause.get().excuse().why(), when);
+        }
+        return new Decision(Outcome.NOT_EXCUSED, candidates.isEmpty() ? "" : "no " + candidates.get(0).fault().kind() + " of "
+                + node + " was in force at " + seconds(nanos) + " or in the " + GRACE_NANOS / 1_000_000_000 + " s before", when);
+    }
+
+    private static String seconds(long nanos) {
+        return String.format(Locale.ROOT, "%.1f s", nanos / 1e9);
+    }
+}

@@ -1,0 +1,138 @@
+package io.minos.checker.logs;
+
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
+import io.minos.checker.history.History;
+import java.math.BigDecimal;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts the timestamps of one node's log, read in order, to nanoseconds since the start of the run. A timestamp
+ * without a time zone is taken to be in the zone that puts the log's first one nearest to the node's first start.
+ */
+public final class LogClock {
+    private static final String MONTHS = "JanFebMarAprMayJunJulAugSepOctNovDec";
+    private static final String MONTH = "Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec";
+    /** What comes before a time of day: the date of ISO 8601, Go and NATS; of Redis; of syslog; of glog; or nothing. */
+    private static final List<Pattern> DATES = List.of(
+            Pattern.compile("(?<year>\\d{4})[-/](?<month>\\d\\d)[-/](?<day>\\d\\d)[T ]$"),
+            Pattern.compile("(?<day>\\d\\d) (?<month>" + MONTH + ") (?<year>\\d{4}) $"));
+    private static final Pattern NO_YEAR = Pattern.compile("(?:" + MONTH + ") +\\d\\d? $|^[IWEF]\\d{4} $|^\\[?$");
+    private static final Pattern TIME = Pattern.compile("(\\d\\d:\\d\\d:\\d\\d)(?:[.,](\\d{1,9}))?(Z|[+-]\\d\\d:?\\d\\d)?");
+    /** Seconds since 1970, as zap and other JSON loggers write them. */
+    private static final Pattern EPOCH = Pattern.compile("\"(?:ts|time|timestamp)\": ?(\\d{10}(?:\\.\\d{1,9})?)[,}]");
+    /** No timestamp ends later in a line. */
+    private static final int STAMP_WITHIN = 120;
+    private static final Duration ZONES_APART = Duration.ofMinutes(15);
+    private static final Duration ZONE_OFFSET_MAX = Duration.ofHours(18);
+    private static final Duration DAY = Duration.ofDays(1);
+
+    private final @Nullable Instant started;
+    private final Duration firstStart;
+    private @Nullable Duration zone;
+    private Duration last;
+
+    /**
+     * @param started when the history began; null if that is not known, and then no line has a time
+     * @param firstStartNanos when the node was first started, in the history's time
+     */
+    public LogClock(@Nullable Instant started, long firstStartNanos) {
+        this.started = started;
+        this.firstStart = Duration.ofNanos(firstStartNanos);
+        this.last = firstStart;
+    }
+
+    public static LogClock of(History history, String node) {
+        long firstStart = history.notes(F.NODE_STATE).stream()
+                .filter(note -> note.value() != null && note.value().path("node").asText().equals(node))
+                .mapToLong(Event::timeNanos).findFirst().orElse(0);
+        try {
+            return new LogClock(Instant.parse(history.run().path("started").asText()), firstStart);
+        } catch (DateTimeException e) {
+            return new LogClock(null, firstStart);
+        }
+    }
+
+    /** Returns the time of the log's next line; empty if it has no timestamp that can be read. */
+    public OptionalLong nanos(String line) {
+        if (started == null) {
+            return OptionalLong.empty();
+        }
+        try {
+            Optional<Duration> since = since(started, line.substring(0, Math.min(line.length(), STAMP_WITHIN)));
+            if (since.isEmpty()) {
+                return OptionalLong.empty();
+            }
+            long nanos = since.get().toNanos();
+            last = since.get();
+            return OptionalLong.of(nanos);
+        } catch (DateTimeException | ArithmeticException e) {
+            return OptionalLong.empty(); // it only looks like a timestamp
+        }
+    }
+
+    private Optional<Duration> since(Instant start, String head) {
+        Matcher time = TIME.matcher(head);
+        for (int colon = head.indexOf(':', 2); colon >= 0; colon = head.indexOf(':', colon + 1)) {
+            if (colon + 3 < head.length() && head.charAt(colon + 3) == ':' && time.region(colon - 2, head.length()).lookingAt()) {
+                return since(start, head.substring(0, time.start()), time);
+            }
+        }
+        Matcher epoch = EPOCH.matcher(head);
+        if (!head.startsWith("{") || !epoch.find()) {
+            return Optional.empty();
+        }
+        long nanos = new BigDecimal(epoch.group(1)).movePointRight(9).longValueExact();
+        return Optional.of(Duration.between(start, Instant.ofEpochSecond(0, nanos)));
+    }
+
+    private Optional<Duration> since(Instant start, String before, Matcher time) {
+        Optional<LocalDate> date = date(before);
+        if (date.isEmpty() && !NO_YEAR.matcher(before).find()) {
+            return Optional.empty();
+        }
+        LocalTime ofDay = LocalTime.parse(time.group(1) + (time.group(2) == null ? "" : "." + time.group(2)));
+        ZoneOffset offset = time.group(3) == null ? ZoneOffset.UTC : ZoneOffset.of(time.group(3));
+        Duration since = Duration.between(start,
+                date.orElseGet(() -> LocalDate.ofInstant(start, ZoneOffset.UTC)).atTime(ofDay).toInstant(offset));
+        if (time.group(3) == null) {
+            if (zone == null) {
+                Duration ahead = rounded(since.minus(firstStart), ZONES_APART);
+                if (date.isPresent() && ahead.abs().compareTo(ZONE_OFFSET_MAX) > 0) {
+                    return Optional.empty(); // such as the date of a build, in a banner
+                }
+                zone = ahead;
+            }
+            since = since.minus(zone);
+        }
+        return Optional.of(date.isPresent() ? since : since.minus(rounded(since.minus(last), DAY)));
+    }
+
+    private static Optional<LocalDate> date(String before) {
+        for (Pattern form : DATES) {
+            Matcher date = form.matcher(before).region(Math.max(0, before.length() - "01 Jan 2026 ".length()), before.length());
+            if (date.find()) {
+                String month = date.group("month");
+                return Optional.of(LocalDate.of(Integer.parseInt(date.group("year")),
+                        month.length() == 2 ? Integer.parseInt(month) : MONTHS.indexOf(month) / 3 + 1,
+                        Integer.parseInt(date.group("day"))));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Duration rounded(Duration duration, Duration unit) {
+        return unit.multipliedBy(Math.round((double) duration.toMillis() / unit.toMillis()));
+    }
+}

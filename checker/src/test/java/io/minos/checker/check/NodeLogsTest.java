@@ -1,0 +1,151 @@
+package io.minos.checker.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
+import io.minos.checker.history.History;
+import io.minos.checker.linear.Budget;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Verdict;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs begin at 10:00:00. In their notation, "20 disk-full n1" is an event at 20 s; the log is always n1's. */
+class NodeLogsTest {
+    private static final String FULL = "20 disk-full n1, 25 exit, 30 healed";
+    private static final String NO_SPACE = "panic: write 1.snap: no space left on device\n\ngoroutine 7 [running]:\nmain.save()\n";
+
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(delimiter = ';', textBlock = """
+            disk-full;      wal: write data: no space left on device
+            disk-error;     wal: write data: input/output error
+            read-only-disk; wal: write data: read-only file system
+            failpoint;      failpoint panic: raftBeforeSave
+            wipe;           etcdmain: member 1a65ce8bd0607f0 has already been bootstrapped
+            bit-flip;       etcdmain: walpb: crc mismatch
+            torn-end;       tocommit(1141) is out of range [lastIndex(1140)]. Was the raft log corrupted, truncated, or lost?
+            member-remove;  etcdserver/membership: failed to find local ID 6ef775c357330fc in cluster 6208f9051c0a522a
+            roll-back;      "listener failed","error":"server is stopping"
+            """)
+    void every_excuse_needs_its_fault_its_node_its_time_and_its_message(String kind, String message) {
+        String log = "2026-01-01 10:00:00.500000 I | starting\n2026-01-01 10:00:25.000000 C | " + message;
+
+        CheckResult excused = check("20 " + kind + " n1, 30 healed", log);
+
+        assertThat(excused.verdict()).isEqualTo(Verdict.VALID);
+        assertThat(excused.reason()).contains("except for what is excused: n1 at 25.0 s under f1 (" + kind + " of n1), because ");
+        assertThat(verdict("15 " + kind + " n1, 21 healed", log)).as("just after").isEqualTo(Verdict.VALID);
+        assertThat(verdict("20 partition n1, 30 healed", log)).as("another fault").isEqualTo(Verdict.INVALID);
+        assertThat(verdict("20 " + kind + " n2, 30 healed", log)).as("another node").isEqualTo(Verdict.INVALID);
+        assertThat(verdict("28 " + kind + " n1, 30 healed", log)).as("before").isEqualTo(Verdict.INVALID);
+        assertThat(check("10 " + kind + " n1, 19 healed", log).anomalies().get(0).steps())
+                .contains("This is not excused: no " + kind + " of n1 was in force at 25.0 s or in the 5 s before.");
+        assertThat(verdict("20 " + kind + " n1, 30 healed", log.replace(message, "nil map"))).isEqualTo(Verdict.INVALID);
+    }
+
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(delimiter = ';', textBlock = """
+            VALID;   1; 20 disk-full n1, 25 exit, 30 healed
+            VALID;   2; 20 disk-full n1, 25 exit, 26 exit, 30 healed
+            UNKNOWN; 2; 20 disk-full n1, 25 exit, 30 healed
+            UNKNOWN; 1; 20 disk-full n1, 25 exit, 30 healed, 50 exit
+            UNKNOWN; 1; 20 disk-full n1, 25 killed, 30 healed
+            INVALID; 1; 20 disk-full n1, 30 healed, 50 exit
+            """)
+    void without_timestamps_the_exits_of_the_node_date_its_crashes(Verdict expected, int crashes, String run) {
+        assertThat(verdict(run, ("serving\n" + NO_SPACE).repeat(crashes))).isEqualTo(expected);
+    }
+
+    @Test
+    void a_panic_without_a_timestamp_is_dated_by_the_first_exit_after_the_last_timestamp() {
+        String log = "2026/01/01 10:00:01 serving\n" + NO_SPACE + "2026/01/01 10:00:29 serving\n";
+
+        assertThat(verdict(FULL + ", 50 exit", log)).isEqualTo(Verdict.VALID);
+        assertThat(verdict(FULL + ", 50 exit", log + NO_SPACE)).isEqualTo(Verdict.INVALID);
+    }
+
+    @Test
+    void timestamps_of_a_node_whose_clock_was_skewed_do_not_count() {
+        String log = "2026-01-01 10:00:00.500000 I | starting\n2026-01-01 10:03:25.000000 C | no space left on device";
+
+        assertThat(verdict("5 clock-jump n1, " + FULL, log)).isEqualTo(Verdict.VALID);
+        assertThat(verdict(FULL, log)).isEqualTo(Verdict.INVALID);
+    }
+
+    @Test
+    void an_excused_crash_covers_its_own_output_and_nothing_after_it() {
+        String java = "FATAL cannot write: No space left on device\njava.io.IOException\n\tat a.B.c(B.java:1)\nCaused by: x\n\tat a.B.d(B.java:2)\n";
+        String older = "2026-01-01 10:00:25.000000 C | no space left on device\n" + NO_SPACE;
+
+        for (String crash : List.of(NO_SPACE, java, older)) {
+            assertThat(check(FULL, crash).facts().get(NodeLogs.EXCUSED).toString()).containsOnlyOnce("n1 at");
+            assertThat(verdict(FULL, crash)).isEqualTo(Verdict.VALID);
+            assertThat(verdict(FULL, crash + "serving\npanic: index out of range")).isEqualTo(Verdict.INVALID);
+            assertThat(verdict(FULL, crash + "WARNING: DATA RACE")).isEqualTo(Verdict.INVALID);
+        }
+        assertThat(verdict(FULL, java + "serving\njava.lang.IllegalStateException\n\tat a.B.e(B.java:3)")).isEqualTo(Verdict.INVALID);
+    }
+
+    @Test
+    void a_panic_that_etcd_repeats_is_one_crash_and_the_same_words_later_are_another() {
+        String crash = """
+                {"level":"panic","ts":"2026-01-01T10:00:25.0Z","msg":"failed to save snapshot","error":"no space left on device"}
+                {"level":"panic","ts":"2026-01-01T10:00:25.1Z","msg":"execute job failed","panic":"failed to save snapshot"}
+                {"level":"warn","ts":"2026-01-01T10:00:25.2Z","msg":"apply request took too long"}
+                panic: failed to save snapshot [recovered]
+                \tpanic: execute job failed
+
+                goroutine 186 [running]:
+                """;
+
+        assertThat(verdict(FULL, crash)).isEqualTo(Verdict.VALID);
+        assertThat(verdict(FULL, crash + "{\"level\":\"info\"}\npanic: failed to save snapshot")).isEqualTo(Verdict.INVALID);
+    }
+
+    @Test
+    void a_log_that_was_not_read_to_its_end_is_no_pass() {
+        NodeLogs logs = new NodeLogs(Map.of("n1", "fine\n".repeat(10_000)::lines));
+
+        assertThat(logs.check(history("1 exit"), Budget.ofSteps(2_048, 1)).verdict()).isEqualTo(Verdict.UNKNOWN);
+    }
+
+    private static Verdict verdict(String run, String log) {
+        return check(run, log).verdict();
+    }
+
+    private static CheckResult check(String run, String log) {
+        return new NodeLogs(Map.of("n1", log::lines)).check(history(run), Budget.unlimited());
+    }
+
+    private static History history(String run) {
+        List<Event> events = new ArrayList<>();
+        note(events, 0, F.RUN).put("started", "2026-01-01T10:00:00Z").putArray("nodes").add("n1").add("n2");
+        note(events, 0, F.NODE_STATE).put("node", "n1").put("state", "started");
+        int faults = 0;
+        for (String event : run.split(", ", -1)) {
+            String[] words = event.split(" ", -1);
+            long seconds = Long.parseLong(words[0]);
+            switch (words[1]) {
+                case "healed" -> note(events, seconds, F.FAULT_HEALED).put("id", "f" + faults).put("effective", true);
+                case "exit", "killed" -> note(events, seconds, F.NODE_STATE).put("node", "n1").put("state", "exited")
+                        .put("detail", words[1].equals("exit") ? "unexpected, exit status 2" : "wanted, exit status 137");
+                default -> note(events, seconds, F.FAULT_INJECT).put("id", "f" + ++faults).put("kind", words[1])
+                        .putArray("target").add(words[2]);
+            }
+        }
+        return History.of(events);
+    }
+
+    private static ObjectNode note(List<Event> events, long seconds, String f) {
+        ObjectNode value = JsonNodeFactory.instance.objectNode();
+        events.add(new Event(events.size(), seconds * 1_000_000_000, Event.RUNNER, null, Event.Type.INFO, f, value, null, null));
+        return value;
+    }
+}
