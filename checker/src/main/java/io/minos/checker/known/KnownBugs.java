@@ -16,7 +16,8 @@ import java.util.Set;
  * the store for one of the judge. It changes no verdict: the promise was broken, known or not.
  *
  * <p>etcd's are from the track record of its robustness tests ({@code tests/robustness/README.md}); where each was mended, from
- * its changelogs and the tags that have the mending commit.
+ * its changelogs and the tags that have the mending commit. ZooKeeper's are from its pull requests 2111 and 2254; the versions
+ * follow the released sources, in which 3.8.4 still lacks the fix that its issue lists for it.
  */
 public final class KnownBugs {
     /**
@@ -65,7 +66,10 @@ public final class KnownBugs {
             etcd(12291, "a lease that is granted or renewed while its leader's wall clock is ahead outlives its time once that clock is set back",
                     Set.of("lease"), Set.of("outlives"), "3.4 until 3.5.0"),
             etcd(20418, "a member answers with an old state if the leader changes while it asks how far it must have come",
-                    Set.of("linearizable-register", "linearizable-txn"), Set.of(Shapes.STALE_READ), "3.4.20 until 3.4.42", "3.5 until 3.5.28", "3.6 until 3.6.9"));
+                    Set.of("linearizable-register", "linearizable-txn"), Set.of(Shapes.STALE_READ), "3.4.20 until 3.4.42", "3.5 until 3.5.28", "3.6 until 3.6.9"),
+            zookeeper(4785, "a follower takes a new epoch before the transactions of its DIFF sync are on disk, and committed transactions are lost if it is then elected",
+                    "3.6 until 3.8.5", "3.9 until 3.9.2"),
+            zookeeper(4925, "a follower that caught up by a DIFF sync has a hole in its committed log, and passes the hole on when it leads", "3.9.3 until 3.9.4"));
 
     private final List<Row> rows;
 
@@ -107,8 +111,18 @@ public final class KnownBugs {
     }
 
     private static Row etcd(int issue, String what, Set<String> checks, Set<String> looks, String... affected) {
+        return row("etcd", "etcd issue " + issue, "https://github.com/etcd-io/etcd/issues/" + issue, what, checks, looks, affected);
+    }
+
+    /** Both of ZooKeeper's lose committed transactions, on all nodes or on some. */
+    private static Row zookeeper(int issue, String what, String... affected) {
+        return row("zookeeper", "ZOOKEEPER-" + issue, "https://issues.apache.org/jira/browse/ZOOKEEPER-" + issue, what,
+                Set.of("durability", "set", "convergence", "linearizable-register", "linearizable-txn"), Set.of("lost", "lost-write", "diverged"), affected);
+    }
+
+    private static Row row(String store, String name, String link, String what, Set<String> checks, Set<String> looks, String... affected) {
         List<Span> spans = Arrays.stream(affected).map(Span::of).toList();
         List<String> mendedIn = spans.stream().filter(Span::isMended).map(span -> span.end.toString()).toList();
-        return new Row("etcd", new KnownBug("etcd issue " + issue, what, mendedIn, "https://github.com/etcd-io/etcd/issues/" + issue), spans, checks, looks);
+        return new Row(store, new KnownBug(name, what, mendedIn, link), spans, checks, looks);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minos.checker.check.Check;
 import io.minos.checker.check.LeaseCheck;
 import io.minos.checker.check.LinearizableRegister;
+import io.minos.checker.check.SetCheck;
 import io.minos.checker.check.WatchCheck;
 import io.minos.checker.history.Notation;
 import io.minos.checker.linear.Budget;
@@ -97,6 +98,13 @@ class KnownBugsTest {
         assertThat(named("etcd", version, new LinearizableRegister(), line)).isEqualTo(issues);
     }
 
+    @ParameterizedTest
+    @CsvSource({"3.7.2, 4785", "3.8.4, 4785", "3.8.5, -", "3.9.1, 4785", "3.9.2, -", "3.9.3, 4925", "3.9.4, -"})
+    void a_write_that_zookeeper_lost_looks_like_a_bug_of_its_diff_sync(String version, String issues) {
+        assertThat(named("zookeeper", version, new SetCheck(), "0 add s/a | 0 members s/")).isEqualTo(issues);
+        assertThat(named("zookeeper", version, new LinearizableRegister(), "0 w x 1 | 1 r x 7")).as("a value that nobody wrote").isEqualTo("-");
+    }
+
     @Test
     void nothing_is_named_of_another_store_or_of_a_version_that_nobody_knows() {
         for (String version : List.of("", "unknown", "3", "3.3.27", "4.0.0")) {
@@ -118,10 +126,9 @@ class KnownBugsTest {
     }
 
     @Test
-    void the_page_about_etcd_has_a_row_for_each() throws IOException {
-        List<String> lines = Files.readAllLines(Path.of("..", "docs", "etcd.md"));
-
+    void the_page_about_its_store_has_a_row_for_each() throws IOException {
         for (KnownBug bug : KnownBugs.all()) {
+            List<String> lines = Files.readAllLines(Path.of("..", "docs", bug.name().startsWith("etcd") ? "etcd.md" : "zookeeper.md"));
             assertThat(lines).as(bug.name()).anyMatch(line -> line.startsWith("| [") && line.contains("(" + bug.link() + ") | " + bug.what() + " | " + String.join(", ", bug.mendedIn())));
         }
     }
@@ -130,7 +137,7 @@ class KnownBugsTest {
         CheckResult found = check.check(Notation.history(line), budget());
         assertThat(found.anomalies()).as("the history breaks the promise").isNotEmpty();
         String named = KnownBugs.of(store, version).namedIn(found).anomalies().stream().map(anomaly -> anomaly.looksLike()).filter(Objects::nonNull)
-                .map(bug -> bug.name().substring("etcd issue ".length())).distinct().collect(Collectors.joining(" "));
+                .map(bug -> bug.name().replaceAll("\\D", "")).distinct().collect(Collectors.joining(" "));
         return named.isEmpty() ? "-" : named;
     }
 
