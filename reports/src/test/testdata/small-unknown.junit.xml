@@ -5,6 +5,7 @@
 <property name="scenario" value="small"/>
 <property name="target" value="reference"/>
 <property name="nodes" value="n1, n2, n3"/>
+<property name="command" value="./minos run small --target reference --seed 7"/>
 </properties>
 <testcase name="set" classname="minos.small.checks" time="0.001"></testcase>
 <testcase name="linearizable-register" classname="minos.small.checks" time="30.000">

@@ -21,7 +21,7 @@ record AvailabilitySection(Markup page, Judgement judgement) {
         distributions();
         List<Window> windows = judgement.availability().windows();
         if (windows.isEmpty()) {
-            page.leaf("p", "No span without success was long enough to matter.", "class", "none");
+            page.leaf("p", "No span of a second or more without a success was found.", "class", "none");
         } else {
             page.leaf("h3", "Spans without one success");
             windows(windows);

@@ -7,10 +7,11 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** The faults of a run: each with its evidence while they are few, else counted, and each folded away. */
-record FaultsSection(Markup page, List<FaultRecord> faults) {
+record FaultsSection(Markup page, List<FaultRecord> faults, boolean isForeign) {
     void write() {
         if (faults.isEmpty()) {
-            page.leaf("p", "None was injected: this run says nothing about how the store bears them.", "class", "none");
+            page.leaf("p", isForeign ? "Minos knows of none in this history, which another program recorded."
+                    : "None was injected: this run says nothing about how the store bears them.", "class", "none");
             return;
         }
         FaultGroups groups = FaultGroups.of(faults);

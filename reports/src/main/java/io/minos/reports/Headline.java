@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 public record Headline(Verdict verdict, String sentence) {
     public static Headline of(Judgement judgement) {
         String sentence = switch (judgement.verdict()) {
-            case VALID -> valid(judgement);
+            case VALID -> valid(judgement) + Caveats.excusedCrashes(judgement);
             case INVALID -> invalid(judgement);
             case UNKNOWN -> unknown(judgement);
         };
@@ -30,7 +30,7 @@ public record Headline(Verdict verdict, String sentence) {
         int faults = judgement.faults().size();
         long effective = judgement.faults().stream().filter(Judgement.FaultRecord::effective).count();
         if (faults == 0) {
-            return "Every promise checked held; no fault was injected.";
+            return "Every promise checked held; " + (new RunFacts(judgement.run(), "").isForeign() ? "Minos knows of no fault in this history." : "no fault was injected.");
         }
         if (effective < faults) {
             return "Every promise checked held, but only " + effective + " of " + faults + " faults took effect.";

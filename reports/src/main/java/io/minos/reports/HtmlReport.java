@@ -57,7 +57,7 @@ final class HtmlReport {
         }
         sections.add(new Section("Run", new RunSection(page, report)::write));
         sections.add(new Section("Checks", new ChecksSection(page, judgement)::write));
-        sections.add(new Section("Faults", new FaultsSection(page, judgement.faults())::write));
+        sections.add(new Section("Faults", new FaultsSection(page, judgement.faults(), report.facts().isForeign())::write));
         sections.add(new Section("Over time", new OverTimeSection(page, report)::write));
         sections.add(new Section("Availability", new AvailabilitySection(page, judgement)::write));
         sections.add(new Section("Operations", new OperationsSection(page, report)::write));

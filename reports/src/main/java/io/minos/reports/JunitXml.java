@@ -9,6 +9,7 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
 import io.minos.reports.text.AnomalyText;
+import io.minos.reports.text.PreludeText;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -71,7 +72,8 @@ public final class JunitXml {
     /** The smallest stands for all that are like it. */
     private static String exhibit(Exhibit exhibit) {
         String count = exhibit.count() == 1 ? "" : "\n\n" + Units.count(exhibit.count()) + " violations like this one, the smallest";
-        return anomaly(exhibit.anomaly()) + count + (count.isEmpty() ? "\n\nfingerprint " : "; fingerprint ") + exhibit.fingerprint();
+        List<String> prelude = PreludeText.of(exhibit.anomaly());
+        return anomaly(exhibit.anomaly()) + (prelude.isEmpty() ? "" : "\n\n" + String.join("\n", prelude)) + count + (count.isEmpty() ? "\n\nfingerprint " : "; fingerprint ") + exhibit.fingerprint();
     }
 
     private static String anomaly(Anomaly anomaly) {

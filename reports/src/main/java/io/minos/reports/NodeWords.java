@@ -1,81 +1,77 @@
 package io.minos.reports;
 
-import java.time.Duration;
+import io.minos.checker.logs.LogClock;
+import java.io.UncheckedIOException;
 import java.time.Instant;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What nodes logged around a moment of the run. Logs go by the clock on the wall and a history by its start, which the run
- * recorded; a log may be written in another time zone, which its first line gives away.
+ * What nodes logged around a moment of the run.
  *
  * @param started when the history began
+ * @param firstStarts when each node was first started, in nanoseconds since then
  */
-record NodeWords(Map<String, Supplier<Stream<String>>> logs, Instant started) {
-    private static final Pattern STAMP = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)[T ](\\d\\d:\\d\\d:\\d\\d(?:\\.\\d{1,9})?)");
-    /** No stamp begins later in a line. */
-    private static final int STAMP_WITHIN = 80;
-    private static final long ZONES_APART_MINUTES = 15;
+record NodeWords(Map<String, Supplier<Stream<String>>> logs, Instant started, Map<String, Long> firstStarts) {
     private static final int LINES_MAX = 40;
     private static final int LINE_MAX = 400;
 
     /** Nothing is known of a run that did not record when it began. */
-    static Optional<NodeWords> of(Map<String, Supplier<Stream<String>>> logs, Map<String, Object> run) {
-        return logs.isEmpty() ? Optional.empty() : RunFacts.began(run).map(started -> new NodeWords(logs, started));
+    static Optional<NodeWords> of(Map<String, Supplier<Stream<String>>> logs, Map<String, Object> run, Map<String, Long> firstStarts) {
+        return logs.isEmpty() ? Optional.empty() : RunFacts.began(run).map(started -> new NodeWords(logs, started, firstStarts));
     }
 
     /** @param nanos since the start of the run */
     record Line(String node, long nanos, String text) {}
 
-    /** In order of time; of too many the last. */
-    List<Line> between(long fromNanos, long toNanos) {
+    /**
+     * @param lines in order of time; of too many the last
+     * @param count of all lines in the span
+     * @param undated the nodes whose logs have lines, but no timestamp that can be read
+     */
+    record Excerpt(List<Line> lines, long count, List<String> undated) {}
+
+    /** A line without a timestamp belongs to the one before. */
+    Excerpt between(long fromNanos, long toNanos) {
         List<Line> lines = new ArrayList<>();
-        logs.forEach((node, log) -> {
-            try (Stream<String> text = log.get()) {
-                Clock clock = new Clock(started);
-                text.forEach(line -> {
-                    long nanos = clock.read(line);
+        List<String> undated = new ArrayList<>();
+        long count = 0;
+        for (String node : new TreeSet<>(logs.keySet())) {
+            LogClock clock = new LogClock(started, firstStarts.getOrDefault(node, 0L));
+            Deque<Line> last = new ArrayDeque<>();
+            long nanos = Long.MIN_VALUE;
+            try (Stream<String> log = logs.get(node).get()) {
+                Iterator<String> text = log.iterator();
+                boolean empty = !text.hasNext();
+                while (text.hasNext()) {
+                    String line = text.next();
+                    nanos = clock.nanos(line).orElse(nanos);
                     if (nanos >= fromNanos && nanos <= toNanos) {
-                        lines.add(new Line(node, nanos, line.length() <= LINE_MAX ? line : line.substring(0, LINE_MAX) + "…"));
+                        count++;
+                        last.addLast(new Line(node, nanos, line.length() <= LINE_MAX ? line : line.substring(0, LINE_MAX) + "…"));
+                        if (last.size() > LINES_MAX) {
+                            last.removeFirst();
+                        }
                     }
-                });
+                }
+                if (!empty && nanos == Long.MIN_VALUE) {
+                    undated.add(node);
+                }
+            } catch (UncheckedIOException e) {
+                undated.add(node);
             }
-        });
+            lines.addAll(last);
+        }
         lines.sort(Comparator.comparingLong(Line::nanos));
-        return lines.subList(Math.max(0, lines.size() - LINES_MAX), lines.size());
-    }
-
-    /** Of one log. */
-    private static final class Clock {
-        private final Instant started;
-        private Duration ahead = Duration.ZERO;
-        private long lastNanos = Long.MIN_VALUE;
-
-        Clock(Instant started) {
-            this.started = started;
-        }
-
-        /** A line without a stamp belongs to the one before. */
-        long read(String line) {
-            Matcher stamp = STAMP.matcher(line).region(0, Math.min(line.length(), STAMP_WITHIN));
-            if (!stamp.find()) {
-                return lastNanos;
-            }
-            Duration since = Duration.between(started, LocalDateTime.parse(stamp.group(1) + "T" + stamp.group(2)).toInstant(ZoneOffset.UTC));
-            if (lastNanos == Long.MIN_VALUE) {
-                ahead = Duration.ofMinutes(Math.round(since.toMillis() / 60_000.0 / ZONES_APART_MINUTES) * ZONES_APART_MINUTES);
-            }
-            lastNanos = since.minus(ahead).toNanos();
-            return lastNanos;
-        }
+        return new Excerpt(lines.subList(Math.max(0, lines.size() - LINES_MAX), lines.size()), count, undated);
     }
 }

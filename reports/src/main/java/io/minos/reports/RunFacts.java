@@ -1,7 +1,10 @@
 package io.minos.reports;
 
+import io.minos.checker.history.HistoryReader;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.judge.Judge;
+import io.minos.reports.plot.Markup;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Collection;
@@ -18,7 +21,7 @@ public record RunFacts(Map<String, Object> run, String directory) {
     private static final String COMMAND = "command";
 
     /** What stands elsewhere in every report. */
-    private static final Set<String> BY_THEMSELVES = Set.of(COMMAND, Judge.HYPOTHESIS);
+    private static final Set<String> BY_THEMSELVES = Set.of(COMMAND, Judge.HYPOTHESIS, Caveats.IMPOSED_SETTINGS, HistoryReader.CUT_OFF_LINE);
 
     private static final String FORMAT = "historyVersion";
     private static final String SCENARIO = "scenario";
@@ -84,17 +87,12 @@ public record RunFacts(Map<String, Object> run, String directory) {
 
     /** The command that does the run again; empty: it was no run of Minos, and whoever recorded it did not say. */
     Optional<String> again() {
-        if (run.get(COMMAND) instanceof String command) {
-            return Optional.of(command);
-        }
-        if (!run.containsKey(SCENARIO)) {
-            return Optional.empty();
-        }
-        StringBuilder command = new StringBuilder(launcher()).append(" run");
-        append(command, " ", SCENARIO);
-        append(command, " --target ", "target");
-        append(command, " --seed ", "seed");
-        return Optional.of(command.toString());
+        return run.get(COMMAND) instanceof String command ? Optional.of(command) : Optional.empty();
+    }
+
+    /** Whether the history was recorded by another tool, which may have injected faults that Minos does not know of. */
+    boolean isForeign() {
+        return !run.containsKey(SCENARIO) && !run.containsKey("version");
     }
 
     /** The command that judges the recorded history again. */
@@ -102,15 +100,19 @@ public record RunFacts(Map<String, Object> run, String directory) {
         return again().filter(command -> run.containsKey(Recording.RECORDED_AS)).orElseGet(() -> launcher() + " recheck " + quoted(directory));
     }
 
-    private void append(StringBuilder command, String option, String name) {
-        if (run.containsKey(name)) {
-            command.append(option).append(quoted(text(run.get(name))));
-        }
-    }
-
-    /** As a shell takes it for one word. */
+    /** As a shell takes it for one word, on one line, and with no character that a report would have to replace. */
     public static String quoted(String argument) {
-        return argument.matches("[A-Za-z0-9_@%+=:,./-]+") ? argument : "'" + argument.replace("'", "'\\''") + "'";
+        if (argument.matches("[A-Za-z0-9_@%+=:,./-]+")) {
+            return argument;
+        }
+        if (Markup.visible(argument).equals(argument) && argument.chars().noneMatch(Character::isISOControl)) {
+            return "'" + argument.replace("'", "'\\''") + "'";
+        }
+        StringBuilder escaped = new StringBuilder("$'");
+        for (byte b : argument.getBytes(StandardCharsets.UTF_8)) {
+            escaped.append(b >= ' ' && b < 0x7f && b != '\\' && b != '\'' ? String.valueOf((char) b) : "\\%03o".formatted(b & 0xff));
+        }
+        return escaped.append('\'').toString();
     }
 
     /** {@code peerUrls} is "Peer urls", {@code jdk} is "JDK". */

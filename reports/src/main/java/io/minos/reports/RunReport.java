@@ -1,10 +1,13 @@
 package io.minos.reports;
 
+import io.minos.checker.history.F;
 import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Prelude;
 import io.minos.reports.series.Pairing;
 import io.minos.reports.series.Series;
 import io.minos.reports.series.SeriesCollector;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,13 +30,17 @@ record RunReport(Judgement judgement, String directory, Optional<String> history
         HistoryLines lines = new HistoryLines(exhibits);
         SeriesCollector series = new SeriesCollector();
         Pairing calls = new Pairing(series::call);
+        Map<String, Long> firstStarts = new HashMap<>();
         Optional<String> flaw = file.forEach(event -> {
             series.event(event);
             lines.event(event);
             calls.accept(event);
+            if (event.f().equals(F.NODE_STATE) && event.value() != null) {
+                firstStarts.putIfAbsent(event.value().path("node").asText(), event.timeNanos());
+            }
         });
         calls.end();
-        return new RunReport(judgement, directory, flaw, series.finish(calls.lastNanos()), exhibits, lines, NodeWords.of(logs, judgement.run()));
+        return new RunReport(judgement, directory, flaw, series.finish(calls.lastNanos()), exhibits, lines, NodeWords.of(logs, judgement.run(), firstStarts));
     }
 
     RunFacts facts() {
@@ -42,6 +49,7 @@ record RunReport(Judgement judgement, String directory, Optional<String> history
 
     /** When it was seen what cannot be; below zero: nobody knows. */
     long momentNanos(Exhibit exhibit) {
-        return lines.seenNanos(exhibit.anomaly()).or(() -> exhibit.culprit().map(Call::completedNanos)).orElse(-1L);
+        return lines.seenNanos(exhibit.anomaly()).or(() -> exhibit.culprit().map(Call::completedNanos))
+                .or(() -> Optional.ofNullable(exhibit.anomaly().prelude()).map(Prelude::seenNanos)).orElse(-1L);
     }
 }

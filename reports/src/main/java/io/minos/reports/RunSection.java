@@ -36,7 +36,7 @@ record RunSection(Markup page, RunReport report) {
                 + Units.share(counts.fail(), counts.operations()) + " fail, " + Units.share(counts.info(), counts.operations()) + " info");
         latencyTile(report.series().latency());
         tile("Longest without success", longest == 0 ? "–" : Units.duration(longest), Units.count(judgement.availability().windows().size(), "window"));
-        tile("Duration", Units.duration(report.series().durationNanos()), "with start and final reads");
+        tile("Duration", Units.duration(report.series().durationNanos()), "of the whole history");
         page.close();
     }
 
@@ -47,7 +47,7 @@ record RunSection(Markup page, RunReport report) {
     private void faultsTile() {
         int all = report.judgement().faults().size();
         long effective = report.judgement().faults().stream().filter(FaultRecord::effective).count();
-        tile("Faults with effect", effective + " of " + all, all == 0 ? "none injected" : effective == all ? "each with evidence" : all - effective + " without evidence");
+        tile("Faults with effect", effective + " of " + all, all == 0 ? "none recorded" : effective == all ? "each with evidence" : all - effective + " without evidence");
     }
 
     private void latencyTile(Percentiles ok) {

@@ -9,6 +9,7 @@ import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
 import io.minos.reports.text.AnomalyText;
+import io.minos.reports.text.PreludeText;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -41,10 +42,11 @@ public final class Summary {
             line("");
         }
         experiment();
+        Caveats.of(judgement).forEach(caveat -> line(escaped(caveat.sentence()) + "\n"));
         RunFacts facts = new RunFacts(judgement.run(), "");
         facts.labelled().forEach((label, text) -> line("- " + escaped(label) + ": " + escaped(text)));
         line("- Operations: " + operations());
-        facts.again().ifPresent(command -> line("- Run it again: `" + Markup.visible(command).replace('`', '\'').replaceAll("\\R", " ") + "`"));
+        facts.again().ifPresent(command -> line("- Run it again: " + code(command)));
         checks();
         counterexamples();
         faults();
@@ -104,6 +106,13 @@ public final class Summary {
                 }
             }
             line("");
+            List<String> prelude = PreludeText.of(anomaly);
+            if (!prelude.isEmpty()) {
+                line(prelude.get(0));
+                line("");
+                prelude.stream().skip(1).forEach(each -> line("- " + escaped(each.strip().replaceFirst("  ", ": "))));
+                line("");
+            }
             String operations = !text.isEmpty() || anomaly.operations().isEmpty() ? ""
                     : "Operations: " + anomaly.operations().stream().map(String::valueOf).collect(Collectors.joining(", ")) + " (indices in history.jsonl).";
             String all = check.anomalyCount() > 1 ? Units.count(check.anomalyCount()) + " anomalies in all." : "";
@@ -118,7 +127,7 @@ public final class Summary {
     private void faults() {
         heading("Faults");
         if (judgement.faults().isEmpty()) {
-            line("None was injected.");
+            line(new RunFacts(judgement.run(), "").isForeign() ? "Minos knows of none in this history." : "None was injected.");
             return;
         }
         FaultGroups groups = FaultGroups.of(judgement.faults());
@@ -157,7 +166,8 @@ public final class Summary {
         row(AvailabilityRow.COLUMNS.stream().map(column -> column.startsWith(">") ? "--:" : "---").toArray(String[]::new));
         AvailabilityRow.of(judgement).forEach(each -> row(Stream.concat(Stream.of(each.measure()), each.figures().stream()).toArray(String[]::new)));
         line("");
-        line("Leader changes: " + judgement.availability().leaderChanges().size());
+        int leaders = judgement.availability().leaderChanges().size();
+        line(leaders == 0 ? "No leader was seen." : "Leader changes seen: " + (leaders - 1));
     }
 
     private void heading(String title) {
@@ -172,6 +182,16 @@ public final class Summary {
 
     private void line(String text) {
         out.append(text).append('\n');
+    }
+
+    /** Returns a code span that renders as exactly this text: its fence is longer than any run of backticks in it. */
+    public static String code(String text) {
+        String plain = Markup.visible(text).replaceAll("\\R", " ");
+        String fence = "`";
+        while (plain.contains(fence)) {
+            fence += "`";
+        }
+        return fence.length() == 1 ? fence + plain + fence : fence + " " + plain + " " + fence;
     }
 
     /** Keeps a text a text: nothing in it is taken for Markdown or HTML, and it stays on its line. */

@@ -1,5 +1,6 @@
 package io.minos.reports;
 
+import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.Experiment.Hypothesis;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
@@ -21,6 +22,7 @@ record VerdictHeader(Markup page, RunReport report) {
         } else {
             why();
         }
+        Caveats.of(report.judgement()).forEach(caveat -> page.leaf("p", caveat.sentence(), "class", "meaning"));
         page.close();
     }
 
@@ -37,8 +39,9 @@ record VerdictHeader(Markup page, RunReport report) {
         page.leaf("p", Demand.of(exhibit.check(), exhibit.anomaly()), "class", "lead");
         page.open("p", "class", "seen").text(Sighting.of(exhibit.anomaly()));
         long nanos = report.momentNanos(exhibit);
-        if (nanos >= 0) {
-            page.text(Sighting.fault(report.judgement(), nanos).map(fault -> " This was " + fault + ".").orElse(" No fault was in force."));
+        if (nanos >= 0 && !(report.judgement().faults().isEmpty() && report.facts().isForeign())) {
+            long first = exhibit.anomaly().calls().stream().mapToLong(Call::invokedNanos).min().orElse(nanos);
+            page.text(" " + Sighting.faults(report.judgement(), first, nanos));
         }
         page.close();
         if (report.judgement().checks().stream().filter(check -> check.verdict() == Verdict.INVALID).count() > 1) {

@@ -3,6 +3,7 @@ package io.minos.reports;
 import io.minos.checker.check.InnerPromises;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Call;
+import io.minos.checker.verdict.Prelude;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
 import io.minos.reports.text.AnomalyText;
@@ -43,11 +44,29 @@ record ViolationsSection(Markup page, RunReport report) {
         if (anomaly.looksLike() != null) {
             page.open("p").text(anomaly.looksLike().sentence() + " ").leaf("a", anomaly.looksLike().link(), "href", anomaly.looksLike().link()).close();
         }
+        prelude(exhibit);
         steps(exhibit);
         logged(exhibit);
         page.open("p", "class", "muted").text((exhibit.count() == 1 ? "Seen once" : "The smallest of " + Units.count(exhibit.count())) + "; fingerprint ")
                 .leaf("code", exhibit.fingerprint()).close();
         page.close();
+    }
+
+    /** Unfolded on the first card. */
+    private void prelude(Exhibit exhibit) {
+        Prelude prelude = exhibit.anomaly().prelude();
+        if (prelude == null || prelude.events().isEmpty()) {
+            return;
+        }
+        if (exhibit.equals(report.exhibits().get(0))) {
+            page.open("details", "open", "");
+        } else {
+            page.open("details");
+        }
+        page.leaf("summary", "The last faults, restarts and snapshots before it was seen at " + Units.moment(prelude.seenNanos()));
+        page.open("table", "class", "narrow").open("tbody");
+        prelude.events().forEach(entry -> page.open("tr").leaf("td", Units.moment(entry.timeNanos()), "class", "number").leaf("td", entry.what()).close());
+        page.close().close().close();
     }
 
     private void steps(Exhibit exhibit) {
@@ -73,12 +92,20 @@ record ViolationsSection(Markup page, RunReport report) {
         }
         long first = exhibit.anomaly().calls().stream().mapToLong(Call::invokedNanos).min().orElse(nanos);
         long from = Math.max(first, nanos - LOGGED_BEFORE_NANOS) - LOGGED_AFTER_NANOS;
-        List<NodeWords.Line> lines = report.words().get().between(from, nanos + LOGGED_AFTER_NANOS);
+        NodeWords.Excerpt excerpt = report.words().get().between(from, nanos + LOGGED_AFTER_NANOS);
+        List<NodeWords.Line> lines = excerpt.lines();
+        String span = "from " + Units.moment(Math.max(0, from)) + " to " + Units.moment(nanos + LOGGED_AFTER_NANOS);
+        if (!excerpt.undated().isEmpty()) {
+            page.leaf("p", "Minos cannot read the timestamps in the log of " + String.join(", ", excerpt.undated()) + ", so it does not know what was logged there " + span
+                    + ". The logs are in the run's directory, under nodes.", "class", "muted");
+        } else if (lines.isEmpty()) {
+            page.leaf("p", "No line of the nodes' logs has a timestamp " + span + ".", "class", "muted");
+        }
         if (lines.isEmpty()) {
-            page.leaf("p", "The nodes logged nothing in these seconds.", "class", "muted");
             return;
         }
-        page.open("details").leaf("summary", "What the nodes logged in these seconds: " + Units.count(lines.size(), "line"));
+        String part = excerpt.count() > lines.size() ? "the last " + lines.size() + " of " : "";
+        page.open("details").leaf("summary", "What the nodes logged " + span + ": " + part + Units.count(excerpt.count(), "line"));
         page.open("pre", "class", "scroll");
         lines.forEach(line -> page.text(Units.moment(line.nanos()) + " " + line.node() + "  " + line.text() + "\n"));
         page.close().close();

@@ -27,6 +27,13 @@ class HeadlineTest {
     }
 
     @Test
+    void valid_counts_the_crashes_that_were_excused() {
+        CheckResult logs = new CheckResult("node-logs", "", Verdict.VALID, "", List.of(), 0, Map.of("excused", List.of("n1 at 3 s", "n2 at 9 s")), 1);
+
+        assertThat(line(Verdict.VALID, 2, 2, logs)).endsWith(" 2 crashes of nodes are excused by the faults that caused them (see node-logs).");
+    }
+
+    @Test
     void invalid_names_what_was_broken() {
         assertThat(line(Verdict.INVALID, 0, 0, check("set", Verdict.INVALID), check("watch", Verdict.VALID))).isEqualTo("INVALID: The store broke a promise, set: because of set.");
         assertThat(line(Verdict.INVALID, 0, 0, check("set", Verdict.INVALID), check("watch", Verdict.INVALID), check("lock", Verdict.UNKNOWN))).isEqualTo("INVALID: The store broke 2 of 3 promises: set, watch.");
@@ -44,6 +51,6 @@ class HeadlineTest {
 
     private static String line(Verdict verdict, int faults, int effective, CheckResult... checks) {
         List<FaultRecord> records = IntStream.range(0, faults).mapToObj(i -> new FaultRecord("f" + i, "kill", List.of("n1"), Map.of(), 0, 1L, i < effective, List.of())).toList();
-        return Headline.of(new Judgement(1, verdict, "the reason", Map.of(), List.of(checks), records, new Availability(List.of(), List.of(), List.of()), new Counts(0, 0, 0, 0, Map.of()))).line();
+        return Headline.of(new Judgement(1, verdict, "the reason", Map.of("scenario", "s"), List.of(checks), records, new Availability(List.of(), List.of(), List.of()), new Counts(0, 0, 0, 0, Map.of()))).line();
     }
 }

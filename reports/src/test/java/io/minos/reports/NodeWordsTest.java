@@ -17,7 +17,7 @@ class NodeWordsTest {
     private static final long SECOND = 1_000_000_000;
 
     private static NodeWords words(Map<String, Supplier<Stream<String>>> logs) {
-        return new NodeWords(logs, STARTED);
+        return new NodeWords(logs, STARTED, Map.of());
     }
 
     private static Supplier<Stream<String>> log(String... lines) {
@@ -30,28 +30,40 @@ class NodeWordsTest {
                 "n1", log("{\"level\":\"info\",\"ts\":\"2026-01-01T12:00:01.000Z\",\"msg\":\"early\"}", "{\"ts\":\"2026-01-01T12:00:03.500Z\",\"msg\":\"second\"}"),
                 "n2", log("2026-01-01 12:00:03.400000 I | first", "    at a line without a time", "2026-01-01 12:00:09.000000 I | late")));
 
-        assertThat(words.between(2 * SECOND, 4 * SECOND)).extracting(NodeWords.Line::node, line -> line.nanos() / 1_000_000)
+        assertThat(words.between(2 * SECOND, 4 * SECOND).lines()).extracting(NodeWords.Line::node, line -> line.nanos() / 1_000_000)
                 .containsExactly(tuple("n2", 2_900L), tuple("n2", 2_900L), tuple("n1", 3_000L));
     }
 
     @Test
     void a_log_in_the_time_of_another_place_is_understood() {
         NodeWords words = words(Map.of("n1", log("2026-01-01T17:30:01.500 INFO  begins", "2026-01-01T17:30:05.500 INFO  hears of it")));
-        assertThat(words.between(4 * SECOND, 6 * SECOND)).extracting(NodeWords.Line::text).containsExactly("2026-01-01T17:30:05.500 INFO  hears of it");
+        assertThat(words.between(4 * SECOND, 6 * SECOND).lines()).extracting(NodeWords.Line::text).containsExactly("2026-01-01T17:30:05.500 INFO  hears of it");
     }
 
     @Test
     void of_too_many_lines_the_last_are_told() {
         String[] many = IntStream.range(0, 500).mapToObj(i -> "2026-01-01T12:00:02.000 " + i).toArray(String[]::new);
-        List<NodeWords.Line> lines = words(Map.of("n1", log(many))).between(0, 9 * SECOND);
+        NodeWords.Excerpt excerpt = words(Map.of("n1", log(many))).between(0, 9 * SECOND);
+        List<NodeWords.Line> lines = excerpt.lines();
+        assertThat(excerpt.count()).isEqualTo(500);
         assertThat(lines).hasSize(40);
         assertThat(lines.get(39).text()).endsWith("499");
     }
 
     @Test
+    void a_log_whose_timestamps_cannot_be_read_is_named_and_not_taken_for_silence() {
+        NodeWords words = words(Map.of("n1", log("7:M 01 Jan 2026 12:00:02.000 * Ready"), "n2", log("tick 17: ready"), "n3", log()));
+
+        NodeWords.Excerpt excerpt = words.between(0, 9 * SECOND);
+
+        assertThat(excerpt.lines()).extracting(NodeWords.Line::node).containsExactly("n1");
+        assertThat(excerpt.undated()).containsExactly("n2");
+    }
+
+    @Test
     void a_run_that_did_not_say_when_it_began_has_no_words() {
-        assertThat(NodeWords.of(Map.of("n1", log("x")), Map.of())).isEmpty();
-        assertThat(NodeWords.of(Map.of("n1", log("x")), Map.of("started", "yesterday"))).isEmpty();
-        assertThat(NodeWords.of(Map.of(), Map.of("started", STARTED.toString()))).isEmpty();
+        assertThat(NodeWords.of(Map.of("n1", log("x")), Map.of(), Map.of())).isEmpty();
+        assertThat(NodeWords.of(Map.of("n1", log("x")), Map.of("started", "yesterday"), Map.of())).isEmpty();
+        assertThat(NodeWords.of(Map.of(), Map.of("started", STARTED.toString()), Map.of())).isEmpty();
     }
 }

@@ -2,9 +2,11 @@ package io.minos.reports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class RunFactsTest {
     @Test
@@ -25,10 +27,22 @@ class RunFactsTest {
     }
 
     @Test
-    void without_a_recorded_command_one_is_made_of_the_facts_quoted_for_the_shell() {
-        RunFacts facts = new RunFacts(Map.of("scenario", "my scenarios/it's.yaml", "seed", 3, "target", "etcd:/usr/bin/etcd"), "runs/a b");
-        assertThat(facts.again()).contains("./minos run 'my scenarios/it'\\''s.yaml' --target etcd:/usr/bin/etcd --seed 3");
-        assertThat(facts.recheck()).isEqualTo("./minos recheck 'runs/a b'");
+    void no_command_is_made_up_and_the_directory_is_quoted_for_the_shell() {
+        RunFacts facts = new RunFacts(Map.of("scenario", "smoke", "seed", 3, "target", "mine"), "runs/it's a b");
+
+        assertThat(facts.again()).isEmpty();
+        assertThat(facts.recheck()).isEqualTo("./minos recheck 'runs/it'\\''s a b'");
+    }
+
+    @Test
+    @Timeout(30)
+    void a_shell_gives_back_what_was_quoted() throws Exception {
+        for (String word : List.of("a  b", "`id` $HOME", "it's", "two\nlines\\n'", "tab\t1", "")) {
+            Process shell = new ProcessBuilder("bash", "-c", "printf %s " + RunFacts.quoted(word)).start();
+
+            assertThat(shell.getInputStream().readAllBytes()).asString(StandardCharsets.UTF_8).isEqualTo(word);
+            assertThat(RunFacts.quoted(word)).hasLineCount(1);
+        }
     }
 
     @Test

@@ -66,7 +66,8 @@ final class SampleRuns {
                 new CheckResult("linearizable-register", "Each key behaves as one copy.", Verdict.INVALID, "1 of 2 keys is not linearizable", List.of(stale), 1,
                         List.of(new Violations(new Fingerprint("linearizable-register", "read", "stale-read"), 1, 0)), facts("keys", 2, "operations", 9), 14),
                 new CheckResult("set", "No acknowledged element is lost.", Verdict.VALID, "2 elements, none lost", List.of(), 0, facts("elements", 2), 1));
-        Judgement judgement = judgement(Verdict.INVALID, "linearizable-register: 1 of 2 keys is not linearizable", facts("seed", 7, "scenario", "small", "target", "reference", "nodes", List.of("n1", "n2", "n3")), checks,
+        Judgement judgement = judgement(Verdict.INVALID, "linearizable-register: 1 of 2 keys is not linearizable", facts("seed", 7, "scenario", "small", "target", "reference", "nodes", List.of("n1", "n2", "n3"),
+                "command", "./minos run small --target reference --seed 7"), checks,
                 List.of(new FaultRecord("f1", "partition", List.of("n1"), facts("direction", "both"), 100_000_000, 640_000_000L, true, List.of("18 kB held back between n1 and n2, n3"))),
                 new Availability(List.of(), List.of(new Recovery("f1", 35L, 34L, 60L)), List.of(new LeaderChange(135_000_000, "n2", 4))), events);
         return new Sample(judgement, events);

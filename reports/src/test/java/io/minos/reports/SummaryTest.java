@@ -26,7 +26,7 @@ class SummaryTest {
 
     @Test
     void says_when_there_was_no_fault() {
-        assertThat(Summary.markdown(SampleRuns.empty())).contains("# UNKNOWN", "None was injected.", "no operation was recorded");
+        assertThat(Summary.markdown(SampleRuns.empty())).contains("# UNKNOWN", "Minos knows of none in this history.", "no operation was recorded");
     }
 
     @Test
@@ -52,5 +52,11 @@ class SummaryTest {
         List<FaultRecord> faults = Collections.nCopies(FaultGroups.EACH_MAX, new FaultRecord("f", "kill", List.of("n1", "n2"), Map.of(), 0, 5L, true, List.of()));
         assertThat(FaultGroups.of(faults).worthwhile()).isFalse();
         assertThat(FaultGroups.of(faults).groups()).containsExactly(new FaultGroups.Group("kill", "n1, n2", 20, 20));
+    }
+
+    @Test
+    void a_command_keeps_its_backticks() {
+        assertThat(Summary.code("./minos run a.yaml")).isEqualTo("`./minos run a.yaml`");
+        assertThat(Summary.code("./minos run '`a``.yaml'")).isEqualTo("``` ./minos run '`a``.yaml' ```");
     }
 }

@@ -25,6 +25,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Runs checks over a history and composes one judgement. The same history and checks give the same judgement, whatever the
@@ -62,8 +64,13 @@ public final class Judge {
 
     /** The verdict is the gravest of the checks'; no check at all, a history without operations, or a run that was aborted, is UNKNOWN. */
     public Judgement judge(History history, List<Check> checks) {
+        return judge(history, checks, Map.of());
+    }
+
+    /** @param logs each node's log, line by line, for the snapshots that came before an anomaly */
+    public Judgement judge(History history, List<Check> checks, Map<String, Supplier<Stream<String>>> logs) {
         List<CompletableFuture<CheckResult>> running = checks.stream().map(check -> CompletableFuture.supplyAsync(() -> run(check, history), executor)).toList();
-        List<CheckResult> results = running.stream().map(CompletableFuture::join).toList();
+        List<CheckResult> results = Preludes.addedTo(running.stream().map(CompletableFuture::join).toList(), history, logs);
         Verdict verdict = results.stream().map(CheckResult::verdict).reduce(Verdict.VALID, Verdict::and);
         boolean nothing = results.isEmpty() || history.operations().isEmpty();
         if (nothing) verdict = verdict.and(Verdict.UNKNOWN);

@@ -83,8 +83,10 @@ public final class AnomalyText {
         shown.forEach(call -> lines.add(call(call)));
         if (anomaly.calls().size() > shown.size()) lines.add("and " + Units.count(anomaly.calls().size() - shown.size(), "more operation") + ".");
         Impasse impasse = anomaly.impasse();
-        if (impasse != null || !anomaly.steps().isEmpty()) lines.add("");
-        if (impasse == null) anomaly.steps().forEach(step -> lines.add(line(step)));
+        // Many checks give the operations as their steps, and those stand above.
+        List<String> steps = anomaly.steps().stream().filter(step -> shown.stream().noneMatch(call -> step.equals(described(call) + "."))).toList();
+        if (impasse != null || !steps.isEmpty()) lines.add("");
+        if (impasse == null) steps.forEach(step -> lines.add(line(step)));
         else lines.addAll(why(impasse));
         return lines;
     }
@@ -114,18 +116,22 @@ public final class AnomalyText {
     }
 
     private String call(Call call) {
-        String outcome = call.outcome() == Call.Outcome.OK ? "ok" : call.outcome() == Call.Outcome.FAIL ? "failed" : "outcome unknown";
         String until = call.completedNanos() == null ? "" : " to " + Units.moment(call.completedNanos());
-        String when = Drawing.isTimed(anomaly.calls()) ? ", " + Units.moment(call.invokedNanos()) + until : "";
+        return described(call) + (Drawing.isTimed(anomaly.calls()) ? ", " + Units.moment(call.invokedNanos()) + until : "");
+    }
+
+    private static String described(Call call) {
+        String outcome = call.outcome() == Call.Outcome.OK ? "ok" : call.outcome() == Call.Outcome.FAIL ? "failed" : "outcome unknown";
         return number(call.index()) + " process " + line(call.process()) + (call.node().isEmpty() ? "" : " on " + line(call.node())) + ": " + line(call.says()) + ", " + outcome
-                + (call.revision() == 0 ? "" : " at revision " + call.revision()) + when;
+                + (call.revision() == 0 ? "" : " at revision " + call.revision());
     }
 
     private static List<String> why(Impasse impasse) {
         List<String> lines = new ArrayList<>();
         if (impasse.order().isEmpty()) lines.add("Nothing can come first.");
         else lines.add("A longest order that works" + (impasse.order().size() > FEW ? " ends with " : ": ")
-                + impasse.order().stream().skip(Math.max(0, impasse.order().size() - FEW)).map(AnomalyText::number).collect(Collectors.joining(", ")) + ".");
+                + impasse.order().stream().skip(Math.max(0, impasse.order().size() - FEW))
+                        .map(operation -> (impasse.next().stream().anyMatch(next -> next.operation() == operation) ? "a part of " : "") + number(operation)).collect(Collectors.joining(", ")) + ".");
         if (!impasse.states().isEmpty()) lines.add("Then " + impasse.states().stream().map(AnomalyText::line).collect(Collectors.joining("; or ")) + ".");
         if (!impasse.next().isEmpty()) lines.add("Next would be");
         Map<Long, List<Impasse.Next>> next = impasse.next().stream().collect(Collectors.groupingBy(Impasse.Next::operation, LinkedHashMap::new, Collectors.toList()));

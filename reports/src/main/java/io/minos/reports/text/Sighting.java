@@ -57,6 +57,25 @@ public final class Sighting {
                 .map(fault -> Units.duration(nanos - fault.injectedNanos()) + " after " + hit(fault, judgement.availability().leaderChanges()));
     }
 
+    /**
+     * Returns one or two sentences on the faults around an anomaly. They name the latest fault however old it is, since
+     * damage may show long after its cause, and the others that came between the anomaly's operations.
+     *
+     * @param firstNanos when its first operation was invoked
+     * @param nanos when it was seen
+     */
+    public static String faults(Judgement judgement, long firstNanos, long nanos) {
+        List<FaultRecord> before = judgement.faults().stream().filter(fault -> fault.injectedNanos() <= nanos).sorted(Comparator.comparingLong(FaultRecord::injectedNanos)).toList();
+        if (before.isEmpty()) {
+            return "No fault had been injected by then.";
+        }
+        FaultRecord latest = before.get(before.size() - 1);
+        String sentence = "This was " + Units.duration(nanos - latest.injectedNanos()) + " after " + hit(latest, judgement.availability().leaderChanges()) + ".";
+        List<String> others = before.stream().filter(fault -> fault != latest && (fault.healedNanos() == null || fault.healedNanos() >= firstNanos))
+                .map(FaultRecord::kind).distinct().toList();
+        return others.isEmpty() ? sentence : sentence + " Other faults were in force between its first operation and its last: " + String.join(", ", others) + ".";
+    }
+
     private static String hit(FaultRecord fault, List<LeaderChange> leaders) {
         String leader = leaders.stream().filter(change -> change.timeNanos() <= fault.injectedNanos()).reduce((before, after) -> after).map(LeaderChange::node).orElse("");
         String targets = String.join(", ", fault.target());
@@ -65,10 +84,14 @@ public final class Sighting {
 
     /** {@code n2 is paused}, {@code n1, n2 were paused}. */
     private static String deed(FaultRecord fault) {
-        return (fault.target().size() > 1 ? "were " : "was ") + switch (fault.kind()) {
+        String verb = fault.target().size() > 1 ? "were " : "was ";
+        if (!fault.effective()) {
+            return verb + "the target of " + fault.kind() + ", without evidence of an effect";
+        }
+        return verb + switch (fault.kind()) {
             case "kill" -> "killed";
             case "pause" -> "paused";
-            case "partition" -> "cut off from the others";
+            case "partition" -> fault.parameters().containsKey("groups") || fault.parameters().containsKey("links") ? "hit by a partition" : "cut off from the others";
             case "power-cut" -> "cut off from power";
             case "wipe" -> "wiped";
             default -> "hit by " + fault.kind();

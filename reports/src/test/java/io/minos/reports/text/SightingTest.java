@@ -37,6 +37,17 @@ class SightingTest {
         assertThat(Sighting.fault(judgement, 99 * SECOND)).contains("69 s after n1, n3 were hit by latency");
     }
 
+    @Test
+    void a_fault_between_the_operations_is_named_however_long_ago_it_was_healed() {
+        FaultRecord cut = new FaultRecord("f1", "power-cut", List.of("n1", "n3"), Map.of(), 5 * SECOND, 8 * SECOND, true, List.of());
+        FaultRecord missed = new FaultRecord("f2", "kill", List.of("n1"), Map.of(), 30 * SECOND, 31 * SECOND, false, List.of());
+
+        assertThat(Sighting.faults(judgement(cut, missed), SECOND, 4 * SECOND)).isEqualTo("No fault had been injected by then.");
+        assertThat(Sighting.faults(judgement(cut, missed), SECOND, 25 * SECOND)).isEqualTo("This was 20 s after n1, n3 were cut off from power.");
+        assertThat(Sighting.faults(judgement(cut, missed), SECOND, 50 * SECOND)).isEqualTo("This was 20 s after n1 was the target of kill, without evidence of an effect."
+                + " Other faults were in force between its first operation and its last: power-cut.");
+    }
+
     private static Judgement judgement(FaultRecord... faults) {
         Availability availability = new Availability(List.of(), List.of(), List.of(new LeaderChange(1, "n1", 1), new LeaderChange(2, "n2", 2), new LeaderChange(6 * SECOND, "n3", 3)));
         return new Judgement(1, Verdict.INVALID, "", Map.of(), List.of(), List.of(faults), availability, new Counts(0, 0, 0, 0, Map.of()));

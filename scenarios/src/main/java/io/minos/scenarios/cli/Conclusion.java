@@ -6,12 +6,15 @@ import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Experiment;
 import io.minos.checker.verdict.Experiment.Hypothesis;
 import io.minos.checker.verdict.Judgement;
+import io.minos.reports.Caveats;
 import io.minos.reports.FaultGroups;
 import io.minos.reports.Headline;
 import io.minos.reports.Reports;
 import io.minos.reports.text.AnomalyText;
+import io.minos.reports.text.PreludeText;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -29,10 +32,12 @@ final class Conclusion {
     }
 
     static void print(PrintWriter out, Judgement judgement) {
+        String headline = Headline.of(judgement).line();
+        Repetitions said = new Repetitions(headline);
         out.println();
         for (CheckResult check : judgement.checks()) {
-            out.printf(Locale.ROOT, "  %-8s %-22s %s%n", check.verdict(), check.check(), PlainText.line(check.reason()));
-            check.anomalies().stream().limit(1).forEach(anomaly -> print(out, anomaly));
+            out.printf(Locale.ROOT, "  %-8s %-22s %s%n", check.verdict(), check.check(), PlainText.line(said.once(check.reason(), check.check())));
+            check.anomalies().stream().limit(1).forEach(anomaly -> print(out, anomaly, check, said));
         }
         FaultGroups groups = FaultGroups.of(judgement.faults());
         if (groups.worthwhile()) {
@@ -40,21 +45,22 @@ final class Conclusion {
                     "faults", group.kind() + " " + group.target().replace(" ", ""), group.injected(), group.effective()));
         }
         judgement.faults().stream().filter(fault -> !groups.worthwhile() || !fault.effective()).forEach(fault -> print(out, fault));
-        print(out, judgement.experiment());
+        print(out, judgement.experiment(), said);
         if (judgement.experiment().driver() == null) {
             rate(judgement.run()).ifPresent(out::println);
         }
+        Caveats.of(judgement).forEach(caveat -> out.printf(Locale.ROOT, "  %-8s %-22s %s%n", "note", caveat.topic(), PlainText.line(caveat.sentence())));
         out.println();
-        out.println(PlainText.line(Headline.of(judgement).line()));
+        out.println(PlainText.line(headline));
     }
 
     /** What was stated before, and whatever kept the load from what was asked for: then less was tried. */
-    private static void print(PrintWriter out, Experiment experiment) {
+    private static void print(PrintWriter out, Experiment experiment, Repetitions said) {
         if (experiment.hypothesis() != null) {
             Hypothesis stated = experiment.hypothesis();
-            out.printf(Locale.ROOT, "  %-8s %-22s %s%n", stated.outcome(), "hypothesis", PlainText.line("\"" + stated.text() + "\" " + stated.ended() + ": " + stated.why()));
+            out.printf(Locale.ROOT, "  %-8s %-22s %s%n", stated.outcome(), "hypothesis", PlainText.line("\"" + stated.text() + "\" " + stated.ended() + ": " + said.once(stated.why(), "hypothesis")));
         }
-        if (experiment.abort() != null) {
+        if (experiment.abort() != null && said.isNew(experiment.abort().sentence())) {
             out.printf(Locale.ROOT, "  %-8s %-22s %s%n", "note", "abort", PlainText.line(experiment.abort().sentence()));
         }
         if (experiment.driver() != null && experiment.driver().bound() != Experiment.Bound.NONE) {
@@ -69,10 +75,17 @@ final class Conclusion {
                 : Optional.empty();
     }
 
-    private static void print(PrintWriter out, Anomaly anomaly) {
-        out.println("           " + PlainText.line(anomaly.summary()));
-        if (anomaly.looksLike() != null) out.println("           " + PlainText.line(anomaly.looksLike().sentence()));
-        List<String> lines = AnomalyText.of(anomaly, AnomalyText.WIDTH);
+    private static void print(PrintWriter out, Anomaly anomaly, CheckResult check, Repetitions said) {
+        if (!check.reason().contains(anomaly.summary())) out.println("           " + PlainText.line(anomaly.summary()));
+        if (anomaly.looksLike() != null && said.isNew(anomaly.looksLike().sentence())) out.println("           " + PlainText.line(anomaly.looksLike().sentence()));
+        List<String> lines = new ArrayList<>(AnomalyText.of(anomaly, AnomalyText.WIDTH));
+        if (!said.isNew(String.join("\n", lines))) lines.clear();
+        // The checks of one run mostly find the same cause, and the reports have each one's prelude.
+        List<String> prelude = PreludeText.of(anomaly);
+        if (!prelude.isEmpty() && said.isFirstPrelude()) {
+            if (!lines.isEmpty()) lines.add("");
+            lines.addAll(prelude);
+        }
         if (lines.isEmpty()) return;
         out.println();
         lines.forEach(out::println);

@@ -102,7 +102,7 @@ final class RunCommand extends Subcommand {
     @Option(names = "--keep", description = "Keep the nodes' data even when the verdict is VALID.")
     private boolean keep;
 
-    @Option(names = "--fail-fast", description = "Judge while the load goes on, and end it at the first violation; takes up to a tenth of a core.")
+    @Option(names = "--fail-fast", description = "Judge while the load goes on, and end it, and any further runs, at the first violation; takes up to a tenth of a core.")
     private boolean failFast;
 
     @Option(names = "--out", paramLabel = "DIR", description = "The run's directory; new or empty (default: runs/<time>-<scenario>-<seed>). Several runs get one each in it.")
@@ -138,7 +138,7 @@ final class RunCommand extends Subcommand {
             return runs.get(0).perform(directory, terminal).verdict().exitCode();
         }
         Path parent = out != null ? out : Path.of("runs", LocalDateTime.now().format(STAMP));
-        return new RunSeries(runs, name -> Destination.fresh(parent, name), Optional.ofNullable(budget).map(Overrides::duration), terminal).perform().conclude().exitCode();
+        return new RunSeries(runs, name -> Destination.fresh(parent, name), Optional.ofNullable(budget).map(Overrides::duration), terminal).failFast(failFast).perform().conclude().exitCode();
     }
 
     /** Its workloads stand in place of scenarios; another command runs them. */
@@ -240,7 +240,7 @@ final class RunCommand extends Subcommand {
         return attach.in(new RunLine("run", scenario)).with("--target", target).with("--classpath", classpath.isEmpty() ? null : classpath)
                 .with("--upgrade-to", upgrades.isEmpty() ? null : String.join(",", upgrades)).with("--nodes", nodes).with("--hosts", hosts).with("--time-limit", timeLimit)
                 .with("--workload", workloads.isEmpty() ? null : String.join(",", workloads)).with("--rate", rate).with("--concurrency", concurrency)
-                .with("--toxiproxy", toxiproxy).with("--seed", seedUsed).toString();
+                .with("--toxiproxy", toxiproxy).flag("--fail-fast", failFast).with("--seed", seedUsed).toString();
     }
 
     private Overrides overrides() {

@@ -1,8 +1,9 @@
 package io.minos.scenarios.cli;
 
+import io.minos.checker.history.Quantity;
+import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
-import io.minos.reports.Headline;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Several runs, one after the other, with one verdict at the end. One that fails does not keep the others from running. */
@@ -31,14 +33,20 @@ final class RunSeries {
         Judgement perform(Path directory, PrintWriter terminal);
     }
 
-    /** @param verdict null: Minos itself failed */
-    private record Ended(@Nullable Verdict verdict, Path directory, String line) {}
+    /**
+     * @param verdict null: Minos itself failed
+     * @param checks the names of those that kept it from being VALID
+     */
+    private record Ended(@Nullable Verdict verdict, Path directory, String checks) {}
 
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("EEE HH:mm", Locale.ROOT);
 
     private final List<? extends Part> runs;
     private final Function<String, Path> place;
     private final Optional<Duration> budget;
+    private boolean failFast;
+    /** How many runs were not begun because an earlier one was INVALID. */
+    private int skipped;
     private final PrintWriter terminal;
     private final List<Ended> ended = new ArrayList<>();
     private final long startNanos = System.nanoTime();
@@ -52,11 +60,19 @@ final class RunSeries {
         this.terminal = terminal;
     }
 
+    /** @param yes whether the first INVALID ends the series */
+    RunSeries failFast(boolean yes) {
+        failFast = yes;
+        return this;
+    }
+
     /** Performs those that fit into the budget. */
     RunSeries perform() {
         for (int i = 0; i < runs.size(); i++) {
             Part run = runs.get(i);
-            if (fits(run)) {
+            if (failFast && ended.stream().anyMatch(before -> before.verdict() == Verdict.INVALID)) {
+                skipped++;
+            } else if (fits(run)) {
                 terminal.printf(Locale.ROOT, "%nrun %d of %d: %s; the last ends at about %s%n", i + 1, runs.size(), run.name(), CLOCK.format(LocalDateTime.now().plus(left(i))));
                 ended.add(perform(run, place.apply(run.name())));
                 foreseen = foreseen.plus(run.length());
@@ -84,12 +100,13 @@ final class RunSeries {
     private Ended perform(Part run, Path directory) {
         try {
             Judgement judgement = run.perform(directory, terminal);
-            return new Ended(judgement.verdict(), directory, Headline.of(judgement).line());
+            return new Ended(judgement.verdict(), directory, judgement.checks().stream()
+                    .filter(check -> check.verdict() == judgement.verdict() && check.verdict() != Verdict.VALID).map(CheckResult::check).collect(Collectors.joining(", ")));
         } catch (ScenarioException e) {
             throw e;
         } catch (RuntimeException e) {
             terminal.println("minos: the harness failed: " + FailureLog.line(e));
-            return new Ended(null, directory, "FAILED   " + FailureLog.line(e));
+            return new Ended(null, directory, "");
         }
     }
 
@@ -109,13 +126,14 @@ final class RunSeries {
         ended.stream().filter(run -> run.verdict() != null).forEach(run -> counts.merge(run.verdict(), 1, Integer::sum));
         terminal.println();
         for (Ended run : ended) {
-            terminal.println(run.line());
-            terminal.println("         " + run.directory());
+            terminal.printf(Locale.ROOT, "%-8s %s%s%n", run.verdict() == null ? "FAILED" : run.verdict(), run.directory(), run.checks().isEmpty() ? "" : "  " + run.checks());
         }
-        terminal.printf(Locale.ROOT, "%n%d runs: %d valid, %d invalid, %d unknown", ended.size(),
+        terminal.printf(Locale.ROOT, "%n%s: %d valid, %d invalid, %d unknown", Quantity.of(ended.size(), "run"),
                 counts.getOrDefault(Verdict.VALID, 0), counts.getOrDefault(Verdict.INVALID, 0), counts.getOrDefault(Verdict.UNKNOWN, 0));
         long failed = ended.stream().filter(run -> run.verdict() == null).count();
-        terminal.println((failed == 0 ? "" : ", " + failed + " failed") + (ended.size() == runs.size() ? "" : "; " + (runs.size() - ended.size()) + " did not fit into the budget"));
+        int late = runs.size() - ended.size() - skipped;
+        terminal.println((failed == 0 ? "" : ", " + failed + " failed") + (late == 0 ? "" : "; " + late + " did not fit into the budget")
+                + (skipped == 0 ? "" : "; " + skipped + " skipped by --fail-fast"));
         return this;
     }
 }

@@ -4,6 +4,7 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.scenarios.runner.Options;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.YamlText;
 import java.io.PrintWriter;
 import java.util.Locale;
 
@@ -25,7 +26,8 @@ final class ToldRun {
     static Judgement perform(Options options, String store, String leftOut, PrintWriter terminal, Deed deed) {
         RunLog.in(options.directory());
         Scenario scenario = options.scenario();
-        terminal.printf(Locale.ROOT, "seed %d, scenario %s, %d %s nodes, load %d s%n", options.seed(), scenario.name(), scenario.cluster().nodes(), store, scenario.duration().toSeconds());
+        terminal.printf(Locale.ROOT, "seed %d, scenario %s, %d %s nodes, load %s s%n", options.seed(), scenario.name(), scenario.cluster().nodes(), store,
+                YamlText.number(scenario.duration().toMillis() / 1e3));
         if (!leftOut.isEmpty()) {
             terminal.println(leftOut);
         }

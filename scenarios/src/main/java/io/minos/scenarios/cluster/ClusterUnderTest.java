@@ -22,6 +22,7 @@ import io.minos.nemesis.fault.Operators;
 import io.minos.nemesis.fault.Restarts;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.process.Host;
+import io.minos.reports.Caveats;
 import io.minos.scenarios.process.Pause;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Scenario;
@@ -164,6 +165,10 @@ public final class ClusterUnderTest implements SystemUnderTest, ClusterControl {
         facts.put("targetVersion", plan.program().version());
         plan.program().file().flatMap(Sha256::of).ifPresent(digest -> facts.put("targetSha256", digest));
         facts.putAll(site.facts());
+        Map<String, String> imposed = plan.program().imposedSettings(site.places().get(0), plan.cluster().flags());
+        if (!imposed.isEmpty()) {
+            facts.put(Caveats.IMPOSED_SETTINGS, imposed.entrySet().stream().map(setting -> setting.getKey() + "=" + setting.getValue()).collect(Collectors.joining(", ")));
+        }
         return facts;
     }
 

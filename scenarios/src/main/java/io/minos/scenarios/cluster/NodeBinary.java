@@ -95,6 +95,11 @@ public interface NodeBinary extends StoreProgram {
     }
 
     @Override
+    default Map<String, String> imposedSettings(NodePlace node, Map<String, String> flags) {
+        return program().imposedSettings(node, flags);
+    }
+
+    @Override
     default boolean answers(String f) {
         return program().answers(f);
     }

@@ -133,7 +133,7 @@ public final class Run {
             throw new HarnessFailure(directory + " has a history that others recorded: judge it again with " + run.path("command").asText());
         });
         History history = HistoryReader.read(file);
-        return judge.judge(history, checks(history, logs, SeenLogs.missing(directory, history, logs)));
+        return judge.judge(history, checks(history, logs, SeenLogs.missing(directory, history, logs)), logs);
     }
 
     /**
@@ -167,7 +167,6 @@ public final class Run {
         system.nodes().forEach(facts.putArray("nodes")::add);
         facts.put("version", Version.MINOS);
         facts.put("java", Runtime.version().toString());
-        facts.put("started", Instant.now().toString());
         fitted.leftOut().forEach(kind -> facts.withArray("workloadsLeftOut").add(kind));
         system.notJudged().forEach(check -> facts.withArray(NOT_JUDGED).add(check));
         facts.put("rate", scenario.rate());
@@ -181,7 +180,7 @@ public final class Run {
         Upgrades.versions(scenario).forEach(version -> facts.withArray("upgradedTo").add(version));
         scenario.checks().forEach(facts.putArray(CHECKS)::add);
         scenario.faults().forEach(fault -> facts.withArray(PLANNED_FAULTS).add(fault.kind().text()));
-        return facts;
+        return facts.put("started", Instant.now().toString()); // last: the logs' timestamps are matched with the history's clock by it
     }
 
     private void phases(Recorder recorder, Optional<Vigil> vigil) throws IOException, InterruptedException {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** A program that serves as a node of a cluster. */
@@ -76,6 +77,18 @@ public interface StoreProgram {
     /** Flags that every node of a judged cluster gets, unless the scenario sets them: they let more of what is promised be seen in a short run. */
     default Map<String, String> flagsWhenJudged() {
         return Map.of();
+    }
+
+    /**
+     * Returns the settings that Minos gives a node and the scenario does not, by the store's own names. Every report
+     * lists them, since a verdict holds only for them. Names, addresses and directories are not among them.
+     *
+     * @param flags the scenario's
+     */
+    default Map<String, String> imposedSettings(NodePlace node, Map<String, String> flags) {
+        Map<String, String> imposed = new TreeMap<>(flagsWhenJudged());
+        imposed.keySet().removeAll(flags.keySet());
+        return imposed;
     }
 
     /**

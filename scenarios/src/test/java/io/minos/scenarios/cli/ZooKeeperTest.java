@@ -37,7 +37,8 @@ class ZooKeeperTest {
     void a_leader_that_is_cut_off_is_replaced_and_nothing_is_lost() throws Exception {
         Path scenario = Files.writeString(directory.resolve("cut.yaml"), """
                 name: cut
-                cluster: {target: zookeeper, nodes: 3}
+                # By default, the versions that Debian has lose writes now and then (docs/zookeeper.md).
+                cluster: {target: zookeeper, nodes: 3, flags: {forceSnapshotSync: true}}
                 workloads: [{kind: register}, {kind: readers}, {kind: set}, {kind: txn}]
                 concurrency: 6
                 rate: 100
@@ -53,5 +54,6 @@ class ZooKeeperTest {
         assertThat(judgement.checks()).extracting(CheckResult::check)
                 .contains("linearizable-register", "linearizable-txn", "set", "serializable-reads", "durability", "convergence").doesNotContain("revision", "node-logs");
         assertThat(judgement.availability().leaderChanges()).hasSizeGreaterThan(1);
+        assertThat(out.toString()).contains("tickTime=200").doesNotContain("forceSnapshotSync");
     }
 }

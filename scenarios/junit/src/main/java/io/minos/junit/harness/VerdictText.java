@@ -3,12 +3,14 @@ package io.minos.junit.harness;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Judgement;
 import io.minos.junit.port.Judged;
+import io.minos.reports.Caveats;
 import io.minos.reports.Exhibit;
 import io.minos.reports.Headline;
 import io.minos.reports.Reports;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.text.AnomalyText;
 import io.minos.reports.text.Demand;
+import io.minos.reports.text.PreludeText;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,6 +34,7 @@ final class VerdictText {
         });
         long seed = judgement.run().get("seed") instanceof Number number ? number.longValue() : 0;
         lines.add("");
+        Caveats.of(judgement).forEach(caveat -> lines.add(line(caveat.sentence())));
         lines.add("seed    " + seed);
         lines.add(again);
         lines.add("report  " + directory.resolve(Reports.HTML).toAbsolutePath());
@@ -49,6 +52,10 @@ final class VerdictText {
         }
         lines.add("");
         lines.addAll(AnomalyText.of(anomaly, AnomalyText.WIDTH));
+        if (!PreludeText.of(anomaly).isEmpty()) {
+            lines.add("");
+            lines.addAll(PreludeText.of(anomaly));
+        }
         return lines;
     }
 

@@ -78,6 +78,18 @@ public interface EtcdProgram extends StoreProgram {
         return flags;
     }
 
+    /** Read from the command line, so that no flag can be forgotten here. */
+    @Override
+    default Map<String, String> imposedSettings(NodePlace node, Map<String, String> flags) {
+        Map<String, String> all = new TreeMap<>(flagsWhenJudged());
+        all.putAll(flags);
+        Map<String, String> imposed = new TreeMap<>();
+        command(node, all).stream().skip(command().size()).filter(word -> word.startsWith("--")).map(word -> word.substring(2).split("=", 2))
+                .filter(flag -> !flag[0].matches("name|data-dir|.*-urls|initial-cluster.*")).forEach(flag -> imposed.put(flag[0], flag.length > 1 ? flag[1] : "true"));
+        imposed.keySet().removeAll(named(flags).keySet());
+        return imposed;
+    }
+
     @Override
     default boolean tells(Moment moment) {
         return moment instanceof Moment.FollowerLags || moment instanceof Moment.SnapshotOnItsWay || StoreProgram.super.tells(moment);

@@ -22,6 +22,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A Redis server and a Sentinel; the first node begins as the master.
@@ -31,6 +32,8 @@ import java.util.regex.Pattern;
 record RedisProgram(Path server) implements StoreProgram {
     static final Set<String> ANSWERED = Set.of(F.READ, F.WRITE, F.CAS, F.DELETE, F.TXN, F.ADD, F.MEMBERS, F.RANGE, F.FINAL_READ);
 
+    private static final Map<String, String> SERVER_SETTINGS = new TreeMap<>(Map.of("protected-mode", "no", "appendonly", "yes", "save", "\"\"", "repl-diskless-sync-delay", "0"));
+    private static final Map<String, String> SENTINEL_SETTINGS = new TreeMap<>(Map.of("down-after-milliseconds", "1000", "failover-timeout", "5000"));
     private static final Pattern VERSION = Pattern.compile("v=(\\S+)");
 
     @Override
@@ -68,10 +71,30 @@ record RedisProgram(Path server) implements StoreProgram {
         for (InetSocketAddress address : List.of(node.client(), node.peerPorts().get(1), reached.get(0), reached.get(1), node.peers().values().iterator().next())) {
             words.add(Integer.toString(address.getPort()));
         }
-        words.add(Integer.toString(node.peers().size() / 2 + 1));
+        words.add(quorum(node));
+        words.add(lines(SERVER_SETTINGS, "%s %s"));
+        words.add(lines(SENTINEL_SETTINGS, "sentinel %s minos %s"));
         node.bytesMax().ifPresent(bytes -> words.addAll(List.of("--maxmemory", Long.toString(bytes))));
         new TreeMap<>(flags).forEach((directive, value) -> words.addAll(List.of("--" + directive, value)));
         return words;
+    }
+
+    private static String quorum(NodePlace node) {
+        return Integer.toString(node.peers().size() / 2 + 1);
+    }
+
+    private static String lines(Map<String, String> settings, String form) {
+        return settings.entrySet().stream().map(setting -> form.formatted(setting.getKey(), setting.getValue())).collect(Collectors.joining("\n"));
+    }
+
+    @Override
+    public Map<String, String> imposedSettings(NodePlace node, Map<String, String> flags) {
+        Map<String, String> imposed = new TreeMap<>(SERVER_SETTINGS);
+        node.bytesMax().ifPresent(bytes -> imposed.put("maxmemory", Long.toString(bytes)));
+        imposed.keySet().removeAll(flags.keySet());
+        SENTINEL_SETTINGS.forEach((name, value) -> imposed.put("sentinel " + name, value));
+        imposed.put("sentinel quorum", quorum(node));
+        return imposed;
     }
 
     private static String script() {

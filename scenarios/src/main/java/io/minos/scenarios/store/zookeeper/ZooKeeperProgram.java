@@ -28,8 +28,6 @@ record ZooKeeperProgram(Installation installation) implements StoreProgram {
 
     /** The first that tells its name. Older ones tell the address that it stands for, which then has to be the wildcard. */
     private static final Version TELLS_NAME = Version.parse("3.8.2");
-    /** The first that is known to lose nothing when a node is sent the changes that it has missed. */
-    private static final Version SENDS_CHANGES = Version.parse("3.9.4");
     private static final String LOOPBACK = "127.0.0.1";
     private static final String WILDCARD = "0.0.0.0";
 
@@ -42,8 +40,8 @@ record ZooKeeperProgram(Installation installation) implements StoreProgram {
             """;
 
     /** A follower or leader is given up after a second, and an election begins at once. */
-    private static final List<String> SETTINGS = List.of("dataDir=./store", "tickTime=200", "initLimit=10", "syncLimit=5", "fastleader.maxNotificationInterval=1000",
-            "standaloneEnabled=false", "maxClientCnxns=0", "preAllocSize=1024", "4lw.commands.whitelist=srvr", "admin.enableServer=false", "clientPortAddress=" + LOOPBACK);
+    private static final List<String> SETTINGS = List.of("tickTime=200", "initLimit=10", "syncLimit=5", "fastleader.maxNotificationInterval=1000",
+            "standaloneEnabled=false", "maxClientCnxns=0", "preAllocSize=1024", "4lw.commands.whitelist=srvr", "admin.enableServer=false");
 
     @Override
     public String name() {
@@ -76,7 +74,7 @@ record ZooKeeperProgram(Installation installation) implements StoreProgram {
     public List<String> command(NodePlace node, Map<String, String> flags) {
         List<String> hosts = new ArrayList<>();
         List<String> settings = new ArrayList<>(SETTINGS);
-        settings.add("clientPort=" + node.client().getPort());
+        settings.addAll(List.of("dataDir=./store", "clientPortAddress=" + LOOPBACK, "clientPort=" + node.client().getPort()));
         List<String> names = List.copyOf(node.reached().keySet());
         for (String name : names) {
             boolean itself = name.equals(node.name());
@@ -93,10 +91,12 @@ record ZooKeeperProgram(Installation installation) implements StoreProgram {
         return names.indexOf(name) + 1;
     }
 
-    /** Whole snapshots in place of changes, where these lose what was acknowledged: a node takes the new epoch before it has them on its disk, is elected for it, and has the others forget. */
     @Override
-    public Map<String, String> flagsWhenJudged() {
-        return installation.version().compareTo(SENDS_CHANGES) < 0 ? Map.of("forceSnapshotSync", "true") : Map.of();
+    public Map<String, String> imposedSettings(NodePlace node, Map<String, String> flags) {
+        Map<String, String> imposed = new TreeMap<>();
+        SETTINGS.stream().map(setting -> setting.split("=", 2)).forEach(setting -> imposed.put(setting[0], setting[1]));
+        imposed.keySet().removeAll(flags.keySet());
+        return imposed;
     }
 
     @Override

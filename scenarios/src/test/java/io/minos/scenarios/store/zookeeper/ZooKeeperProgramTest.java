@@ -67,4 +67,14 @@ class ZooKeeperProgramTest {
     void a_scenarios_flags_come_last_so_that_they_count() {
         assertThat(files("3.9.3", Map.of("tickTime", "1000", "snapCount", "500")).get(1)).contains("tickTime=200").endsWith("snapCount=500", "tickTime=1000");
     }
+
+    @Test
+    void every_setting_that_the_scenario_does_not_give_is_reported_and_none_changes_how_followers_sync() {
+        var program = new ZooKeeperProgram(new Installation(Path.of("zookeeper.jar"), "zookeeper.jar", Version.parse("3.8.0")));
+        var place = new NodePlace("n1", Path.of("/data"), at(1, 2), at(3).get(0), Map.of(), OptionalLong.empty());
+        List<String> written = files("3.8.0", program.flagsWhenJudged()).get(1).stream().filter(line -> !line.matches("(server\\.|clientPort|dataDir).*")).toList();
+
+        assertThat(program.imposedSettings(place, Map.of()).entrySet()).map(Object::toString).containsExactlyInAnyOrderElementsOf(written).noneMatch(line -> line.contains("SnapshotSync"));
+        assertThat(program.imposedSettings(place, Map.of("tickTime", "2000"))).doesNotContainKey("tickTime");
+    }
 }

@@ -1,0 +1,159 @@
+package io.minos.checker.judge;
+
+import io.minos.checker.availability.Faults;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
+import io.minos.checker.history.History;
+import io.minos.checker.history.Sorted;
+import io.minos.checker.logs.LogClock;
+import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.Call;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Impossible;
+import io.minos.checker.verdict.Judgement.FaultRecord;
+import io.minos.checker.verdict.Prelude;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Gives each anomaly its {@link Prelude}, from the history's notes and the nodes' logs. */
+final class Preludes {
+    /** The last of each sort are shown, so many at most. */
+    private enum Sort {
+        RESTART(3), INSTALLED_SNAPSHOT(2), SAVED_SNAPSHOT(1), ELECTION(1);
+
+        private final int shownMax;
+
+        Sort(int shownMax) {
+            this.shownMax = shownMax;
+        }
+    }
+
+    private record Happening(Sort sort, Prelude.Entry entry) {}
+
+    /** The words of the reference node, etcd with either logger, ZooKeeper and Redis. */
+    private static final Pattern INSTALLED = Pattern.compile("received a snapshot at index|\"applied snapshot\""
+            + "|finished applying incoming snapshot|Getting a snapshot from leader|REPLICA sync: Finished with success");
+    private static final Pattern SAVED = Pattern.compile("saved (a )?snapshot|Snapshotting: ");
+    private static final int FAULTS_SHOWN = 3;
+    /** More are shown if they came between the anomaly's first operation and its last. */
+    private static final int FAULTS_SHOWN_MAX = 8;
+
+    private final History history;
+    private final List<FaultRecord> faults;
+    private final List<Happening> happenings = new ArrayList<>();
+
+    private Preludes(History history, Map<String, Supplier<Stream<String>>> logs) {
+        this.history = history;
+        this.faults = Faults.of(history);
+        Set<String> started = new HashSet<>();
+        history.notes().stream().filter(note -> note.value() != null).forEach(note -> note(note, started));
+        new TreeMap<>(logs).forEach(this::log);
+        happenings.sort(Comparator.comparingLong(one -> one.entry().timeNanos()));
+    }
+
+    /** Reads the logs only if there is an anomaly. */
+    static List<CheckResult> addedTo(List<CheckResult> results, History history, Map<String, Supplier<Stream<String>>> logs) {
+        if (results.stream().allMatch(result -> result.anomalies().isEmpty())) {
+            return results;
+        }
+        Preludes preludes = new Preludes(history, logs);
+        return results.stream().map(result -> result.with(result.anomalies().stream().map(preludes::addedTo).toList())).toList();
+    }
+
+    private void note(Event note, Set<String> started) {
+        String node = note.value().path("node").asText();
+        String state = note.value().path("state").asText();
+        if (note.f().equals(F.LEADER)) {
+            add(Sort.ELECTION, note.timeNanos(), node + " was seen as the leader of term " + note.value().path("term").asLong());
+        } else if (note.f().equals(F.NODE_EVENT) && state.equals("snapshot-installed")) {
+            add(Sort.INSTALLED_SNAPSHOT, note.timeNanos(), node + " installed a snapshot from the leader");
+        } else if ((note.f().equals(F.NODE_EVENT) && state.equals("restarted"))
+                || (note.f().equals(F.NODE_STATE) && state.equals("started") && !started.add(node))) {
+            add(Sort.RESTART, note.timeNanos(), node + " restarted");
+        }
+    }
+
+    private void log(String node, Supplier<Stream<String>> log) {
+        LogClock clock = LogClock.of(history, node);
+        boolean[] zoned = {false};
+        try (Stream<String> lines = log.get()) {
+            lines.forEach(line -> {
+                // The clock learns the time zone from the first timestamp; after that, few lines need one.
+                if (!zoned[0] || line.contains("napshot") || line.contains("REPLICA")) {
+                    clock.nanos(line).ifPresent(nanos -> {
+                        zoned[0] = true;
+                        if (INSTALLED.matcher(line).find()) {
+                            add(Sort.INSTALLED_SNAPSHOT, nanos, node + " installed a snapshot from the leader");
+                        } else if (SAVED.matcher(line).find()) {
+                            add(Sort.SAVED_SNAPSHOT, nanos, node + " saved a snapshot");
+                        }
+                    });
+                }
+            });
+        } catch (UncheckedIOException e) {
+            // The check node-logs reports a log that cannot be read; the anomalies stand without it.
+        }
+    }
+
+    private void add(Sort sort, long nanos, String what) {
+        happenings.add(new Happening(sort, new Prelude.Entry(nanos, what)));
+    }
+
+    private Anomaly addedTo(Anomaly anomaly) {
+        return seenNanos(anomaly).map(seen -> {
+            long first = anomaly.calls().stream().mapToLong(Call::invokedNanos).min().orElse(seen);
+            List<Prelude.Entry> entries = new ArrayList<>(faults(first, seen));
+            for (Sort sort : Sort.values()) {
+                entries.addAll(last(happenings.stream().filter(one -> one.sort() == sort).map(Happening::entry)
+                        .filter(entry -> entry.timeNanos() <= seen).toList(), sort.shownMax));
+            }
+            entries.sort(Comparator.comparingLong(Prelude.Entry::timeNanos));
+            return entries.isEmpty() ? anomaly : anomaly.after(new Prelude(seen, entries));
+        }).orElse(anomaly);
+    }
+
+    private List<Prelude.Entry> faults(long firstNanos, long seenNanos) {
+        List<FaultRecord> before = faults.stream().filter(fault -> fault.injectedNanos() <= seenNanos).toList();
+        List<FaultRecord> latest = last(before, FAULTS_SHOWN);
+        List<FaultRecord> shown = before.stream()
+                .filter(fault -> latest.contains(fault) || fault.healedNanos() == null || fault.healedNanos() >= firstNanos).toList();
+        return last(shown, FAULTS_SHOWN_MAX).stream().map(fault -> {
+            boolean healed = fault.healedNanos() != null && fault.healedNanos() <= seenNanos;
+            String end = healed ? String.format(Locale.ROOT, "healed at %,.3f s", fault.healedNanos() / 1e9) : "still in force";
+            return new Prelude.Entry(fault.injectedNanos(),
+                    "fault " + fault.describe() + ", " + end + (fault.effective() ? "" : ", without evidence of an effect"));
+        }).toList();
+    }
+
+    private static <T> List<T> last(List<T> all, int count) {
+        return all.subList(Math.max(0, all.size() - count), all.size());
+    }
+
+    /** Returns the time of the response that cannot be, or what the check itself knows. */
+    private Optional<Long> seenNanos(Anomaly anomaly) {
+        if (anomaly.prelude() != null) {
+            return Optional.of(anomaly.prelude().seenNanos());
+        }
+        Impossible impossible = anomaly.impossible();
+        if (impossible == null) {
+            return history.notes(F.BROKEN_PROMISE).stream()
+                    .filter(note -> note.value().path("promise").asText().equals(anomaly.kind())).map(Event::timeNanos).findFirst();
+        }
+        if (impossible.line() != null) {
+            int place = Sorted.firstNotBelow(impossible.line(), history.events(), Event::index);
+            return history.events().stream().skip(place).findFirst().map(Event::timeNanos);
+        }
+        return history.operation(impossible.operation()).map(operation -> operation.completedNanos());
+    }
+}

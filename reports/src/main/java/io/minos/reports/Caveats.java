@@ -1,0 +1,41 @@
+package io.minos.reports;
+
+import io.minos.checker.check.NodeLogs;
+import io.minos.checker.history.HistoryReader;
+import io.minos.checker.verdict.Judgement;
+import io.minos.reports.plot.Units;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/** What a reader must know about a run before trusting its verdict, in the same words in every report. */
+public final class Caveats {
+    /** The fact of a run that lists the settings which Minos gave the store and the scenario did not. */
+    public static final String IMPOSED_SETTINGS = "imposedSettings";
+
+    /** @param topic a word or two, for a column */
+    public record Caveat(String topic, String sentence) {}
+
+    private Caveats() {}
+
+    public static List<Caveat> of(Judgement judgement) {
+        List<Caveat> caveats = new ArrayList<>();
+        Optional.ofNullable(judgement.run().get(IMPOSED_SETTINGS)).ifPresent(settings -> caveats.add(new Caveat("settings",
+                "Minos ran the store with these settings in place of its defaults: " + RunFacts.text(settings) + ".")));
+        Optional.ofNullable(judgement.run().get(HistoryReader.CUT_OFF_LINE)).ifPresent(line -> caveats.add(new Caveat("history",
+                "The history's last line, line " + line + ", is cut off and was not judged.")));
+        return caveats;
+    }
+
+    /** Returns a sentence, with a space before it, that counts the excused crashes; empty if there were none. */
+    static String excusedCrashes(Judgement judgement) {
+        int crashes = judgement.checks().stream().filter(check -> check.check().equals(NodeLogs.NAME))
+                .mapToInt(check -> check.facts().get(NodeLogs.EXCUSED) instanceof Collection<?> all ? all.size() : 0).sum();
+        if (crashes == 0) {
+            return "";
+        }
+        return crashes == 1 ? " 1 crash of a node is excused by the fault that caused it (see node-logs)."
+                : " " + Units.count(crashes) + " crashes of nodes are excused by the faults that caused them (see node-logs).";
+    }
+}
