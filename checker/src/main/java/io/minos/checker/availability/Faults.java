@@ -8,9 +8,11 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The nemesis's events, one record a fault. */
@@ -18,6 +20,7 @@ public final class Faults {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Map<String, FaultRecord> records = new LinkedHashMap<>();
+    private final Set<String> refuted = new HashSet<>();
 
     private Faults(History history) {
         for (Event event : history.notes()) {
@@ -45,11 +48,12 @@ public final class Faults {
         return new FaultRecord(id, value.path("kind").asText(), targets, parameters, timeNanos, null, false, List.of());
     }
 
-    private static FaultRecord with(FaultRecord record, @Nullable Long healed, boolean effective, JsonNode value) {
+    private FaultRecord with(FaultRecord record, @Nullable Long healed, boolean effective, JsonNode value) {
         List<String> evidence = new ArrayList<>(record.evidence());
         for (JsonNode one : value.path("evidence")) {
             String text = one.isTextual() ? one.asText() : one.path("what").asText() + (one.path("detail").asText().isEmpty() ? "" : ": " + one.path("detail").asText());
-            if (!evidence.contains(text)) evidence.add(text);
+            // the console shows the first, which for a fault without effect has to be the reason
+            if (!evidence.contains(text)) evidence.add(one.path("against").asBoolean() && refuted.add(record.id()) ? 0 : evidence.size(), text);
         }
         return new FaultRecord(record.id(), record.kind(), record.target(), record.parameters(), record.injectedNanos(), healed == null ? record.healedNanos() : healed, effective, evidence);
     }

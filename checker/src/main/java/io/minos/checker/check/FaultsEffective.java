@@ -1,12 +1,16 @@
 package io.minos.checker.check;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.availability.Faults;
+import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement.FaultRecord;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Every fault that was injected took effect, by evidence; one that did not makes the run worth less than it claims: UNKNOWN. */
 public final class FaultsEffective implements Check {
@@ -24,13 +28,27 @@ public final class FaultsEffective implements Check {
     public CheckResult check(History history, Budget budget) {
         Ruling ruling = new Ruling(name(), "Every fault that was injected took effect, and there is evidence of it.", history);
         List<FaultRecord> faults = Faults.of(history);
+        Map<String, String> reasons = firstCounterEvidence(history);
         for (FaultRecord fault : faults) {
             if (fault.healedNanos() == null) ruling.doubt("fault " + fault.describe() + " was never healed, so whether it took effect is not known");
-            else if (!fault.effective()) ruling.doubt("fault " + fault.describe() + " has no evidence that it took effect");
+            else if (!fault.effective()) ruling.doubt("fault " + fault.describe() + " has no evidence that it took effect" + reasons.getOrDefault(fault.id(), ""));
         }
         ruling.fact("injected", faults.size());
         ruling.fact("effective", faults.stream().filter(FaultRecord::effective).count());
         if (faults.isEmpty()) ruling.doubt("no fault was injected");
         return ruling.result(faults.size() == 1 ? "1 fault, with evidence" : faults.size() + " faults, each with evidence");
+    }
+
+    /** Returns, by the id of a fault, the first observation that speaks against it, as the end of a sentence. */
+    private static Map<String, String> firstCounterEvidence(History history) {
+        Map<String, String> reasons = new HashMap<>();
+        for (Event note : history.notes()) {
+            JsonNode value = note.value();
+            if (value == null || !(note.f().equals(F.FAULT_ACTIVE) || note.f().equals(F.FAULT_HEALED))) continue;
+            for (JsonNode seen : value.path("evidence")) {
+                if (seen.path("against").asBoolean()) reasons.putIfAbsent(value.path("id").asText(), ": " + seen.path("detail").asText());
+            }
+        }
+        return reasons;
     }
 }

@@ -41,6 +41,7 @@ final class Cut implements Fault {
     private final List<Way> ways;
     private final Disturbance interference;
     private final Attempts.Step blocking;
+    private final OwnTraffic ownTraffic;
     private final Map<Way, Traffic> atCut = new LinkedHashMap<>();
     private final Set<Way> swallowing = new LinkedHashSet<>();
     private final Set<Way> leaking = new LinkedHashSet<>();
@@ -52,6 +53,11 @@ final class Cut implements Fault {
         this.ways = List.copyOf(ways);
         this.interference = interference;
         this.blocking = blocking;
+        ownTraffic = new OwnTraffic(network, ways, true);
+    }
+
+    OwnTraffic ownTraffic() {
+        return ownTraffic;
     }
 
     private static Fault fault(Injection it) {
@@ -85,11 +91,20 @@ final class Cut implements Fault {
         List<Passage> before = network.probe(ways, BEFORE);
         network.traffic(ways); // hosts begin to count when they are first asked, which must not make the cut longer
         blocking.run();
+        boolean countsProbes = network.countsProbes(ways);
+        if (!countsProbes) {
+            ownTraffic.start();
+        }
         awaitQuiet();
         Duration within = within(before);
         List<Passage> during = network.probe(ways, within);
         // Only now: what was on its way at the cut has had the time of a probe to arrive.
         atCut.putAll(network.traffic(ways));
+        if (countsProbes) {
+            ownTraffic.start(); // TCP sends again what was dropped during the probes
+        } else {
+            ownTraffic.observe(seen);
+        }
         for (int i = 0; i < during.size(); i++) {
             judge(before.get(i), during.get(i), within, seen);
         }
@@ -141,6 +156,7 @@ final class Cut implements Fault {
 
     @Override
     public void observe(Consumer<Evidence> seen) throws IOException {
+        ownTraffic.observe(seen);
         look(seen);
     }
 
@@ -157,11 +173,7 @@ final class Cut implements Fault {
         return sinceCut;
     }
 
-    /** What clients are offered and given is not counted, so that this proves nothing of their ways. */
     private static Optional<Evidence> swallowed(Way way, Traffic traffic) {
-        if (way.from().equals(Way.CLIENTS) || way.to().equals(Way.CLIENTS)) {
-            return Optional.empty();
-        }
         return traffic.offered() > 0 && traffic.delivered() == 0
                 ? Optional.of(Evidence.proof("bytes-swallowed", way + ": " + traffic.offered() + " bytes went in, none came out"))
                 : Optional.empty();
@@ -169,7 +181,14 @@ final class Cut implements Fault {
 
     @Override
     public void heal(Consumer<Evidence> seen) throws IOException {
+        ownTraffic.conclude(seen);
+        lift(seen);
+    }
+
+    /** Ends the cut, and leaves open whether it has hit any traffic. */
+    void lift(Consumer<Evidence> seen) throws IOException {
         Attempts attempts = new Attempts();
+        attempts.attempt(ownTraffic::stop);
         if (!healed) {
             attempts.attempt(() -> look(seen).forEach((way, traffic) -> swallowed(way, traffic).ifPresent(seen)));
         }

@@ -47,6 +47,7 @@ final class Delay implements Fault {
     private final int probeBytes;
     private final Making making;
     private final Interference interference;
+    private final OwnTraffic ownTraffic;
     private final List<Passage> before = new ArrayList<>();
     private final List<Passage> during = new ArrayList<>();
 
@@ -64,6 +65,7 @@ final class Delay implements Fault {
         this.probeBytes = probeBytes;
         this.making = making;
         interference = fabric.interference(it.id(), ways);
+        ownTraffic = new OwnTraffic(fabric, ways, false);
     }
 
     private static Duration jitter(Map<String, String> given) {
@@ -99,9 +101,16 @@ final class Delay implements Fault {
     public void inject(Consumer<Evidence> seen) throws IOException {
         probe(before, 1, SLACK, lane -> isCut(lane) || lateness.isEarly(sorted(before, lane)));
         making.late(interference);
+        ownTraffic.start();
         Duration roundTripMax = lateness.latency().plus(lateness.jitter()).multipliedBy(2);
         probe(during, PROBES, SLACK.plus(roundTripMax), lane -> isCut(lane) || lateness.isLate(sorted(before, lane), sorted(during, lane)));
+        ownTraffic.observe(seen);
         lanes(during).forEach(lane -> seen.accept(judge(lane)));
+    }
+
+    @Override
+    public void observe(Consumer<Evidence> seen) throws IOException {
+        ownTraffic.observe(seen);
     }
 
     /** Until all lanes are as they should be, or there is no hope. */
@@ -154,6 +163,7 @@ final class Delay implements Fault {
 
     @Override
     public void heal(Consumer<Evidence> seen) throws IOException {
+        ownTraffic.conclude(seen);
         interference.lift();
     }
 }

@@ -51,7 +51,12 @@ public record FaultJournal(Recorder recorder) {
     private static ObjectNode withEvidence(String id, Collection<Evidence> seen) {
         ObjectNode value = head(id);
         ArrayNode array = value.putArray("evidence");
-        seen.forEach(one -> array.addObject().put("what", one.what()).put("detail", one.detail()));
+        for (Evidence one : seen) {
+            ObjectNode written = array.addObject().put("what", one.what()).put("detail", one.detail());
+            if (one.weight() == Evidence.Weight.AGAINST) {
+                written.put("against", true);
+            }
+        }
         return value;
     }
 

@@ -39,17 +39,28 @@ final class Flapping implements Fault {
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {
         first.inject(seen);
-        first.heal(mended -> { });
+        first.lift(mended -> { });
         List<Passage> blocked = network.probe(ways, UP_WITHIN).stream().filter(passage -> !passage.returned()).toList();
         seen.accept(blocked.isEmpty() ? Evidence.note("probe", "when the links are up probes pass again")
                 : Evidence.against("probe", "when the links should be up no probe passes on " + blocked.size()));
-        turns = Optional.of(Turns.begin(up, down, interference::blackhole, interference::lift));
+        turns = Optional.of(Turns.begin(up, down, this::goDown, this::goUp));
+    }
+
+    private void goDown() throws IOException {
+        interference.blackhole();
+        first.ownTraffic().start();
+    }
+
+    private void goUp() throws IOException {
+        first.ownTraffic().stop();
+        interference.lift();
     }
 
     @Override
     public void heal(Consumer<Evidence> seen) throws IOException {
+        first.ownTraffic().conclude(seen);
         turns.ifPresent(flapped -> flapped.end(seen));
         turns = Optional.empty();
-        first.heal(seen);
+        first.lift(seen);
     }
 }

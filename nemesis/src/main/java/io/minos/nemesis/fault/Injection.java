@@ -17,6 +17,12 @@ import java.util.random.RandomGenerator;
  * @param random for what the fault leaves to chance
  */
 record Injection(String id, FaultSpec spec, List<String> targets, Network network, Optional<NodeDisks> ownDisks, ClusterControl cluster, RandomGenerator random) {
+    /** Creates the fault. */
+    Fault fault() {
+        Fault fault = spec.kind().particulars().making().fault(this);
+        return spec.kind().isBetweenNodes() ? new BypassCheck(fault, this) : fault;
+    }
+
     List<Way> ways() {
         return spec.ways(cluster.nodes(), targets);
     }

@@ -40,7 +40,7 @@ public final class Nemesis {
 
     /** @param random chooses targets */
     public Nemesis(Fabric fabric, NodeDisks disks, ClusterControl cluster, Recorder recorder, RandomGenerator random) {
-        this((id, spec, hit) -> spec.kind().particulars().making().fault(new Injection(id, spec, hit, fabric, Optional.of(disks), cluster, random)), cluster, recorder, random);
+        this((id, spec, hit) -> new Injection(id, spec, hit, fabric, Optional.of(disks), cluster, random).fault(), cluster, recorder, random);
     }
 
     /**
@@ -49,7 +49,7 @@ public final class Nemesis {
      * @param random chooses targets
      */
     public Nemesis(Network network, ClusterControl cluster, Recorder recorder, RandomGenerator random) {
-        this((id, spec, hit) -> spec.kind().particulars().making().fault(new Injection(id, spec, hit, network, Optional.empty(), cluster, random)), cluster, recorder, random);
+        this((id, spec, hit) -> new Injection(id, spec, hit, network, Optional.empty(), cluster, random).fault(), cluster, recorder, random);
     }
 
     /**

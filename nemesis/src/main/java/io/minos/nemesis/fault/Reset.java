@@ -25,6 +25,7 @@ final class Reset implements Fault {
     private final List<Way> ways;
     private final Duration interval;
     private final Interference interference;
+    private final OwnTraffic ownTraffic;
     private Optional<Turns> turns = Optional.empty();
 
     private Reset(Injection it) {
@@ -32,18 +33,29 @@ final class Reset implements Fault {
         ways = it.ways();
         interval = INTERVAL.in(it.spec().parameters());
         interference = fabric.interference(it.id(), ways);
+        ownTraffic = new OwnTraffic(fabric, ways, false);
     }
 
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {
         List<Passage> before = fabric.probe(ways, PROBE_WITHIN);
-        interference.reset(true);
+        beginResets();
         List<Passage> during = fabric.probe(ways, PROBE_WITHIN);
-        interference.reset(false);
+        endResets();
         for (int i = 0; i < during.size(); i++) {
             seen.accept(judge(before.get(i), during.get(i)));
         }
-        turns = Optional.of(Turns.begin(interval, LASTS, () -> interference.reset(true), () -> interference.reset(false)));
+        turns = Optional.of(Turns.begin(interval, LASTS, this::beginResets, this::endResets));
+    }
+
+    private void beginResets() throws IOException {
+        interference.reset(true);
+        ownTraffic.start();
+    }
+
+    private void endResets() throws IOException {
+        ownTraffic.stop();
+        interference.reset(false);
     }
 
     private static Evidence judge(Passage before, Passage during) {
@@ -57,6 +69,7 @@ final class Reset implements Fault {
 
     @Override
     public void heal(Consumer<Evidence> seen) throws IOException {
+        ownTraffic.conclude(seen);
         turns.ifPresent(resets -> resets.end(seen));
         turns = Optional.empty();
         interference.lift();

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  * node A ──dials──▶ gate of B ──▶ Toxiproxy proxy A→B ──▶ outlet A→B ──▶ node B
- * client ──dials────────────────▶ Toxiproxy proxy clients→B ──▶ outlet ──▶ node B
+ * client ──dials──▶ client gate ─▶ Toxiproxy proxy clients→B ──▶ outlet ──▶ node B
  * </pre>
  *
  * The gate is the one peer address that B advertises to all; it finds out who dials. A node that listens to its peers on several
@@ -54,6 +54,8 @@ public final class Fabric implements Network, AutoCloseable {
     private final Probes probes;
     private final Map<String, NodeAddress> nodes;
     private final Map<String, List<Gate>> gates = new LinkedHashMap<>();
+    private final Map<String, ClientGate> clientGates = new LinkedHashMap<>();
+    private final DirectTraffic direct;
     /** One for each port that leads the way. */
     private final Map<Way, List<Link>> links = new LinkedHashMap<>();
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -64,6 +66,7 @@ public final class Fabric implements Network, AutoCloseable {
         this.nodes = nodes;
         loop = new EventLoop("fabric");
         probes = new Probes(loop);
+        direct = new DirectTraffic(pids);
         finder = new ThreadPoolExecutor(FINDERS, FINDERS, 0, TimeUnit.MILLISECONDS, new LatestFirst<>(), task -> {
             Thread thread = new Thread(task, "gate-finder");
             thread.setDaemon(true);
@@ -74,6 +77,8 @@ public final class Fabric implements Network, AutoCloseable {
             openLinks();
             for (NodeAddress node : nodes.values()) {
                 gates.put(node.name(), openGates(node, pids));
+                var forClients = new ClientGate(loop, toxics.untaken(), clients(node.name()));
+                clientGates.put(node.name(), loop.call(() -> forClients.accepting(true)));
             }
         } catch (IOException | RuntimeException e) {
             close();
@@ -85,7 +90,7 @@ public final class Fabric implements Network, AutoCloseable {
         List<Gate> opened = new ArrayList<>();
         for (int i = 0; i < node.peers().size(); i++) {
             int port = i;
-            opened.add(loop.call(() -> new Gate(loop, node.name(), node.peers().get(port), pids, finder, dialer -> link(dialer, node.name(), port))));
+            opened.add(loop.call(() -> new Gate(loop, node.name(), node.peers().get(port), pids, finder, dialer -> link(dialer, node.name(), port), direct::dialedByProxy)));
         }
         return opened;
     }
@@ -122,11 +127,11 @@ public final class Fabric implements Network, AutoCloseable {
         List<Link> opened = links.computeIfAbsent(new Way(from, to), way -> new ArrayList<>());
         for (InetSocketAddress node : ports) {
             Meter meter = new Meter();
-            Outlet outlet = loop.call(() -> new Outlet(loop, node, meter, probes));
+            Outlet outlet = loop.call(() -> new Outlet(loop, node, meter, probes, direct::dialedByProxy));
             // The pid keeps the proxies of two runs at one Toxiproxy apart.
             String name = "minos-" + ProcessHandle.current().pid() + "-" + from + "-to-" + to + (opened.isEmpty() ? "" : "-" + (opened.size() + 1));
             Proxy proxy = toxics.open(name, outlet.address());
-            opened.add(new Link(from, to, proxy, address(proxy.getListen()), meter));
+            opened.add(new Link(from, to, proxy, address(proxy.getListen()), meter, outlet));
         }
     }
 
@@ -184,7 +189,7 @@ public final class Fabric implements Network, AutoCloseable {
 
     /** Where clients reach the node. */
     public InetSocketAddress clientProxy(String node) {
-        return clients(node).entry();
+        return clientGates.get(known(node)).address();
     }
 
     /** For the report: which Toxiproxy, its version. */
@@ -200,7 +205,7 @@ public final class Fabric implements Network, AutoCloseable {
     @Override
     public Interference interference(String label, Collection<Way> ways) {
         ways.stream().flatMap(way -> Stream.of(way.from(), way.to())).filter(party -> !party.equals(Way.CLIENTS)).forEach(this::known);
-        return new Interference(toxics, label, List.copyOf(ways), lanes(ways));
+        return new Interference(toxics, loop, label, List.copyOf(ways), lanes(ways));
     }
 
     /** Bytes on the way since the fabric opened, whoever dialed. */
@@ -213,6 +218,29 @@ public final class Fabric implements Network, AutoCloseable {
         Map<Way, Traffic> traffic = new LinkedHashMap<>();
         ways.forEach(way -> traffic.put(way, traffic(way)));
         return traffic;
+    }
+
+    @Override
+    public long dials(Collection<Way> ways) {
+        return ways.stream().flatMap(way -> links.getOrDefault(way, List.of()).stream()).mapToLong(link -> link.meter().dials.get()).sum();
+    }
+
+    @Override
+    public boolean countsProbes(Collection<Way> ways) {
+        return false;
+    }
+
+    @Override
+    public BypassWatch watchForBypass(Collection<Way> ways, NodePids pids) throws IOException {
+        return direct.watch(ways);
+    }
+
+    /**
+     * Returns where Minos announces its own connections to the nodes. The caller undertakes to announce all of them:
+     * from now on, a closed connection that neither the proxies nor Minos made is taken for a node's.
+     */
+    public DirectAccess directAccess() {
+        return direct.announced();
     }
 
     /**
@@ -255,13 +283,15 @@ public final class Fabric implements Network, AutoCloseable {
      */
     @Override
     public void refuseClients(String node) throws IOException {
-        toxics.enable(clients(node).proxy(), false);
+        loop.call(() -> clientGates.get(known(node)).accepting(false));
+        toxics.enable(clients(node).proxy(), false); // ends the connections that are open
     }
 
     /** Undoes {@link #refuseClients}; does nothing when clients are not refused. */
     @Override
     public void acceptClients(String node) throws IOException {
         toxics.enable(clients(node).proxy(), true);
+        loop.call(() -> clientGates.get(node).accepting(true));
     }
 
     private String known(String node) {

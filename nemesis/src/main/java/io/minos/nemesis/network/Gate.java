@@ -16,6 +16,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +37,7 @@ final class Gate {
     private final NodePids pids;
     private final Executor finder;
     private final Function<String, Optional<Link>> linkFrom;
+    private final Consumer<Wire> dialed;
     private final Listener listener;
     private final AtomicLong dropped = new AtomicLong();
     private volatile boolean strangerTold;
@@ -47,20 +49,23 @@ final class Gate {
      * @param itself where the node listens
      * @param finder where the owner of a connection is looked up, which takes a few milliseconds
      * @param linkFrom the link from that node to this
+     * @param dialed is told of each connection that goes straight to the node
      */
-    Gate(EventLoop loop, String node, InetSocketAddress itself, NodePids pids, Executor finder, Function<String, Optional<Link>> linkFrom) throws IOException {
+    Gate(EventLoop loop, String node, InetSocketAddress itself, NodePids pids, Executor finder, Function<String, Optional<Link>> linkFrom,
+            Consumer<Wire> dialed) throws IOException {
         this.loop = loop;
         this.node = node;
         this.itself = itself;
         this.pids = pids;
         this.finder = finder;
         this.linkFrom = linkFrom;
+        this.dialed = dialed;
         listener = loop.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), this::accept);
     }
 
     /** On the loop's thread: another address, at which only the dialer of this link knocks. */
     static InetSocketAddress alone(EventLoop loop, Link link) throws IOException {
-        return loop.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), wire -> lead(loop, link.to(), wire, link.entry(), link.meter())).address();
+        return loop.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), wire -> lead(loop, wire, link)).address();
     }
 
     InetSocketAddress address() {
@@ -88,9 +93,9 @@ final class Gate {
         }
         loop.run(() -> {
             if (dialer.filter(node::equals).isPresent()) {
-                lead(loop, node, wire, itself, new Meter());
+                leadToItself(wire);
             } else {
-                dialer.flatMap(linkFrom).ifPresentOrElse(link -> lead(loop, node, wire, link.entry(), link.meter()), () -> drop(wire));
+                dialer.flatMap(linkFrom).ifPresentOrElse(link -> lead(loop, wire, link), () -> drop(wire));
             }
         });
     }
@@ -121,8 +126,21 @@ final class Gate {
         wire.close();
     }
 
-    private static void lead(EventLoop loop, String node, Wire dialer, InetSocketAddress on, Meter meter) {
-        loop.connect(on, wire -> relay(loop, dialer, wire, meter), failure -> {
+    /** On the loop's thread: leads a connection into the link, and counts it. */
+    static void lead(EventLoop loop, Wire dialer, Link link) {
+        link.meter().dials.incrementAndGet();
+        connect(loop, link.to(), dialer, link.entry(), wire -> relay(loop, dialer, wire, link.meter()));
+    }
+
+    private void leadToItself(Wire dialer) {
+        connect(loop, node, dialer, itself, wire -> {
+            dialed.accept(wire);
+            relay(loop, dialer, wire, new Meter());
+        });
+    }
+
+    private static void connect(EventLoop loop, String node, Wire dialer, InetSocketAddress on, Consumer<Wire> connected) {
+        loop.connect(on, connected, failure -> {
             log.debug("gate of {}: {} does not accept: {}", node, on, failure.toString());
             dialer.close();
         });

@@ -196,7 +196,21 @@ public final class HostNetwork implements Network, AutoCloseable {
         return node.ip() + ":" + node.address().peer().getPort();
     }
 
-    /** Of clients there is none: they are seen by probes alone. */
+    @Override
+    public long dials(Collection<Way> ways) {
+        return clients.map(fabric -> fabric.dials(ways.stream().filter(HostNetwork::isOfClients).toList())).orElse(0L);
+    }
+
+    @Override
+    public boolean countsProbes(Collection<Way> ways) {
+        return !ways.stream().allMatch(HostNetwork::isOfClients);
+    }
+
+    @Override
+    public BypassWatch watchForBypass(Collection<Way> ways, NodePids pids) {
+        return new UnfilteredPorts(this, ways, pids);
+    }
+
     @Override
     public Map<Way, Traffic> traffic(Collection<Way> ways) throws IOException {
         Set<String> receivers = ways.stream().filter(way -> !isOfClients(way)).map(Way::to).collect(Collectors.toCollection(LinkedHashSet::new));

@@ -5,8 +5,17 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A node on a host with an address of its own, where other nodes reach it. */
-public record HostedNode(NodeAddress address, Host host) {
+/**
+ * A node on a host with an address of its own, where other nodes reach it.
+ *
+ * @param dedicated whether nothing but the node uses that address, so that faults may hit all its packets
+ */
+public record HostedNode(NodeAddress address, Host host, boolean dedicated) {
+    /** Creates one on a host that others may use too. */
+    public HostedNode(NodeAddress address, Host host) {
+        this(address, host, false);
+    }
+
     String name() {
         return address.name();
     }

@@ -25,6 +25,21 @@ public interface Network {
     /** Bytes of the nodes' own connections so far. Only what is added while a disturbance is in force means something. */
     Map<Way, Traffic> traffic(Collection<Way> ways) throws IOException;
 
+    /** Returns how many connections were opened along these ways so far, where {@link #traffic} does not count that. */
+    default long dials(Collection<Way> ways) {
+        return 0;
+    }
+
+    /** Returns whether {@link #traffic} includes the probes on these ways. */
+    default boolean countsProbes(Collection<Way> ways) {
+        return true;
+    }
+
+    /** Begins to watch for traffic between nodes that takes these ways past this network's faults. */
+    default BypassWatch watchForBypass(Collection<Way> ways, NodePids pids) throws IOException {
+        return List::of;
+    }
+
     /** Returns when all that is on its way where we can tell has been handed on and counted. */
     void catchUp() throws IOException;
 

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the packet filter of a node's host is told, in the language of nft(8): of packets between two nodes, and of the nodes' ports alone, so that whatever
+ * What the packet filter of a node's host is told, in the language of nft(8): of packets between two nodes, and on shared hosts of the nodes' ports alone, so that whatever
  * else these hosts say to each other is left in peace. The counters stand before and behind the faults.
  */
 final class PacketRules {
@@ -109,9 +109,13 @@ final class PacketRules {
         return ports(from, to).map(ports -> "ip daddr " + to.ip() + ports);
     }
 
-    /** On connections that {@code from} dialed, and on those that {@code to} did. */
+    /** Everything between dedicated hosts; else TCP and UDP to the ports of {@code to}, and from those of {@code from}. */
     private static Stream<String> ports(HostedNode from, HostedNode to) {
-        return Stream.of(" tcp dport " + set(to.ports()), " tcp sport " + set(from.ports()) + " tcp dport != " + set(to.ports()));
+        if (from.dedicated() && to.dedicated()) {
+            return Stream.of("");
+        }
+        return Stream.of(" tcp", " udp").flatMap(protocol -> Stream.of(protocol + " dport " + set(to.ports()),
+                protocol + " sport " + set(from.ports()) + protocol + " dport != " + set(to.ports())));
     }
 
     private static String set(List<Integer> ports) {

@@ -100,12 +100,14 @@ final class Probes {
         long id = made++;
         Probe probe = new Probe(bytes, loop.nowNanos());
         underWay.put(id, probe);
+        link.outlet().hold();
         Wire[] wire = new Wire[1];
         Runnable finish = () -> {
             if (underWay.remove(id) != null) {
                 if (wire[0] != null) {
                     wire[0].close();
                 }
+                link.outlet().release(probe.arrivedNanos < 0);
                 answer.complete(passage(link, probe));
             }
         };

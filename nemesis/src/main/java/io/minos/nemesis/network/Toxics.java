@@ -67,7 +67,7 @@ final class Toxics implements AutoCloseable {
     }
 
     /** No outgoing connection takes it, so that a proxy that was disabled gets it again. */
-    private int untaken() throws IOException {
+    int untaken() throws IOException {
         int port;
         do {
             port = Ports.free();

@@ -15,6 +15,7 @@ import io.minos.nemesis.process.Signal;
 import io.minos.nemesis.testkit.FakeCluster;
 import io.minos.nemesis.testkit.IdleToxiproxy;
 import io.minos.nemesis.testkit.ListRecorder;
+import io.minos.nemesis.testkit.TcpClient;
 import io.minos.nemesis.toxiproxy.ToxiproxyServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -90,6 +91,10 @@ final class NemesisTest {
 
     private static List<String> whats(ActiveFault fault, Weight weight) {
         return fault.evidence().stream().filter(one -> one.weight() == weight).map(Evidence::what).toList();
+    }
+
+    private static List<String> probes(ActiveFault fault) {
+        return details(fault, Weight.FOR).stream().filter(detail -> detail.contains("probe")).toList();
     }
 
     // What is written down
@@ -297,6 +302,7 @@ final class NemesisTest {
         assertThat(out.effective()).isTrue();
         streamFrom1To2();
         ActiveFault in = nemesis.inject(spec(FaultKind.PARTITION_ONE_WAY, "n1").with("direction", "in"));
+        cluster.node("n2").send("stream", "swallowed");
         cluster.node("n2").awaitQuiet("stream", 1);
         assertThat(cluster.node("n2").receive("stream", 20_000)).isEqualTo("line tick");
         nemesis.heal(in);
@@ -306,23 +312,55 @@ final class NemesisTest {
 
     @Test
     void groups_say_the_sides_of_a_partition() throws Exception {
+        streamFrom1To2();
         ActiveFault fault = nemesis.inject(spec(FaultKind.PARTITION, "all").with("groups", "n1,n3|n2"));
         nemesis.heal(fault);
         assertThat(fault.effective()).isTrue();
-        assertThat(details(fault, Weight.FOR)).extracting(detail -> detail.substring(0, 5))
+        assertThat(probes(fault)).extracting(detail -> detail.substring(0, 5))
                 .containsExactlyInAnyOrder("n1→n2", "n2→n1", "n3→n2", "n2→n3");
     }
 
     @Test
-    void clients_can_be_cut_off() {
+    void clients_can_be_cut_off() throws IOException {
         ActiveFault fault = nemesis.inject(spec(FaultKind.CLIENT_PARTITION, "n3"));
-        nemesis.heal(fault);
-        assertThat(fault.effective()).isTrue();
-        assertThat(details(fault, Weight.FOR)).singleElement().asString().startsWith("clients→n3: a probe passed upstream before");
+        try (TcpClient client = new TcpClient(fabric.clientProxy("n3"))) {
+            client.send("ping\n");
+            nemesis.heal(fault);
+        }
+
+        assertThat(fault.effective()).as(fault.evidence().toString()).isTrue();
+        assertThat(probes(fault)).singleElement().asString().startsWith("clients→n3: a probe passed upstream before");
+    }
+
+    /** The probes succeed in each case. Each fault waits 3 s for traffic, so there is one of each class. */
+    @Test
+    void a_network_fault_that_no_traffic_runs_into_has_no_effect() {
+        for (FaultKind kind : List.of(FaultKind.PARTITION, FaultKind.LATENCY, FaultKind.RESET)) {
+            ActiveFault fault = nemesis.inject(spec(kind, "n1"));
+            nemesis.heal(fault);
+
+            assertThat(probes(fault)).as(kind.text()).isNotEmpty();
+            assertThat(whats(fault, Weight.AGAINST)).as(kind.text()).containsExactly("own-traffic");
+        }
     }
 
     @Test
-    void latency_is_proved_by_how_long_probes_take() {
+    void a_partition_has_no_effect_if_a_direct_connection_across_it_carries_bytes() throws Exception {
+        streamFrom1To2();
+        cluster.node("n3").dial("direct", cluster.address("n1").getPort());
+        ActiveFault fault = nemesis.inject(spec(FaultKind.PARTITION, "n1"));
+        assertThat(cluster.node("n3").ask("direct", "hello")).isEqualTo("line echo:hello");
+        nemesis.heal(fault);
+
+        assertThat(fault.effective()).isFalse();
+        assertThat(details(fault, Weight.AGAINST)).anyMatch(detail -> detail.matches("n3 .* to n1 past the proxies, on the direct connection .*:"
+                + cluster.address("n1").getPort() + "; .* --hosts namespaces.*"));
+        assertThat(history.last(F.FAULT_HEALED).value().findValues("against")).isNotEmpty();
+    }
+
+    @Test
+    void latency_is_proved_by_how_long_probes_take() throws Exception {
+        streamFrom1To2();
         ActiveFault fault = nemesis.inject(spec(FaultKind.LATENCY, "n1").with("latency", "80ms").with("jitter", "10ms"));
         nemesis.heal(fault);
         assertThat(fault.effective()).as(fault.evidence().toString()).isTrue();
@@ -331,7 +369,8 @@ final class NemesisTest {
 
     /** One probe in a few is early then, as without a fault; a run has a dozen of them. */
     @Test
-    void latency_with_jitter_as_large_is_proved_every_time() {
+    void latency_with_jitter_as_large_is_proved_every_time() throws Exception {
+        streamFrom1To2();
         for (int i = 0; i < 6; i++) {
             ActiveFault fault = nemesis.inject(spec(FaultKind.LATENCY, "all").with("latency", "40ms").with("jitter", "40ms"));
             nemesis.heal(fault);
@@ -340,7 +379,8 @@ final class NemesisTest {
     }
 
     @Test
-    void a_slow_link_is_proved_by_how_long_large_probes_take() {
+    void a_slow_link_is_proved_by_how_long_large_probes_take() throws Exception {
+        streamFrom1To2();
         ActiveFault fault = nemesis.inject(spec(FaultKind.SLOW_LINK, "n1").with("rate", "64KiB").with("links", "n1-n2"));
         nemesis.heal(fault);
         assertThat(fault.effective()).as(fault.evidence().toString()).isTrue();
@@ -349,12 +389,13 @@ final class NemesisTest {
 
     @Test
     void a_flapping_link_is_seen_down_and_up_and_goes_on_like_that() throws Exception {
+        streamFrom1To2();
         ActiveFault fault = nemesis.inject(spec(FaultKind.FLAPPING, "n1").with("down", "20ms").with("up", "200ms").with("links", "n1-n2"));
         cluster.node("n2").dial("stream", fabric.advertisedPeer("n1").getPort());
         assertThat(cluster.node("n2").awaitQuiet("stream", 20_000)).isEqualTo("closed");
         nemesis.heal(fault);
         assertThat(fault.effective()).as(fault.evidence().toString()).isTrue();
-        assertThat(details(fault, Weight.FOR)).hasSize(2);
+        assertThat(probes(fault)).hasSize(2);
         assertThat(details(fault, Weight.NOTE)).anyMatch(detail -> detail.matches("[1-9]\\d* more times")).contains("when the links are up probes pass again", "probes pass again");
         streamFrom1To2();
     }
@@ -384,7 +425,8 @@ final class NemesisTest {
     }
 
     @Test
-    void faults_can_be_in_force_together_and_healed_in_any_order() {
+    void faults_can_be_in_force_together_and_healed_in_any_order() throws Exception {
+        streamFrom1To2();
         ActiveFault out = nemesis.inject(spec(FaultKind.PARTITION_ONE_WAY, "n1"));
         ActiveFault late = nemesis.inject(spec(FaultKind.LATENCY, "n2").with("latency", "30ms"));
         nemesis.heal(out);
@@ -394,12 +436,14 @@ final class NemesisTest {
     }
 
     @Test
-    void what_is_cut_already_or_cannot_be_cut_proves_nothing() {
+    void what_is_cut_already_or_cannot_be_cut_proves_nothing() throws Exception {
+        streamFrom1To2();
         ActiveFault first = nemesis.inject(spec(FaultKind.PARTITION, "n1"));
-        ActiveFault again = nemesis.inject(spec(FaultKind.PARTITION, "n1"));
+        ActiveFault again = nemesis.inject(spec(FaultKind.PARTITION, "n2").with("groups", "n1|n3"));
         ActiveFault nothing = nemesis.inject(spec(FaultKind.PARTITION_ONE_WAY, "all"));
         nemesis.healAll();
         assertThat(first.effective()).isTrue();
+        assertThat(probes(again)).isEmpty();
         assertThat(again.effective()).as(again.evidence().toString()).isFalse();
         assertThat(nothing.effective()).isFalse();
     }
@@ -410,6 +454,7 @@ final class NemesisTest {
         try (IdleToxiproxy idle = new IdleToxiproxy(toxiproxy.uri())) {
             fabric = Fabric.external(idle.uri(), addresses(), cluster::pids);
             nemesis = new Nemesis(fabric, disks, cluster, history, new SplittableRandom(SEED));
+            streamFrom1To2();
             for (FaultKind kind : List.of(FaultKind.PARTITION, FaultKind.PARTITION_ONE_WAY, FaultKind.CLIENT_PARTITION, FaultKind.LATENCY,
                     FaultKind.SLOW_LINK, FaultKind.FLAPPING, FaultKind.RESET, FaultKind.CLOG)) {
                 ActiveFault fault = nemesis.inject(spec(kind, "n1"));
@@ -433,7 +478,8 @@ final class NemesisTest {
     }
 
     @Test
-    void a_new_leader_while_the_old_one_is_cut_off_is_noted_once() {
+    void a_new_leader_while_the_old_one_is_cut_off_is_noted_once() throws Exception {
+        streamFrom1To2();
         ActiveFault fault = nemesis.inject(spec(FaultKind.PARTITION, "leader"));
         nemesis.observe();
         cluster.lead("n3");

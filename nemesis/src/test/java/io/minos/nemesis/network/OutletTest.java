@@ -18,7 +18,7 @@ class OutletTest {
         var node = new InetSocketAddress(InetAddress.getLoopbackAddress(), Ports.free());
         var loop = new EventLoop("outlet-test");
         try {
-            Outlet outlet = loop.call(() -> new Outlet(loop, node, new Meter(), new Probes(loop)));
+            Outlet outlet = loop.call(() -> new Outlet(loop, node, new Meter(), new Probes(loop), wire -> {}));
             try (Socket dialer = new Socket(outlet.address().getAddress(), outlet.address().getPort())) {
                 dialer.getOutputStream().write("hello".getBytes(StandardCharsets.US_ASCII));
                 for (int pass = 0; pass < 3; pass++) {

@@ -24,6 +24,8 @@ class PacketRulesTest {
                     type filter hook input priority -20; policy accept;
                     ip saddr 10.0.0.1 tcp dport { 2379, 2380 } numgen random mod 1000000 < 250000 counter name hit drop
                     ip saddr 10.0.0.1 tcp sport { 2379, 2380 } tcp dport != { 2379, 2380 } numgen random mod 1000000 < 250000 counter name hit drop
+                    ip saddr 10.0.0.1 udp dport { 2379, 2380 } numgen random mod 1000000 < 250000 counter name hit drop
+                    ip saddr 10.0.0.1 udp sport { 2379, 2380 } udp dport != { 2379, 2380 } numgen random mod 1000000 < 250000 counter name hit drop
                   }
                 }
                 """);
@@ -36,5 +38,13 @@ class PacketRulesTest {
                 "priority -30", "counter name offered-n1", "priority -10", "counter name delivered-n1");
         String listed = "table ip m {\n\tcounter offered-n1 {\n\t\tpackets 3 bytes 180\n\t}\n\n\tcounter delivered-n1 {\n\t\tpackets 1 bytes 60\n\t}\n}\n";
         assertThat(PacketRules.traffic(listed, "n1")).isEqualTo(new Traffic(180, 60));
+    }
+
+    @Test
+    void between_dedicated_hosts_every_packet_is_dropped() {
+        var from = new HostedNode(N1.address(), Host.HERE, true);
+        var to = new HostedNode(N2.address(), Host.HERE, true);
+
+        assertThat(PacketRules.drop("t", to, List.of(from), 1)).contains("ip saddr 10.0.0.1 counter name hit drop").doesNotContain("port");
     }
 }

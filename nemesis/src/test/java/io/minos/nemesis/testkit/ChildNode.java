@@ -67,6 +67,15 @@ public final class ChildNode implements AutoCloseable {
         }
     }
 
+    public void hangUp(String connection) throws Exception {
+        command("close " + connection);
+    }
+
+    /** Opens a UDP socket that echoes, and returns its port. */
+    public int bindUdp() throws Exception {
+        return Integer.parseInt(command("udp"));
+    }
+
     /** False when the connection is broken. */
     public boolean send(String connection, String text) throws Exception {
         return command("send " + connection + " " + text).equals("ok");

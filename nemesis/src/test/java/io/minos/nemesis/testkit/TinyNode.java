@@ -4,6 +4,8 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -15,7 +17,7 @@ import java.util.Map;
 /**
  * The main class of a child process that listens and dials as a member of a cluster does. It prints its port, answers every
  * line of a connection with {@code echo:} and the line, {@code time} with the second that its clock is in, or, asked to {@code stream}, talks on that connection on its own. It is
- * led by commands on its input: {@code dial NAME PORT}, {@code send NAME TEXT}, {@code recv NAME MILLIS}; it ends with its input.
+ * led by commands on its input: {@code dial NAME PORT}, {@code send NAME TEXT}, {@code recv NAME MILLIS}, {@code close NAME}, {@code udp}; it ends with its input.
  */
 public final class TinyNode {
     private static final int TICK_MILLIS = 20;
@@ -89,6 +91,8 @@ public final class TinyNode {
             return switch (command[0]) {
                 case "dial" -> dial(command[1], Integer.parseInt(command[2]));
                 case "send" -> send(command[1], command[2]);
+                case "close" -> close(command[1]);
+                case "udp" -> bindUdp();
                 case "recv" -> receive(command[1], Integer.parseInt(command[2]));
                 default -> "unknown command";
             };
@@ -103,6 +107,28 @@ public final class TinyNode {
         dialed.put(name, socket);
         readers.put(name, new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8)));
         return "ok";
+    }
+
+    private String close(String name) throws IOException {
+        dialed.remove(name).close();
+        return "ok";
+    }
+
+    /** Opens a UDP socket that echoes whatever comes, and returns its port. */
+    private static String bindUdp() throws IOException {
+        var socket = new DatagramSocket(0, InetAddress.getLoopbackAddress());
+        daemon(() -> {
+            try (socket) {
+                while (true) {
+                    var datagram = new DatagramPacket(new byte[1], 1);
+                    socket.receive(datagram);
+                    socket.send(datagram);
+                }
+            } catch (IOException e) {
+                System.exit(1);
+            }
+        });
+        return Integer.toString(socket.getLocalPort());
     }
 
     private String send(String name, String text) throws IOException {

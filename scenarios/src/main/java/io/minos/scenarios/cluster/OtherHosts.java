@@ -79,7 +79,7 @@ final class OtherHosts implements Site {
             }
             addresses.forEach(address -> places.add(new NodePlace(address.name(), data(address.name()), address.peers(), address.client(), reached, OptionalLong.empty())));
             Fabric clients = plan.toxiproxy().isPresent() ? Fabric.external(plan.toxiproxy().get(), addresses, Map::of) : Fabric.embedded(addresses, Map::of, plan.random());
-            network = new HostNetwork(clients, addresses.stream().map(address -> new HostedNode(address, machine(address.name()))).toList(), run);
+            network = new HostNetwork(clients, addresses.stream().map(address -> new HostedNode(address, machine(address.name()), hosts.areNamespaces())).toList(), run);
         } catch (IOException | RuntimeException e) {
             leave();
             throw e;
