@@ -98,6 +98,7 @@ public final class ClusterUnderTest implements SystemUnderTest, ClusterControl {
         site = hosts.isPresent() ? new OtherHosts(plan, hosts.get()) : new ThisMachine(plan, this::pids);
         roster = new Roster(site.places().stream().map(this::member).toList(), plan.cluster().nodes());
         store = plan.program().nodes(site.places(), node -> roster.member(node).process().isAlive(), this::recorded, plan.directory());
+        store.announceDirectAccess(site::directAccess);
         restarts = new PlannedRestarts(roster, store, this::launch);
         Runtime.getRuntime().addShutdownHook(atShutdown);
     }
@@ -192,7 +193,7 @@ public final class ClusterUnderTest implements SystemUnderTest, ClusterControl {
         long deadline = System.nanoTime() + READY_WITHIN.toNanos();
         for (Member member : roster.founders()) {
             awaitAnswer(member, roster.founders(), deadline, store::serves);
-            record(member.name(), "ready", "");
+            record(member.name(), "ready", store.reason(member.name()));
         }
     }
 

@@ -4,6 +4,7 @@ import io.minos.checker.history.Recorder;
 import io.minos.nemesis.fault.ClusterControl;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Nemesis;
+import io.minos.nemesis.network.DirectAccess;
 import io.minos.nemesis.process.Host;
 import io.minos.scenarios.store.NodePlace;
 import java.io.Closeable;
@@ -59,6 +60,11 @@ interface Site extends Closeable {
     /** What is missing on other hosts for faults of this kind: {@code needs …}; empty: nothing. */
     default Optional<String> missing(FaultKind kind) throws IOException {
         return Optional.empty();
+    }
+
+    /** Returns where Minos announces its own connections to the nodes. */
+    default DirectAccess directAccess() {
+        return DirectAccess.UNWATCHED;
     }
 
     /** What breaks nodes here. */

@@ -5,6 +5,7 @@ import io.minos.nemesis.disk.NodeDisks;
 import io.minos.nemesis.fault.ClusterControl;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Nemesis;
+import io.minos.nemesis.network.DirectAccess;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.NodeAddress;
 import io.minos.scenarios.store.NodePlace;
@@ -83,6 +84,11 @@ final class ThisMachine implements Site {
     @Override
     public Path data(String node) {
         return disks.dataDirFromHere(node);
+    }
+
+    @Override
+    public DirectAccess directAccess() {
+        return fabric.directAccess();
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.minos.client.operation.Store;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.nemesis.fault.Membership;
 import io.minos.nemesis.fault.Operators;
+import io.minos.nemesis.network.DirectAccess;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * The nodes of one cluster, as Minos speaks to them. All but {@link #connect} goes past the faults, to where the nodes listen. Every
@@ -34,10 +36,16 @@ public interface StoreNodes extends Closeable {
         return true;
     }
 
+    /**
+     * Offers the place where Minos announces its own connections past the proxies. A store that takes it must announce
+     * all of them; in return, short-lived direct connections between its nodes are detected.
+     */
+    default void announceDirectAccess(Supplier<DirectAccess> to) {}
+
     /** Whether this node serves clients, with all that takes: a leader and a majority, for most stores. About a second. */
     boolean serves(String node);
 
-    /** Why {@link #serves} has just said no, for a person; empty: the node's log may tell. */
+    /** Why {@link #serves} has just said no, or yes with a reservation, for a person; empty: the node's log may tell. */
     default String reason(String node) {
         return "";
     }

@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.process.Question;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,5 +33,57 @@ class HttpStoreTest {
             "--out", directory.resolve("run").toString()}, new PrintWriter(out), new PrintWriter(out));
 
         assertThat(exit).as(out.toString()).isEqualTo(verdict.exitCode());
+    }
+
+    /** The example's nodes pass requests on to the address that they are given for n1; here that is its real one. */
+    @Test
+    void a_partition_that_the_nodes_bypass_is_unknown_and_names_the_connection() throws IOException {
+        Files.writeString(directory.resolve("node.sh"), """
+                [ "$1" != n1 ] || echo "$3" >n1.port
+                until [ -s n1.port ]; do sleep 0.05; done
+                exec python3 "$5/store.py" --name "$1" --port "$2" --peer-port "$3" --cluster "n1=127.0.0.1:$(cat n1.port)" --data "$4"
+                """);
+
+        String said = run(Verdict.UNKNOWN, """
+                cluster:
+                  start: sh node.sh {name} {port} {peer-port} {data} 'EXAMPLE'
+                  adapter: python3 'EXAMPLE/adapter.py' {host} {port}
+                faults: [{kind: partition, target: n3, at: 500ms, for: 1s}]
+                """);
+
+        assertThat(said).contains("n1", "127.0.0.1:" + Files.readString(directory.resolve("n1.port")).strip(), "past the proxies", "--hosts namespaces");
+    }
+
+    @Test
+    void a_store_whose_followers_refuse_everything_is_judged_at_its_leader() throws IOException {
+        Files.writeString(directory.resolve("adapter.sh"), """
+                [ "$1" != n2 ] || exec python3 "$4/adapter.py" "$2" "$3"
+                exec python3 -u -c '
+                import json, sys
+                for m in map(json.loads, sys.stdin):
+                    body = {"type": "init_ok"} if m["body"]["type"] == "init" else {"type": "error", "code": 11}
+                    print(json.dumps({"src": m["dest"], "dest": m["src"], "body": {**body, "in_reply_to": m["body"]["msg_id"]}}))'
+                """);
+
+        run(Verdict.VALID, """
+                cluster:
+                  start: python3 'EXAMPLE/store.py' --name {name} --port {port} --peer-port {peer-port} --cluster {cluster} --data {data}
+                  adapter: sh adapter.sh {name} {host} {port} 'EXAMPLE'
+                """);
+
+        assertThat(directory.resolve("run/history.jsonl")).content().contains("redirected to the leader");
+    }
+
+    private String run(Verdict expected, String yaml) throws IOException {
+        assumeTrue(Question.answer(List.of("python3"), "--version").startsWith("Python 3"), "no python3 here");
+        String example = Manual.ROOT.resolve("examples/http-store").toAbsolutePath().toString();
+        Path scenario = Files.writeString(directory.resolve("store.yaml"),
+                "name: store\nworkloads: [{kind: register}]\nconcurrency: 3\nrate: 50\nduration: 2s\n" + yaml.replace("EXAMPLE", example));
+        var out = new StringWriter();
+
+        int exit = Main.execute(new String[] {"run", scenario.toString(), "--out", directory.resolve("run").toString()}, new PrintWriter(out), new PrintWriter(out));
+
+        assertThat(exit).as(out.toString()).isEqualTo(expected.exitCode());
+        return out.toString();
     }
 }

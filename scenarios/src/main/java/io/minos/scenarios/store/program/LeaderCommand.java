@@ -17,15 +17,22 @@ final class LeaderCommand {
     private final List<String> nodes;
     private final Predicate<String> runs;
     private final Function<String, Optional<List<String>>> command;
-    private Optional<Leader> last = Optional.empty();
+    private final Function<List<String>, Question.Said> run;
+    private volatile Optional<Leader> last = Optional.empty();
     private long askedNanos = System.nanoTime() - AGE_NANOS_MAX;
     private long term;
 
     /** @param command to ask a node; empty: there is none */
-    LeaderCommand(List<String> nodes, Predicate<String> runs, Function<String, Optional<List<String>>> command) {
+    LeaderCommand(List<String> nodes, Predicate<String> runs, Function<String, Optional<List<String>>> command, Function<List<String>, Question.Said> run) {
         this.nodes = nodes;
         this.runs = runs;
         this.command = command;
+        this.run = run;
+    }
+
+    /** Returns the last answer without asking again. */
+    Optional<Leader> last() {
+        return last;
     }
 
     /** Whom most nodes name. The term is a count of the changes that were seen. */
@@ -45,6 +52,6 @@ final class LeaderCommand {
     }
 
     private Optional<String> named(String node) {
-        return command.apply(node).map(words -> Question.ask(words, 1)).filter(Question.Said::succeeded).map(said -> said.text().strip()).filter(nodes::contains);
+        return command.apply(node).map(run).filter(Question.Said::succeeded).map(said -> said.text().strip()).filter(nodes::contains);
     }
 }

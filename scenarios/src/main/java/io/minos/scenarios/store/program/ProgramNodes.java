@@ -5,6 +5,7 @@ import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
+import io.minos.nemesis.network.DirectAccess;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.maelstrom.ErrorCode;
 import io.minos.scenarios.process.Question;
@@ -20,6 +21,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +30,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The nodes that a scenario's commands have started, as adapters and other commands tell of them. */
 final class ProgramNodes implements StoreNodes {
@@ -43,6 +47,9 @@ final class ProgramNodes implements StoreNodes {
     private static final Duration HANGS_MAX = Duration.ofSeconds(15);
     private static final Duration FAILS_MAX = Duration.ofSeconds(30);
 
+    /** How long followers must refuse before that counts as the store's habit, and not as a slow start. */
+    private static final Duration REFUSES_MIN = Duration.ofSeconds(5);
+
     private final Programs programs;
     private final Map<String, NodePlace> places;
     private final Journal journal;
@@ -53,13 +60,25 @@ final class ProgramNodes implements StoreNodes {
     private final Map<String, String> reasons = new ConcurrentHashMap<>();
     private final Map<String, Long> troubledSince = new ConcurrentHashMap<>();
     private final AtomicLong tried = new AtomicLong();
+    /** The nodes that refused their last trial as temporarily unavailable. */
+    private final Set<String> refusing = ConcurrentHashMap.newKeySet();
+    private volatile boolean leaderOnly;
+    /** The nodes that have ever passed a trial. */
+    private final Set<String> served = ConcurrentHashMap.newKeySet();
+    private volatile DirectAccess direct = DirectAccess.UNWATCHED;
 
     ProgramNodes(Programs programs, List<NodePlace> places, Predicate<String> runs, Journal journal, Path directory) throws IOException {
         this.programs = programs;
-        this.places = places.stream().collect(Collectors.toMap(NodePlace::name, place -> place));
+        this.places = places.stream().collect(Collectors.toMap(NodePlace::name, place -> place, (one, other) -> one, LinkedHashMap::new));
         this.journal = journal;
         this.adapters = new Adapters(programs, directory.resolve("adapters"));
-        this.leader = new LeaderCommand(places.stream().map(NodePlace::name).toList(), runs, node -> programs.leader().map(template -> command(template, node)));
+        this.leader = new LeaderCommand(places.stream().map(NodePlace::name).toList(), runs, node -> programs.leader().map(template -> command(template, node)),
+                words -> direct.during(() -> Question.ask(words, 1)));
+    }
+
+    @Override
+    public void announceDirectAccess(Supplier<DirectAccess> to) {
+        direct = to.get();
     }
 
     private List<String> command(Template template, String node) {
@@ -76,11 +95,18 @@ final class ProgramNodes implements StoreNodes {
 
     @Override
     public Store connect(String node, Map<String, InetSocketAddress> entrances, Duration timeout) {
-        return connect(node, entrances.get(node), timeout);
+        Store own = connect(node, entrances.get(node), timeout);
+        return leaderOnly ? new RedirectedStore(node, own, this::leaderFirst, other -> connect(other, entrances.get(other), timeout)) : own;
+    }
+
+    private List<String> leaderFirst() {
+        return Stream.concat(leader.last().map(Leader::node).stream(), places.keySet().stream()).distinct().toList();
     }
 
     private Store connect(String node, InetSocketAddress entrance, Duration timeout) {
-        return new AdapterStore(programs, adapters, written, place(node), entrance, timeout);
+        DirectAccess access = entrance.equals(place(node).client()) ? direct : DirectAccess.UNWATCHED;
+        Store store = access.during(() -> new AdapterStore(programs, adapters, written, place(node), entrance, timeout));
+        return operation -> access.during(() -> store.perform(operation));
     }
 
     /** Maelstrom's compare-and-set says nothing of missing keys, and its transactions do not delete. */
@@ -93,9 +119,32 @@ final class ProgramNodes implements StoreNodes {
 
     @Override
     public boolean serves(String node) {
-        Optional<String> problem = problem(node);
+        Optional<String> problem = direct.during(() -> problem(node));
+        if (problem.isPresent() && refusing.contains(node) && isLeaderOnly(node)) {
+            troubledSince.remove(node);
+            reasons.put(node, "it refuses requests as a follower, so its clients are redirected to the leader");
+            return true;
+        }
         problem.ifPresentOrElse(reason -> reasons.put(node, reason), () -> reasons.remove(node));
+        if (problem.isEmpty()) {
+            troubledSince.remove(node);
+        }
         return problem.isEmpty();
+    }
+
+    /** Whether exactly one other node serves, while all the rest refuse as this one has done for a while. */
+    private boolean isLeaderOnly(String follower) {
+        if (!leaderOnly && (served.size() > 1 || troubledFor(follower).compareTo(REFUSES_MIN) < 0)) {
+            return false;
+        }
+        List<String> others = places.keySet().stream().filter(node -> !node.equals(follower)).toList();
+        long serving = others.stream().filter(node -> direct.during(() -> problem(node)).isEmpty()).count();
+        leaderOnly |= serving == 1 && refusing.size() == others.size();
+        return leaderOnly && serving > 0;
+    }
+
+    private Duration troubledFor(String node) {
+        return Duration.ofNanos(System.nanoTime() - troubledSince.computeIfAbsent(node, any -> System.nanoTime()));
     }
 
     @Override
@@ -104,6 +153,7 @@ final class ProgramNodes implements StoreNodes {
     }
 
     private Optional<String> problem(String node) {
+        refusing.remove(node);
         if (!listens(node)) {
             return Optional.of("nothing listens at " + DescribedProgram.text(place(node).client()));
         }
@@ -113,7 +163,13 @@ final class ProgramNodes implements StoreNodes {
                 return Optional.of("its command ready fails" + said.text().lines().reduce((line, next) -> next).map(": "::concat).orElse(""));
             }
         }
-        return tryOut(node).map(error -> told(node, error));
+        Optional<CallError> error = tryOut(node);
+        if (error.isEmpty()) {
+            served.add(node);
+        } else if (RedirectedStore.isRefusal(error.get())) {
+            refusing.add(node);
+        }
+        return error.map(failure -> told(node, failure));
     }
 
     private boolean listens(String node) {
@@ -150,7 +206,7 @@ final class ProgramNodes implements StoreNodes {
         boolean silent = AdapterStore.isSilence(error);
         String did = silent ? error.detail() : "answers " + error;
         Duration patience = error.name().equals(Adapter.TIMEOUT) ? HANGS_MAX : silent ? ENDS_MAX : FAILS_MAX;
-        if (System.nanoTime() - troubledSince.computeIfAbsent(node, any -> System.nanoTime()) > patience.toNanos()) {
+        if (!(leaderOnly && refusing.contains(node)) && troubledFor(node).compareTo(patience) > 0) {
             throw adapters.complaint(node, did);
         }
         return "its adapter " + did;
@@ -159,7 +215,7 @@ final class ProgramNodes implements StoreNodes {
     /** Only what listens can answer: an adapter may well have an error to tell of a node that is dead. */
     @Override
     public boolean answers(String node, Duration within) {
-        if (!listens(node)) {
+        if (!direct.during(() -> listens(node))) {
             return false;
         }
         Outcome<?> outcome = connect(node, place(node).client(), within).perform(new Operation.Read(SystemUnderTest.OWN_PREFIX + "first-" + node)).join();
@@ -169,7 +225,7 @@ final class ProgramNodes implements StoreNodes {
     /** Of stores that speak HTTP. */
     @Override
     public OptionalLong wallClock(String node) {
-        return DateHeader.seconds(place(node).client());
+        return direct.during(() -> DateHeader.seconds(place(node).client()));
     }
 
     @Override
