@@ -117,9 +117,14 @@ final class Delay implements Fault {
     private void probe(List<Passage> passages, int each, Duration deadline, Predicate<Lane> asItShouldBe) throws IOException {
         int rounds = 0;
         do {
-            passages.addAll(fabric.probe(ways, each, probeBytes, deadline));
+            passages.addAll(fabric.probe(before.isEmpty() ? ways : openWays(), each, probeBytes, deadline));
             rounds++;
         } while (rounds < ROUNDS_MAX && !lanes(passages).stream().allMatch(asItShouldBe));
+    }
+
+    /** Returns the ways that no other fault has cut. A probe on any other would only wait for its deadline. */
+    private List<Way> openWays() {
+        return lanes(before).stream().filter(lane -> !isCut(lane)).map(Lane::way).distinct().toList();
     }
 
     /** By another fault. */
