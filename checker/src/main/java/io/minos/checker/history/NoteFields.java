@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class NoteFields {
     private enum Type {
         STRING("a string", node -> node.isTextual() || node.isNumber()),
-        INTEGER("an integer", JsonNode::isIntegralNumber),
+        INTEGER("an integer", node -> node.canConvertToExactIntegral() || node.asText().matches("-?\\d{1,18}")),
         BOOLEAN("true or false", JsonNode::isBoolean),
         LIST("a list", JsonNode::isArray),
         OBJECT("an object", JsonNode::isObject);

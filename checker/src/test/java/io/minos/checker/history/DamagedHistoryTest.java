@@ -100,9 +100,10 @@ class DamagedHistoryTest {
 
     @Test
     void what_can_be_converted_without_loss_is_read() throws IOException {
-        String lenient = (RUN + INVOKE + OK).replace("'3'", "3").replace("'mod':4", "'mod':'4'").replace(":9,", ":9.0,");
+        String lenient = (RUN + INVOKE + OK).replace("'3'", "3").replace("'mod':4", "'mod':'4'").replace(":9,", ":9.0,")
+                .replace("'historyVersion':1", "'historyVersion':'1'");
 
-        assertThat(read(lenient).operations()).isEqualTo(read(RUN + INVOKE + OK).operations());
+        assertThat(read("```json\n" + lenient + "\n```\n").operations()).isEqualTo(read(RUN + INVOKE + OK).operations());
     }
 
     @Test
