@@ -21,6 +21,8 @@ public final class Fields {
     private static final Pattern DURATION = Pattern.compile("(\\d+(?:\\.\\d+)?)(ms|s|m|h)");
     private static final Pattern SIZE = Pattern.compile("(\\d+)(KiB|MiB|GiB)?");
     private static final Map<String, Double> MILLIS = Map.of("ms", 1.0, "s", 1_000.0, "m", 60_000.0, "h", 3_600_000.0);
+    /** 100,000 hours. Sums of durations must not overflow a count of nanoseconds. */
+    private static final double MILLIS_MAX = 3.6e11;
     private static final Map<String, Integer> SHIFT = Map.of("KiB", 10, "MiB", 20, "GiB", 30);
 
     private final String file;
@@ -235,7 +237,11 @@ public final class Fields {
         if (!matcher.matches()) {
             throw new IllegalArgumentException(text);
         }
-        return Duration.ofNanos(Math.round(Double.parseDouble(matcher.group(1)) * MILLIS.get(matcher.group(2)) * 1e6));
+        double millis = Double.parseDouble(matcher.group(1)) * MILLIS.get(matcher.group(2));
+        if (millis > MILLIS_MAX) {
+            throw new IllegalArgumentException(text);
+        }
+        return Duration.ofNanos(Math.round(millis * 1e6));
     }
 
     static long parseSize(String text) {

@@ -92,6 +92,7 @@ public record Scenario(
         require(workloads.stream().map(Workload::kind).distinct().count() == workloads.size(), "workloads must not name a kind twice");
         require(!duration.isNegative() && !duration.isZero(), "duration must be positive");
         require(rate > 0, "rate must be positive, not " + rate);
+        require(Double.isFinite(rate), "rate must be finite");
         require(concurrency >= 1 && concurrency <= CONCURRENCY_MAX, "concurrency must be 1 to " + CONCURRENCY_MAX + ", not " + concurrency);
         require(!timeout.isNegative() && !timeout.isZero(), "timeout must be positive");
         require(!compactEvery.isNegative(), "compactEvery must not be negative");

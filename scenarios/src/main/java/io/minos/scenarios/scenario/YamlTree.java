@@ -3,7 +3,7 @@ package io.minos.scenarios.scenario;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
@@ -22,6 +23,7 @@ import org.yaml.snakeyaml.nodes.Tag;
 /** Builds the tree of a YAML file, with its aliases and merge keys expanded, and finds where a field stands in it. */
 final class YamlTree {
     private static final YAMLMapper YAML = YAMLMapper.builder().build();
+    private static final Pattern SMALL_INTEGER = Pattern.compile("0|[1-9]\\d{0,8}");
     private static final int CHARACTERS_MAX = 4 << 20;
 
     private final String file;
@@ -55,7 +57,8 @@ final class YamlTree {
     }
 
     private JsonNode tree(String yaml) {
-        return YamlSource.parse(file, yaml).map(root -> value(root, Optional.of(""), 0)).orElse(MissingNode.getInstance());
+        return YamlSource.parse(file, yaml).map(root -> value(root, Optional.of(""), 0))
+                .orElseThrow(() -> new ScenarioException(file + ": is empty"));
     }
 
     /** @param path empty if the wanted field is not within this node */
@@ -128,6 +131,9 @@ final class YamlTree {
     private JsonNode scalar(ScalarNode scalar) {
         if (!scalar.isPlain() || !List.of(Tag.INT, Tag.FLOAT, Tag.BOOL, Tag.NULL).contains(scalar.getTag())) {
             return TextNode.valueOf(scalar.getValue());
+        }
+        if (SMALL_INTEGER.matcher(scalar.getValue()).matches()) {
+            return IntNode.valueOf(Integer.parseInt(scalar.getValue())); // a parser for each would be slow
         }
         return typedScalars.computeIfAbsent(scalar.getValue(), text -> {
             try {

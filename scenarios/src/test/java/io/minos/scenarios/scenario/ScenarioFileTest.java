@@ -147,7 +147,8 @@ class ScenarioFileTest {
                 Arguments.of("name: x\nworkloads: [{kind: lease, held: 0}]\n", "f.yaml: workloads[0] held must be positive, not 0"),
                 Arguments.of("name: x\nworkloads: [{kind: set}, {kind: set}]\n", "f.yaml: workloads must not name a kind twice"),
                 Arguments.of("name: a b\nworkloads: [{kind: set}]\n", "f.yaml: name must consist of letters, digits and dashes, not \"a b\""),
-                Arguments.of("", "f.yaml: must be a mapping with " + TOP));
+                Arguments.of("", "f.yaml: is empty"),
+                Arguments.of("[name]", "f.yaml: must be a mapping with " + TOP));
     }
 
     private static Arguments commands(String fields, String complaint) {

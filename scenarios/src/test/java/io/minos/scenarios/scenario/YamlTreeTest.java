@@ -74,6 +74,9 @@ class YamlTreeTest {
                 Arguments.of(doubling.toString(), "f: its aliases expand to more than 100000 values"),
                 Arguments.of("[".repeat(10_000), "f line 1, column 51: is nested more than 50 levels deep"),
                 Arguments.of(PLAIN.replace("mine", "m".repeat(3_000)), "f: name must have at most 200 characters"),
+                Arguments.of("# nothing yet\n", "f: is empty"),
+                Arguments.of(PLAIN + "timeout: 99999999999h", "f line 7, column 1: timeout must be a duration"),
+                Arguments.of(PLAIN + "rate: 1e999", "f: rate must be finite"),
                 Arguments.of(PLAIN + "rate: " + "x".repeat(50_000), "f line 7, column 1: rate must be a number"));
     }
 

@@ -102,7 +102,8 @@ class SuiteTest {
                 Arguments.of("scenarios: [smoke]\nseeds: 1\nrate: 0", " line 3, column 1: rate must be positive"),
                 Arguments.of("scenarios: [smoke]\nseeds: 1\nduration: soon", " line 3, column 1: duration must be a duration such as 500ms, 10s or 2m, not \"soon\""),
                 Arguments.of("scenarios: [smoke\nseeds: 1", " line 2, column 6: is not YAML: while parsing a flow sequence, expected ',' or ']', but got :"),
-                Arguments.of("", ": must be a mapping with scenarios, targets, seeds, duration, rate"));
+                Arguments.of("", ": is empty"),
+                Arguments.of("[smoke]", ": must be a mapping with scenarios, targets, seeds, duration, rate"));
     }
 
     @ParameterizedTest
