@@ -16,6 +16,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -115,12 +116,23 @@ final class Preludes {
             long first = anomaly.calls().stream().mapToLong(Call::invokedNanos).min().orElse(seen);
             List<Prelude.Entry> entries = new ArrayList<>(faults(first, seen));
             for (Sort sort : Sort.values()) {
-                entries.addAll(last(happenings.stream().filter(one -> one.sort() == sort).map(Happening::entry)
-                        .filter(entry -> entry.timeNanos() <= seen).toList(), sort.shownMax));
+                entries.addAll(latest(sort, seen));
             }
             entries.sort(Comparator.comparingLong(Prelude.Entry::timeNanos));
             return entries.isEmpty() ? anomaly : anomaly.after(new Prelude(seen, entries));
         }).orElse(anomaly);
+    }
+
+    /** A node that restarted again and again is listed once, so that it does not push the others out. */
+    private List<Prelude.Entry> latest(Sort sort, long seenNanos) {
+        Map<String, Prelude.Entry> byWords = new LinkedHashMap<>();
+        for (Happening one : happenings) {
+            if (one.sort() == sort && one.entry().timeNanos() <= seenNanos) {
+                byWords.remove(one.entry().what());
+                byWords.put(one.entry().what(), one.entry());
+            }
+        }
+        return last(List.copyOf(byWords.values()), sort.shownMax);
     }
 
     private List<Prelude.Entry> faults(long firstNanos, long seenNanos) {

@@ -73,7 +73,7 @@ public final class Sighting {
         String sentence = "This was " + Units.duration(nanos - latest.injectedNanos()) + " after " + hit(latest, judgement.availability().leaderChanges()) + ".";
         List<String> others = before.stream().filter(fault -> fault != latest && (fault.healedNanos() == null || fault.healedNanos() >= firstNanos))
                 .map(FaultRecord::kind).distinct().toList();
-        return others.isEmpty() ? sentence : sentence + " Other faults were in force between its first operation and its last: " + String.join(", ", others) + ".";
+        return others.isEmpty() ? sentence : sentence + " Other faults were in force between the first and the last operation involved: " + String.join(", ", others) + ".";
     }
 
     private static String hit(FaultRecord fault, List<LeaderChange> leaders) {

@@ -45,7 +45,7 @@ class SightingTest {
         assertThat(Sighting.faults(judgement(cut, missed), SECOND, 4 * SECOND)).isEqualTo("No fault had been injected by then.");
         assertThat(Sighting.faults(judgement(cut, missed), SECOND, 25 * SECOND)).isEqualTo("This was 20 s after n1, n3 were cut off from power.");
         assertThat(Sighting.faults(judgement(cut, missed), SECOND, 50 * SECOND)).isEqualTo("This was 20 s after n1 was the target of kill, without evidence of an effect."
-                + " Other faults were in force between its first operation and its last: power-cut.");
+                + " Other faults were in force between the first and the last operation involved: power-cut.");
     }
 
     private static Judgement judgement(FaultRecord... faults) {

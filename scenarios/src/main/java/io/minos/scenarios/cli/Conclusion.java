@@ -6,6 +6,7 @@ import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Experiment;
 import io.minos.checker.verdict.Experiment.Hypothesis;
 import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Verdict;
 import io.minos.reports.Caveats;
 import io.minos.reports.FaultGroups;
 import io.minos.reports.Headline;
@@ -36,7 +37,7 @@ final class Conclusion {
         Repetitions said = new Repetitions(headline);
         out.println();
         for (CheckResult check : judgement.checks()) {
-            out.printf(Locale.ROOT, "  %-8s %-22s %s%n", check.verdict(), check.check(), PlainText.line(said.once(check.reason(), check.check())));
+            out.printf(Locale.ROOT, "  %-8s %-22s %s%n", check.verdict(), check.check(), PlainText.line(check.verdict() == Verdict.VALID ? check.reason() : said.once(check.reason(), check.check())));
             check.anomalies().stream().limit(1).forEach(anomaly -> print(out, anomaly, check, said));
         }
         FaultGroups groups = FaultGroups.of(judgement.faults());

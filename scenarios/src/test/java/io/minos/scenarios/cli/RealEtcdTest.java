@@ -47,6 +47,7 @@ class RealEtcdTest {
         assertThat(exit).as(out.toString()).isZero();
         assertThat(out.toString().lines()).first().asString().startsWith("seed 3");
         assertThat(out.toString().lines()).last().asString().startsWith("seed 3");
+        assertThat(out.toString()).containsPattern("note +settings .*snapshot-count=200").doesNotContain("initial-cluster");
         Path run = directory;
         assertThat(run).isDirectoryContaining("glob:**/history.jsonl").isDirectoryContaining("glob:**/result.json").isDirectoryContaining("glob:**/summary.md")
                 .isDirectoryContaining("glob:**/junit.xml").isDirectoryContaining("glob:**/report.html").isDirectoryContaining("glob:**/nodes");

@@ -53,5 +53,6 @@ class RedisTest {
         assertThat(judgement.faults()).as(out.toString()).isNotEmpty().allMatch(FaultRecord::effective);
         assertThat(judgement.checks()).filteredOn(check -> check.verdict() == Verdict.INVALID).extracting(CheckResult::check).contains("set");
         assertThat(judgement.checks()).filteredOn(check -> check.check().equals("convergence")).extracting(CheckResult::verdict).containsExactly(Verdict.VALID);
+        assertThat(out.toString()).contains("appendonly=yes", "sentinel down-after-milliseconds=1000");
     }
 }
