@@ -1,5 +1,6 @@
 package io.minos.checker.check;
 
+import io.minos.checker.check.AlarmTimeline.Standing;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Action.Administration;
 import io.minos.checker.history.History;
@@ -10,12 +11,13 @@ import io.minos.checker.history.Quantity;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Impossible;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 
 /**
  * What a full store owes: while NOSPACE stands, every member refuses writes with that error, and answers reads and deletions;
@@ -25,17 +27,9 @@ import java.util.TreeSet;
  * the log. A refusal before that is no mistake: the write that trips the quota is refused first, and raises it.
  */
 public final class Quota implements Check {
-    /** The client's name for "etcdserver: mvcc: database space exceeded". */
-    private static final String NO_SPACE = "no-space";
-
-    private static final long CATCHES_UP_NANOS = 5_000_000_000L;
-
-    /** From the answer that listed the alarm to the invocation that may have ended it, an index of the history. */
-    private record Standing(Operation listed, long to) {
-        boolean covers(Operation operation) {
-            return operation.index() > listed.completed() && operation.completed() < to;
-        }
-    }
+    private static final String NO_SPACE = AlarmTimeline.NO_SPACE;
+    /** For so long after a disarming or a full disk, a member that is cut off or down may still refuse writes. */
+    private static final long LAGS_NANOS_MAX = 60_000_000_000L;
 
     @Override
     public String name() {
@@ -44,13 +38,20 @@ public final class Quota implements Check {
 
     @Override
     public boolean concerns(History history) {
+        return wasFull(history) || history.operations(Administration.Alarms.class).stream().anyMatch(listing -> !AlarmTimeline.shown(listing).isEmpty());
+    }
+
+    private static boolean wasFull(History history) {
         return history.operations(Administration.Alarms.class).stream().anyMatch(Quota::lists) || history.operations().stream().anyMatch(operation -> NO_SPACE.equals(operation.error()));
     }
 
     @Override
     public CheckResult check(History history, Budget budget) {
         Ruling ruling = new Ruling(name(), "While NOSPACE stands every member refuses writes with that error, and answers reads and deletions; disarmed, it takes writes again.", history);
-        List<Standing> standings = standings(history);
+        AlarmTimeline timeline = new AlarmTimeline(history);
+        new AlarmAnswers(history, timeline, ruling).check();
+        if (concerns(history) && !wasFull(history)) return ruling.result("no store was full; " + Quantity.of(timeline.listings().size(), "list") + " of other alarms, each with a cause");
+        List<Standing> standings = timeline.standings().stream().filter(standing -> AlarmTimeline.isNoSpace(standing.alarm())).toList();
         Tally refused = new Tally();
         Tally reads = new Tally();
         Tally deletions = new Tally();
@@ -60,6 +61,7 @@ public final class Quota implements Check {
             boolean refusal = NO_SPACE.equals(operation.error());
             if (write && stands && operation.ok()) accepted(operation, standings, ruling);
             if (write && refusal) refused.count(operation);
+            if (write && refusal && !stands) requireAlarm(operation, timeline, ruling);
             if (refusal) needless(operation, ruling);
             if (stands && operation.ok() && operation.action() instanceof Action.Delete) deletions.count(operation);
             else if (stands && operation.ok() && reads(operation)) reads.count(operation);
@@ -77,25 +79,12 @@ public final class Quota implements Check {
         return ruling.result(Quantity.of(refused.all(), "write") + " refused by " + refused.nodes() + "; meanwhile " + Quantity.of(reads.all(), "read") + " and " + Quantity.of(deletions.all(), "deletion") + " answered, and writes after disarming");
     }
 
-    private static List<Standing> standings(History history) {
-        List<Standing> standings = new ArrayList<>();
-        List<Operation> disarmings = history.operations(Administration.Disarm.class).stream().filter(operation -> !operation.failed()).toList();
-        for (Operation operation : history.operations(Administration.Alarms.class)) {
-            if (!lists(operation)) continue;
-            // one that is under way may take effect at any time
-            long to = disarmings.stream().filter(disarm -> disarm.completed() > operation.index()).mapToLong(Operation::index).min().orElse(Long.MAX_VALUE);
-            if (to > operation.completed()) standings.add(new Standing(operation, to));
-        }
-        return standings;
-    }
-
     private static boolean lists(Operation operation) {
-        return operation.action() instanceof Administration.Alarms alarms && alarms.alarms() != null
-                && alarms.alarms().stream().anyMatch(alarm -> alarm.kind().equals(Action.Alarm.NOSPACE));
+        return AlarmTimeline.shown(operation).stream().anyMatch(AlarmTimeline::isNoSpace);
     }
 
     /** Whether it puts anything: a comparison that fails, a deletion and what only reads need no space. */
-    private static boolean writes(Operation operation) {
+    static boolean writes(Operation operation) {
         Action action = operation.action();
         if (action instanceof Action.Cas cas) return !Boolean.FALSE.equals(cas.succeeded());
         if (action instanceof LockAction.Try attempt) return attempt.entered();
@@ -125,32 +114,34 @@ public final class Quota implements Check {
                 new Impossible(write.index(), null, "refused for want of space"));
     }
 
-    /**
-     * After the last disarming each member that still refused a write must have taken one as well; unless the store was full
-     * again, of which the alarm that the refusal raised tells: nobody can have disarmed it since.
-     */
-    private static void worksAgain(History history, Ruling ruling) {
-        long disarmed = history.operations(Administration.Disarm.class).stream().filter(Operation::ok).mapToLong(Operation::completed).max().orElse(Long.MAX_VALUE);
-        Tally taken = new Tally();
-        Map<String, Operation> stuck = new TreeMap<>();
-        for (Operation operation : history.operations()) {
-            if (operation.index() < disarmed || !writes(operation)) continue;
-            if (operation.ok()) taken.count(operation);
-            else if (NO_SPACE.equals(operation.error()) && isUpToDate(operation, Calm.of(history))) stuck.put(String.valueOf(operation.node()), operation);
+    /** A write is refused because the alarm stands, or raises it. Either way it is there until somebody disarms it. */
+    private static void requireAlarm(Operation refused, AlarmTimeline timeline, Ruling ruling) {
+        List<Operation> later = timeline.listings().stream().filter(listing -> listing.index() > refused.index() && listing.invokedNanos() >= refused.completedNanos()).toList();
+        if (later.isEmpty()) {
+            if (timeline.disarmings().stream().noneMatch(disarm -> timeline.mayApplyAfter(disarm, refused))) ruling.doubt("nobody listed the alarms after the last refused write");
+            return;
         }
-        ruling.fact("writesAfterwards", taken.all());
-        stuck.keySet().removeAll(taken.byNode.keySet());
-        long silent = history.operations(Administration.Alarms.class).stream().filter(operation -> operation.ok() && !lists(operation)).mapToLong(Operation::index).max().orElse(-1);
-        stuck.values().removeIf(refused -> refused.index() > silent);
-        stuck.forEach((node, last) -> ruling.anomaly("stuck", node + " took no write after the last disarming: " + last.describe() + ".", null, last));
-        if (disarmed == Long.MAX_VALUE) ruling.doubt("nobody disarmed NOSPACE");
-        else if (taken.all() == 0) ruling.doubt("no write was answered after the last disarming");
+        Operation next = later.get(0);
+        // The alarm is raised through the log, which takes a while.
+        boolean listed = lists(next) || later.stream().anyMatch(listing -> lists(listing) && !timeline.hasSettled(refused.completedNanos(), listing));
+        if (listed || timeline.disarmings().stream().anyMatch(disarm -> disarm.index() < next.completed() && timeline.mayApplyAfter(disarm, refused))) return;
+        OptionalLong freedNanos = LongStream.concat(timeline.healedNanos("disk-full", refused),
+                timeline.disarmings().stream().filter(disarm -> disarm.index() < refused.index()).mapToLong(Operation::completedNanos)).max();
+        boolean recently = freedNanos.isPresent() && refused.invokedNanos() - freedNanos.getAsLong() < LAGS_NANOS_MAX;
+        if (!timeline.mayLag(refused)) {
+            ruling.anomaly("stuck", refused.describe() + ": refused for want of space, although #" + next.index() + " then listed no alarm and nobody had disarmed one since.",
+                    null, List.of(refused.index(), next.index()), List.of(refused.describe() + ".", next.describe() + "."), new Impossible(refused.index(), null, "accepted"));
+        } else if (!recently) {
+            ruling.doubt("a write was refused for want of space during a fault, and no alarm followed");
+        }
     }
 
-    /** One that was cut off or down may not know yet that the alarm is disarmed. */
-    private static boolean isUpToDate(Operation refused, Calm calm) {
-        long since = calm.sinceNanos(refused.invokedNanos());
-        return since == 0 || since < Long.MAX_VALUE && refused.invokedNanos() - since >= CATCHES_UP_NANOS;
+    private static void worksAgain(History history, Ruling ruling) {
+        long disarmed = history.operations(Administration.Disarm.class).stream().filter(Operation::ok).mapToLong(Operation::completed).max().orElse(Long.MAX_VALUE);
+        long taken = history.operations().stream().filter(operation -> operation.index() > disarmed && operation.ok() && writes(operation)).count();
+        ruling.fact("writesAfterwards", taken);
+        if (disarmed == Long.MAX_VALUE) ruling.doubt("nobody disarmed NOSPACE");
+        else if (taken == 0) ruling.doubt("no write was answered after the last disarming");
     }
 
     /** How often, by node. */

@@ -225,7 +225,15 @@ public sealed interface Action extends Value
         }
 
         @Name(F.DISARM)
-        record Disarm(String kind, String member) implements Administration {
+        record Disarm(String kind, String member, @Answer @Nullable List<Alarm> disarmed) implements Administration {
+            public Disarm {
+                disarmed = disarmed == null ? null : List.copyOf(disarmed);
+            }
+
+            public Disarm(String kind, String member) {
+                this(kind, member, null);
+            }
+
             public Disarm(Alarm alarm) {
                 this(alarm.kind(), alarm.member());
             }
@@ -236,7 +244,9 @@ public sealed interface Action extends Value
 
             @Override
             public String says() {
-                return "disarm " + alarm();
+                String answer = disarmed == null || disarmed.equals(List.of(alarm())) ? ""
+                        : disarmed.isEmpty() ? " → it was not raised" : " → disarmed " + disarmed.stream().map(Alarm::toString).collect(Collectors.joining(", "));
+                return "disarm " + alarm() + answer;
             }
         }
 

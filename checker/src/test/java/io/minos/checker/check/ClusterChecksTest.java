@@ -117,7 +117,21 @@ class ClusterChecksTest {
             stuck;             1 r x - @2 | 1 del y 1 @3 | node n1 ready | +6000;                           ? w y 1 #no-space | 9 alarms
             valid;             1 r x - @2 | 1 del y 1 @3 | node n1 ready;                                   ? w y 1 #no-space | 9 alarms
             valid;             1 r x - @2 | 1 del y 1 @3;                                                  ? w y 1 #no-space | 9 alarms NOSPACE,a
-            valid;             1 r x - @2 | 1 del y 1 @3;                                                  ? w y 1 #no-space
+            unknown;           1 r x - @2 | 1 del y 1 @3;                                                  ? w y 1 #no-space
+            stuck;             1 r x - @2 | 1 del y 1 @3;                                                  w y 1 @10 | 5:n2? w y 2 #no-space | 9 alarms
+            valid;             1 r x - @2 | 1 del y 1 @3;                                                  ? w y 1 #no-space | 9 alarms | 9 alarms NOSPACE,a
+            stuck;             1 r x - @2 | 1 del y 1 @3;                                                  ? w y 1 #no-space | 9 alarms | +6000 | 9 alarms NOSPACE,a
+            unknown;           1 r x - @2 | 1 del y 1 @3 | fault f1 partition n2;                           w y 1 @10 | +61000 | 5:n2? w y 2 #no-space | 9 alarms
+            alarm-lost;        1 r x - @2 | 1 del y 1 @3 | node n2 ready | 8:n2 alarms;                     w y 1 @10
+            alarm-lost;        1 r x - @2 | 1 del y 1 @3 | 8 disarm NOSPACE,a -;                            w y 1 @10
+            valid;             1 r x - @2 | 1 del y 1 @3 | 7? disarm NOSPACE,a | 8 disarm NOSPACE,a -;      w y 1 @10
+            valid;             1 r x - @2 | 1 del y 1 @3 | 8 disarm NOSPACE,a NOSPACE,a;                    w y 1 @10
+            alarm-invented;    1 r x - @2 | 1 del y 1 @3 | 8 disarm NOSPACE,a NOSPACE,b;                    w y 1 @10
+            alarm-invented;    1 r x - @2 | 1 del y 1 @3 | 8 alarms NOSPACE,a NOSPACE,a;                    w y 1 @10
+            alarm-invented;    1 r x - @2 | 1 del y 1 @3 | 8 alarms NOSPACE,a FIRE,a;                       w y 1 @10
+            alarm-invented;    1 r x - @2 | 1 del y 1 @3 | 8 member-list b c;                               w y 1 @10
+            accepted;          1 r x - @2 | 1 del y 1 @3 | 8 disarm NOSPACE,b | 2 w x 2 @4;                 w y 1 @10
+            alarm-without-cause; 1 r x - @2 | 1 del y 1 @3 | +6000;                                         w y 1 @10 | 9 alarms NOSPACE,a
             unknown;           1 r x - @2;                                                                  w y 1 @10
             unknown;           1 del y 1 @3;                                                                w y 1 @10
             unknown;           1 r x - @2 | 1 del y 1 @3 | 2:n2 r x - @3;                                   w y 1 @10
@@ -134,6 +148,9 @@ class ClusterChecksTest {
             unknown;   0? w x 1 #no-space | 9 alarms NOSPACE,a | 1 r x - @2 | 1 del y 1 @3
             valid;     0? w x 1 #no-space | 9 alarms NOSPACE,a | 1 r x - @2 | 1 del y 1 @3 | (9 disarm NOSPACE,a | 2 w x 2 @4 | 9) | 1 w x 3 @5
             accepted;  0? w x 1 #no-space | 9 alarms NOSPACE,a | 1 r x - @2 | 1 del y 1 @3 | 8! disarm NOSPACE,a | 2 w x 2 @4 | 9 disarm NOSPACE,a | 1 w x 3 @5
+            accepted;  0? w x 1 #no-space | 8? disarm NOSPACE,a | +6000 | 9 alarms NOSPACE,a | 2 w x 2 @4
+            corrupt;   9 alarms CORRUPT,a
+            valid;     fault f1 bit-flip n1 | 9 alarms CORRUPT,a
             valid;     (0 w x 1 @2 | 9 alarms NOSPACE,a | 0) | 1 r x - @2 | 1 del y 1 @3 | 2? w x 1 #no-space | 9 disarm NOSPACE,a | 1 w x 3 @5
             """)
     void the_alarm_stands_from_where_it_was_listed_to_where_it_may_be_disarmed(String expected, String line) {

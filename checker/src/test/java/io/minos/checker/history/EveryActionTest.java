@@ -73,7 +73,7 @@ class EveryActionTest {
             return new Seen(kv());
         } else if (type == List.class) {
             return of == Action.Range.class ? List.of(kv()) : of == Action.Administration.MemberList.class ? List.of(new Action.Member("a", true))
-                    : of == Action.Administration.Alarms.class ? List.of(new Action.Alarm("NOSPACE", "a")) : List.of("a");
+                    : of == Action.Administration.Alarms.class || of == Action.Administration.Disarm.class ? List.of(new Action.Alarm("NOSPACE", "a")) : List.of("a");
         }
         throw new AssertionError("No form is known for a " + type.getSimpleName() + ", a component of " + of.getSimpleName());
     }

@@ -11,6 +11,7 @@ import java.util.List;
  * <pre>
  * 0 member-list a b c*     0 member-add learner c     0 member-add voter c     0 member-remove c     0 member-promote c
  * 0 alarms NOSPACE,a       0 alarms                   0 disarm NOSPACE,a       0 defragment          0 leases 1f 2a
+ * 0 disarm NOSPACE,a NOSPACE,a           … with its answer; a dash is an empty one
  * log n1 commit 2 1a 1b 2c               entries 1 to 3 of terms 1, 1 and 2, with contents a, b and c
  * log n1 commit 2 from 7 1a …            … from 7 on
  * log n1 commit 2 1a vote=2:n3 vote=3:n2* members=1:a,b,c*
@@ -39,7 +40,13 @@ final class OperatorNotation {
                 ArrayNode alarms = answers.putArray("alarms");
                 rest.forEach(word -> alarm(word, alarms.addObject()));
             }
-            case F.DISARM -> alarm(rest.get(0), arguments);
+            case F.DISARM -> {
+                alarm(rest.get(0), arguments);
+                if (rest.size() > 1) {
+                    ArrayNode disarmed = answers.putArray("disarmed");
+                    rest.stream().skip(1).filter(word -> !word.equals("-")).forEach(word -> alarm(word, disarmed.addObject()));
+                }
+            }
             case F.LEASES -> rest.forEach(answers.putArray("leases")::add);
             case F.DEFRAGMENT, "lease-grant" -> { }
             default -> throw new IllegalArgumentException("What is " + words + "?");

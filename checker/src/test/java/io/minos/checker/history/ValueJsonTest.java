@@ -75,6 +75,8 @@ class ValueJsonTest {
                 both(F.ALARMS, new Alarms(null), "list the alarms", new Alarms(List.of(alarm)), "list the alarms → NOSPACE of a1", "{'alarms':[{'kind':'NOSPACE','member':'a1'}]}"),
                 both(F.ALARMS, new Alarms(null), "list the alarms", new Alarms(List.of()), "list the alarms → none", "{'alarms':[]}"),
                 both(F.DISARM, new Disarm(alarm), "disarm NOSPACE of a1", new Disarm(alarm), "disarm NOSPACE of a1", "{'kind':'NOSPACE','member':'a1'}"),
+                both(F.DISARM, new Disarm(alarm), "disarm NOSPACE of a1", new Disarm(alarm.kind(), alarm.member(), List.of()), "disarm NOSPACE of a1 → it was not raised",
+                        "{'kind':'NOSPACE','member':'a1','disarmed':[]}"),
                 both(F.DEFRAGMENT, new Defragment(), "defragment", new Defragment(), "defragment", "{}"),
                 both(F.LEASES, new Leases(null), "list the leases", new Leases(List.of("7", "8")), "list the leases → 2 leases", "{'leases':['7','8']}"),
                 both("unheard-of", new Action.Other(JSON.objectNode()), "asked", new Action.Other(JSON.objectNode().put("more", 1)), "answered", "{'more':1}"),

@@ -45,7 +45,8 @@ record Administrator(EtcdStore.Calls calls) {
         } else if (asked instanceof Administration.Disarm disarm) {
             var request = AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.DEACTIVATE)
                     .setMemberID(id(disarm.member())).setAlarm(AlarmType.valueOf(disarm.kind())).build();
-            return calls.send(Rpc.ALARM, request, AlarmResponse::getHeader, answer -> asked);
+            return calls.send(Rpc.ALARM, request, AlarmResponse::getHeader,
+                    answer -> new Administration.Disarm(disarm.kind(), disarm.member(), answer.getAlarmsList().stream().map(Administrator::alarm).toList()));
         } else if (asked instanceof Administration.Leases) {
             return calls.send(Rpc.LEASES, LeaseLeasesRequest.getDefaultInstance(), LeaseLeasesResponse::getHeader,
                     answer -> new Administration.Leases(answer.getLeasesList().stream().map(lease -> Long.toHexString(lease.getID())).toList()));
