@@ -2,6 +2,7 @@ package io.minos.scenarios.scenario;
 
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Ground;
+import io.minos.nemesis.process.Placeholders;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,7 @@ public record Attached(Scenario scenario, Endpoints endpoints, List<String> left
                 throw new ScenarioException(s.name() + ": hosts must lead to each of the " + endpoints.urls().size() + " members that run already, such as {n1: ssh a, n2: ssh b, n3: ssh c}");
             }
             List<FaultSpec> faults = s.faults().stream().filter(fault -> fault.kind().exists(Ground.ATTACHED) && (hosts.isPresent() || !fault.kind().needsPacketFilter())).toList();
-            if (faults.stream().anyMatch(fault -> fault.parameters().values().stream().anyMatch(line -> line.contains("{pid}")))) {
+            if (faults.stream().anyMatch(fault -> fault.parameters().values().stream().anyMatch(line -> Placeholders.has(line, "pid")))) {
                 throw new ScenarioException(s.name() + ": a command cannot have {pid} here, since Minos does not start the nodes; {node} and {host} are known");
             }
             List<String> leftOut = s.faults().stream().filter(fault -> !faults.contains(fault)).map(fault -> fault.kind().text()).distinct().toList();

@@ -1,5 +1,6 @@
 package io.minos.scenarios.scenario;
 
+import io.minos.nemesis.process.Placeholders;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,6 +36,9 @@ public record Hosts(List<Place> places) {
     public record Place(String run, Optional<String> address, String directory) {
         public Place {
             Template.words(run); // complains
+            Placeholders.unknown(run, List.of()).ifPresent(name -> {
+                throw new IllegalArgumentException("cannot have {" + name + "}: Minos fills no names into the prefix of a host");
+            });
             address.filter(text -> !IPV4.matcher(text).matches()).ifPresent(text -> {
                 throw new IllegalArgumentException(ADDRESS + " must look like 10.0.0.1, not \"" + text + "\"");
             });

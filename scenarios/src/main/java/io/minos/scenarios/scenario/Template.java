@@ -1,10 +1,10 @@
 package io.minos.scenarios.scenario;
 
+import io.minos.nemesis.process.Placeholders;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -16,8 +16,6 @@ public record Template(List<String> words) {
     /** Possessive, or else Java's matcher recurses once for each character. */
     private static final Pattern WORD = Pattern.compile("(?:[^\\s\"']++|\"[^\"]*+\"|'[^']*+')++");
     private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"|'([^']*)'");
-    /** Neither JSON nor a shell's variable. */
-    private static final Pattern NAME = Pattern.compile("(?<!\\$)\\{([A-Za-z][\\w-]*)}");
 
     public Template {
         words = List.copyOf(words);
@@ -30,7 +28,7 @@ public record Template(List<String> words) {
      */
     static Template parse(String text, Collection<String> names) {
         List<String> words = words(text);
-        words.stream().flatMap(word -> NAME.matcher(word).results()).map(found -> found.group(1)).filter(name -> !names.contains(name)).findFirst().ifPresent(name -> {
+        Placeholders.unknown(text, names).ifPresent(name -> {
             throw new IllegalArgumentException("cannot have {" + name + "}; there are {" + String.join("}, {", names) + "}" + Spelling.hint(name, names));
         });
         return new Template(words);
@@ -53,6 +51,6 @@ public record Template(List<String> words) {
 
     /** @param values of all names that it may have */
     public List<String> filled(Map<String, String> values) {
-        return words.stream().map(word -> NAME.matcher(word).replaceAll(found -> Matcher.quoteReplacement(values.get(found.group(1))))).toList();
+        return words.stream().map(word -> Placeholders.filled(word, values)).toList();
     }
 }

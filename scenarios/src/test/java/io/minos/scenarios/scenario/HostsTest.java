@@ -45,6 +45,7 @@ class HostsTest {
         "cluster: {hosts: {n1: ssh a, n3: ssh c}} | kill | far.yaml line 1, column 11: cluster.hosts.n2 is missing, and there is n3",
         "cluster: {nodes: 3, hosts: {n1: ssh a}} | kill | there must be a host for each of the 3 nodes, not 1",
         "cluster: {hosts: {n1: {run: ssh a, address: a.example}}} | kill | address must look like 10.0.0.1",
+        "cluster: {hosts: {n1: \"ssh {host}\"}} | kill | cannot have {host}: Minos fills no names into the prefix of a host",
         "cluster: {hosts: namespaces} | disk-full | cannot be disk-full, which exists only where Minos starts all nodes on its own machine",
         "cluster: {nodes: 3} | loss | cannot be loss, which needs a network for each node: add --hosts namespaces"})
     void mistakes_are_found_before_anything_starts(String cluster, String fault, String complaint) {
