@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /** Short commands of the system. */
 public final class Commands {
@@ -39,7 +40,7 @@ public final class Commands {
                 int status = status(process, command, within);
                 String printed = new String(said.readAllBytes(), StandardCharsets.UTF_8).strip();
                 if (status != 0) {
-                    throw new IOException(String.join(" ", command) + " failed with status " + status + (printed.isEmpty() ? "" : ": " + printed));
+                    throw new IOException(typed(command) + " failed with status " + status + (printed.isEmpty() ? "" : ": " + printed));
                 }
                 return printed;
             }
@@ -53,10 +54,10 @@ public final class Commands {
             if (process.waitFor(within.toMillis(), TimeUnit.MILLISECONDS)) {
                 return process.exitValue();
             }
-            throw new IOException(String.join(" ", command) + " did not end within " + within.toSeconds() + " s");
+            throw new IOException(typed(command) + " did not end within " + within.toSeconds() + " s");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while running " + String.join(" ", command), e);
+            throw new IOException("interrupted while running " + typed(command), e);
         } finally {
             kill(process);
         }
@@ -70,5 +71,10 @@ public final class Commands {
         List<ProcessHandle> descendants = process.descendants().toList();
         process.destroyForcibly();
         descendants.forEach(ProcessHandle::destroyForcibly);
+    }
+
+    /** Quotes words with blanks, so that whoever masks a password in the message finds its end. */
+    private static String typed(List<String> command) {
+        return command.stream().map(word -> word.contains(" ") ? "'" + word + "'" : word).collect(Collectors.joining(" "));
     }
 }

@@ -17,6 +17,12 @@ import javax.net.ssl.SSLException;
  * @param user empty: nobody has to say who he is
  */
 public record Access(SSLContext tls, String user, String password) {
+    /** Leaves out the password, which a record would print. */
+    @Override
+    public String toString() {
+        return "Access[user=" + user + "]";
+    }
+
     /**
      * Certificates as etcdctl 3 takes them, in PEM files; an empty name stands for none.
      *

@@ -4,6 +4,7 @@ import io.minos.scenarios.attach.Access;
 import io.minos.scenarios.scenario.Attached;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Hosts;
+import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -84,7 +85,7 @@ final class AttachOptions {
             terminal.println(run.scenario().name() + " breaks the cluster at " + run.endpoints() + ", which Minos has not started:");
             TimeLine.faults(terminal, run.scenario());
             run.scenario().cluster().hosts().ifPresent(hosts ->
-                    terminal.println("  packet filters are changed through: " + String.join(", ", hosts.places().stream().map(Hosts.Place::run).toList())));
+                    terminal.println("  packet filters are changed through: " + String.join(", ", hosts.places().stream().map(Hosts.Place::run).map(Passwords::masked).toList())));
             terminal.println("  a fault lasts longer by the time that it takes to inject and prove it");
             TimeLine.experiment(terminal, run.scenario());
         }

@@ -13,6 +13,7 @@ import io.minos.nemesis.network.NodeAddress;
 import io.minos.nemesis.process.Held;
 import io.minos.nemesis.process.Host;
 import io.minos.scenarios.scenario.Hosts;
+import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreProgram;
@@ -218,7 +219,7 @@ final class OtherHosts implements Site {
     @Override
     public Map<String, String> facts() {
         Map<String, String> facts = new LinkedHashMap<>();
-        facts.put("hosts", seats.values().stream().map(seat -> seat.name() + ": " + seat.called() + ", " + seat.address()).collect(Collectors.joining("; ")));
+        facts.put("hosts", seats.values().stream().map(seat -> seat.name() + ": " + Passwords.masked(seat.called()) + ", " + seat.address()).collect(Collectors.joining("; ")));
         facts.put("network", network.describe());
         facts.put("disk", "a directory on each host");
         return facts;
