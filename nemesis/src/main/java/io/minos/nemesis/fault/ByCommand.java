@@ -2,6 +2,7 @@ package io.minos.nemesis.fault;
 
 import io.minos.nemesis.fault.Particulars.Part;
 import io.minos.nemesis.process.LastWill;
+import io.minos.nemesis.process.Placeholders;
 import io.minos.nemesis.process.Shell;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -9,18 +10,19 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A fault of the user's own: one command line breaks a node, one mends it, and a third may say whether it is broken; without that, how the first ended is all there
- * is to see. They are run for each target by the shell of this machine. What was broken is mended when this JVM ends, too, however it does.
+ * A fault of the user's own: one command line breaks a node, one mends it, and a third may say whether it is broken; without that, the node itself must show it.
+ * They are run for each target by the shell of this machine. What was broken is mended when this JVM ends, too, however it does.
  */
 final class ByCommand implements Fault {
     private static final Parameter<String> INJECT = required("inject", "the command that breaks a node", "kill -STOP {pid}");
     private static final Parameter<String> HEAL = required("heal", "the command that mends it", "kill -CONT {pid}");
-    private static final Parameter<String> EVIDENCE = new Parameter<>("evidence", "", "be a command that succeeds when the fault can be seen", given -> given.getOrDefault("evidence", "").strip());
+    private static final Parameter<String> EVIDENCE = new Parameter<>("evidence", "", "be a command that succeeds when the fault can be seen", given -> line("evidence", given));
     private static final Parameter<Duration> TIMEOUT = Parameter.duration("timeout", "30s");
     static final Particulars PARTICULARS =
             Particulars.breaking(Part.COMMANDS, it -> new ByCommand(it.id(), it.spec(), it.targets(), it.cluster()), INJECT, HEAL, EVIDENCE, TIMEOUT)
@@ -32,7 +34,9 @@ final class ByCommand implements Fault {
     private static final Duration SEEN_WITHIN = Duration.ofSeconds(10);
     private static final long LOOK_AGAIN_MILLIS = 200;
     private static final int LAST_ATTEMPTS = 3;
-    private static final String PID = "{pid}";
+    /** One that waits for the fault must not keep it from being injected. */
+    private static final Duration SEEN_BEFORE_WITHIN = Duration.ofSeconds(3);
+    private static final String PID = "pid";
 
     private final String id;
     private final Map<String, String> parameters;
@@ -40,6 +44,8 @@ final class ByCommand implements Fault {
     private final ClusterControl cluster;
     /** By node that may be broken, what mends it. Held while a command breaks or mends, so that one that mends comes after. */
     private final Map<String, LastWill> mending = new LinkedHashMap<>();
+    /** The nodes that have to show the fault themselves, and have not yet. */
+    private final Map<String, NodeSymptoms> unproved = new LinkedHashMap<>();
     private boolean ending;
     private final Thread atShutdown = new Thread(this::healAtShutdown, "heal-at-shutdown");
 
@@ -55,12 +61,20 @@ final class ByCommand implements Fault {
 
     private static Parameter<String> required(String name, String what, String example) {
         return new Parameter<>(name, "", "be " + what, example, given -> {
-            String line = given.getOrDefault(name, "").strip();
+            String line = line(name, given);
             if (line.isEmpty()) {
                 throw new IllegalArgumentException("command needs " + name + ", " + what);
             }
             return line;
         });
+    }
+
+    private static String line(String name, Map<String, String> given) {
+        String line = given.getOrDefault(name, "").strip();
+        Placeholders.unknown(line, List.of("node", "host", PID)).ifPresent(unknown -> {
+            throw new IllegalArgumentException(name + " cannot have {" + unknown + "}; there are {node}, {host}, {pid}, and ${" + unknown + "} is the shell's");
+        });
+        return line;
     }
 
     @Override
@@ -70,6 +84,7 @@ final class ByCommand implements Fault {
         for (String node : targets) {
             attempts.attempt(() -> inject(node, seen));
         }
+        observe(seen);
         attempts.finish();
     }
 
@@ -77,6 +92,8 @@ final class ByCommand implements Fault {
         String breaks = filled(INJECT, node);
         String mends = filled(HEAL, node);
         String sees = filled(EVIDENCE, node);
+        boolean seenBefore = !sees.isEmpty() && Shell.run(sees, output(node), SEEN_BEFORE_WITHIN).succeeded();
+        Optional<NodeSymptoms> symptoms = sees.isEmpty() || seenBefore ? Optional.of(new NodeSymptoms(cluster, node)) : Optional.empty();
         Shell.Ended broken;
         synchronized (mending) {
             if (ending) {
@@ -87,11 +104,25 @@ final class ByCommand implements Fault {
             broken = run(node, breaks);
             will.settle();
         }
-        if (sees.isEmpty()) {
-            seen.accept(judged("inject", node, broken));
-        } else {
+        if (symptoms.isEmpty()) {
             seen.accept(judged("evidence", node, look(node, sees)));
-            seen.accept(Evidence.note("inject", node + ": " + broken.words()));
+        } else if (seenBefore) {
+            seen.accept(Evidence.note("evidence", node + ": it succeeded before inject, so it proves nothing; now: " + run(node, sees).words()));
+        } else if (!broken.succeeded()) {
+            seen.accept(judged("inject", node, broken));
+            return;
+        }
+        seen.accept(Evidence.note("inject", node + ": " + broken.words()));
+        symptoms.ifPresent(shown -> unproved.put(node, shown));
+    }
+
+    @Override
+    public void observe(Consumer<Evidence> seen) {
+        for (String node : List.copyOf(unproved.keySet())) {
+            unproved.get(node).look().ifPresent(symptom -> {
+                unproved.remove(node);
+                seen.accept(Evidence.proof("node", node + " " + symptom));
+            });
         }
     }
 
@@ -110,12 +141,12 @@ final class ByCommand implements Fault {
     }
 
     private String filled(Parameter<String> command, String node) throws IOException {
-        String line = command.in(parameters).replace("{node}", node).replace("{host}", cluster.host(node));
-        if (!line.contains(PID)) {
+        String line = Placeholders.filled(command.in(parameters), Map.of("node", node, "host", cluster.host(node)));
+        if (!Placeholders.has(line, PID)) {
             return line;
         }
-        long pid = cluster.pid(node).orElseThrow(() -> new IOException("Minos knows no process of " + node + " to put in place of " + PID));
-        return line.replace(PID, Long.toString(pid));
+        long pid = cluster.pid(node).orElseThrow(() -> new IOException("Minos knows no process of " + node + " to put in place of {pid}"));
+        return Placeholders.filled(line, Map.of(PID, Long.toString(pid)));
     }
 
     private Shell.Ended run(String node, String line) throws IOException {
@@ -128,6 +159,14 @@ final class ByCommand implements Fault {
 
     @Override
     public void heal(Consumer<Evidence> seen) throws IOException {
+        new Attempts().attempt(() -> observe(seen)); // whatever goes wrong with it, the node has to be mended
+        unproved.keySet().forEach(node -> seen.accept(Evidence.against("node", node + " kept running and answering, and lost no leadership;"
+                + " give the fault an evidence command that fails before inject and succeeds after it")));
+        unproved.clear();
+        mendAll(seen);
+    }
+
+    private void mendAll(Consumer<Evidence> seen) throws IOException {
         Attempts attempts = new Attempts();
         synchronized (mending) {
             for (Map.Entry<String, LastWill> node : List.copyOf(mending.entrySet())) {
@@ -158,7 +197,7 @@ final class ByCommand implements Fault {
         }
         for (int attempt = 1; attempt <= LAST_ATTEMPTS; attempt++) {
             try {
-                heal(seen -> { });
+                mendAll(seen -> { });
                 return;
             } catch (IOException e) {
                 log.error("{} is not healed: {}", id, e.getMessage());

@@ -52,6 +52,21 @@ public interface ClusterControl {
         return Path.of(System.getProperty("java.io.tmpdir"), "minos-commands-" + ProcessHandle.current().pid());
     }
 
+    /** Returns the file on this machine to which the node's output is appended; empty if Minos has none. */
+    default Optional<Path> logFile(String node) {
+        return Optional.empty();
+    }
+
+    /** Returns whether the node's process has ended although Minos did not stop or kill it. */
+    default boolean hasCrashed(String node) {
+        return pid(node).isEmpty();
+    }
+
+    /** Returns whether the nodes were started with a quota that a fault can fill well before their disks are full. */
+    default boolean hasSmallQuota() {
+        return false;
+    }
+
     /** Of the running process; empty when it is dead. */
     OptionalLong pid(String node);
 

@@ -12,18 +12,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
- * The node's file system is full. The proof is that it refuses a write; that the node noticed (NOSPACE, a refused put, a dead
- * process) is noted as it is seen, since a store may live for a while on space it took beforehand, as etcd does.
+ * The node's file system is full. The proof is that it refuses a write, and that the node runs into that. A store may
+ * live for a while on space that it took beforehand, as etcd does, so Minos keeps writing to it.
  */
 final class DiskFull implements Fault {
     /** Bytes that it leaves free. */
     private static final Parameter<Long> LEAVE = Parameter.bytes("leave", "0");
-    static final Particulars PARTICULARS = Particulars.breaking(Part.DISK, DiskFull::fault, LEAVE).only(Ground.HERE, Ground.SIMULATOR)
-            .says("The targets' file systems are full.");
+    static final Parameter<Boolean> QUOTA = Parameter.flag("quota", "false");
+    static final Particulars PARTICULARS = Particulars.breaking(Part.DISK, DiskFull::fault, LEAVE, QUOTA).only(Ground.HERE, Ground.SIMULATOR)
+            .says("The targets' file systems are full, or the store's quota is.");
 
     static final String PROBE_KEY = "minos/disk-full/probe";
+    private static final int PROBE_BYTES = 16 * 1024;
+    private static final Pattern NO_SPACE = Pattern.compile("(?i)no.space|ENOSPC|space exceeded|disk (is )?full|quota exceeded|MISCONF");
     /** What a file system may round up. */
     private static final long ROUNDING_BYTES = 64 * 1024;
     /** The node may free some of its disk just when it is looked at; the ballast then grows. */
@@ -36,6 +40,7 @@ final class DiskFull implements Fault {
     private final List<String> targets;
     private final long leaveBytes;
     private final Map<String, Ballast> ballasts = new LinkedHashMap<>();
+    private final Map<String, DiskSymptoms> symptoms = new LinkedHashMap<>();
     private final Set<String> noted = new LinkedHashSet<>();
 
     DiskFull(NodeDisks disks, ClusterControl cluster, List<String> targets, long leaveBytes) {
@@ -46,9 +51,12 @@ final class DiskFull implements Fault {
     }
 
     private static Fault fault(Injection it) {
+        if (it.spec().fillsQuota() && it.cluster().hasSmallQuota()) {
+            return new QuotaFull(it.cluster(), it.targets(), it.disks().bytesEach(), Optional.of(new Kill(it.network(), it.cluster(), it.targets())));
+        }
         return it.disks().bounded()
                 ? new DiskFull(it.disks(), it.cluster(), it.targets(), LEAVE.in(it.spec().parameters()))
-                : new QuotaFull(it.cluster(), it.targets(), it.disks().bytesEach());
+                : new QuotaFull(it.cluster(), it.targets(), it.disks().bytesEach(), Optional.empty());
     }
 
     @Override
@@ -61,7 +69,9 @@ final class DiskFull implements Fault {
     }
 
     private Evidence fill(String node) throws IOException {
+        var noticed = new DiskSymptoms(cluster, node, NO_SPACE, () -> cluster.put(node, PROBE_KEY, new byte[PROBE_BYTES]));
         Ballast ballast = Ballast.load(disks.diskFromHere(node), leaveBytes);
+        symptoms.put(node, noticed);
         ballasts.put(node, ballast);
         return leaveBytes > 0 ? nearlyFull(node, ballast) : full(node, ballast);
     }
@@ -92,16 +102,12 @@ final class DiskFull implements Fault {
         for (String node : ballasts.keySet()) {
             if (alarms.contains(node) && noted.add("alarm " + node)) {
                 seen.accept(Evidence.note("alarm", "NOSPACE is raised for " + node));
+                symptoms.get(node).found("has raised an alarm", seen);
             }
             if (cluster.pid(node).isEmpty() && noted.add("death " + node)) {
                 seen.accept(Evidence.note("process", node + "'s process has ended while its disk was full"));
             }
-            if (!noted.contains("refusal " + node)) {
-                cluster.put(node, PROBE_KEY, new byte[] {'x'}).ifPresent(refusal -> {
-                    noted.add("refusal " + node);
-                    seen.accept(Evidence.note("put-refused", node + ": " + refusal));
-                });
-            }
+            symptoms.get(node).observe(seen);
         }
     }
 
@@ -110,6 +116,7 @@ final class DiskFull implements Fault {
     public void heal(Consumer<Evidence> seen) throws IOException {
         Attempts attempts = new Attempts();
         attempts.attempt(() -> observe(seen));
+        symptoms.values().forEach(node -> attempts.attempt(() -> node.conclude(seen)));
         for (Map.Entry<String, Ballast> node : ballasts.entrySet()) {
             attempts.attempt(() -> node.getValue().release());
         }

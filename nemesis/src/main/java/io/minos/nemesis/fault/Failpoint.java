@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /** The targets do at one place in their program what a term of gofail says: they sleep there, fail or panic. A node that ends of it is started again to heal. */
 final class Failpoint implements Fault {
@@ -23,11 +24,18 @@ final class Failpoint implements Fault {
     /** Most are passed with each write. */
     private static final Duration PASSED_WITHIN = Duration.ofSeconds(5);
 
+    /** gofail also counts {@code off}, {@code print}, and a {@code sleep} whose time it cannot read. */
+    private static final Pattern HARMS = Pattern.compile("panic|return|break|sleep\\(([1-9]\\d*|\"(?=[^\"]*[1-9])([\\d.]+([nuµm]?s|m|h))+\")\\)");
+    private static final Pattern PANIC = Pattern.compile("failpoint panic");
+
     private final ClusterControl cluster;
     private final List<String> targets;
     private final String name;
     private final String term;
     private final Map<String, Gofail> enabled = new LinkedHashMap<>();
+    private final Map<String, LogWatch> panics = new LinkedHashMap<>();
+    /** By node, why it is not proved yet. */
+    private final Map<String, String> doubts = new LinkedHashMap<>();
     private final Set<String> proved = new LinkedHashSet<>();
 
     Failpoint(ClusterControl cluster, List<String> targets, String name, String term) {
@@ -49,6 +57,10 @@ final class Failpoint implements Fault {
 
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {
+        if (!HARMS.matcher(term).find()) {
+            seen.accept(Evidence.against("failpoint", "the term " + term + " does nothing to the store; use panic, return, or a sleep such as sleep(\"300ms\")"));
+            return;
+        }
         Attempts attempts = new Attempts();
         for (String node : targets) {
             attempts.attempt(() -> enable(node));
@@ -62,6 +74,8 @@ final class Failpoint implements Fault {
 
     private void enable(String node) throws IOException {
         var failpoints = new Gofail(cluster.operators().failpoints(node));
+        panics.put(node, new LogWatch(cluster, node, PANIC));
+        doubts.put(node, "does not say whether it came by " + name);
         try {
             failpoints.enable(name, term);
         } catch (IOException e) {
@@ -85,12 +99,18 @@ final class Failpoint implements Fault {
 
     /** Empty: it was not, as far as can be told. */
     private String passed(String node, Gofail failpoints) {
+        if (panics.get(node).look().isPresent()) {
+            return "panicked at " + name;
+        }
         if (cluster.pid(node).isEmpty()) {
-            return "ended at " + name;
+            doubts.put(node, "has ended, and its log has no panic of " + name);
+            return "";
         }
         try {
             OptionalInt count = failpoints.count(name);
-            return count.isEmpty() ? "has " + name + " enabled, and does not count who comes by" : count.getAsInt() > 0 ? "came by " + name + ", count " + count.getAsInt() : "";
+            doubts.put(node, count.isPresent() ? "never came by " + name
+                    : "answers without a count of " + name + ", so nothing shows that it came by; build it with a gofail that counts, such as 0.2");
+            return count.orElse(0) > 0 ? "came by " + name + ", count " + count.getAsInt() : "";
         } catch (IOException e) {
             return ""; // it may be about to end
         }
@@ -110,7 +130,7 @@ final class Failpoint implements Fault {
 
     private void disable(String node, Gofail failpoints, Consumer<Evidence> seen) throws IOException {
         if (proved.add(node)) {
-            seen.accept(Evidence.against("failpoint", node + " never came by " + name));
+            seen.accept(Evidence.against("failpoint", node + " " + doubts.get(node)));
         }
         if (cluster.pid(node).isEmpty()) {
             cluster.start(node);

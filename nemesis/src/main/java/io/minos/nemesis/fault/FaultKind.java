@@ -33,7 +33,7 @@ public enum FaultKind {
     KILL(Kill.PARTICULARS),
     /** SIGSTOP; healing is SIGCONT. */
     PAUSE(Pause.PARTICULARS),
-    /** The targets' file systems are full but for {@code leave} bytes. */
+    /** The targets' file systems are full but for {@code leave} bytes; with {@code quota=true}, the store's quota is. */
     DISK_FULL(DiskFull.PARTICULARS),
     /** The targets' wall clocks jump {@code by} ({@code -5s} is back); healing sets them right. */
     CLOCK_JUMP(FalseClock.JUMP),

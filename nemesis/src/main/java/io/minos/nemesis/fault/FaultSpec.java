@@ -58,6 +58,11 @@ public record FaultSpec(FaultKind kind, Target target, Map<String, String> param
         return type.cast(owner.parameter(parameter).in(parameters));
     }
 
+    /** Returns whether it fills the store's quota, where the store has one. */
+    public boolean fillsQuota() {
+        return kind == FaultKind.DISK_FULL && DiskFull.QUOTA.in(parameters);
+    }
+
     /** Whether the parameters alone say which nodes are meant. */
     public boolean namesItsNodes() {
         return !NamedWays.of(parameters).isEmpty();

@@ -17,6 +17,7 @@ final class Kill implements Fault {
             .says("The targets are killed by SIGKILL, and started again on the same data.");
 
     private static final int BY_SIGKILL = 128 + 9;
+    private static final Duration ANSWERS_WITHIN = Duration.ofMillis(700);
     private static final int ACCEPT_ATTEMPTS = 20;
     /** A process that writes to a slow disk, or gives much memory back, dies when that is done. */
     private static final Duration GONE_WITHIN = Duration.ofSeconds(60);
@@ -40,6 +41,9 @@ final class Kill implements Fault {
         }
         for (String node : killed) {
             attempts.attempt(() -> network.refuseClients(node));
+            if (cluster.answers(node, ANSWERS_WITHIN)) {
+                seen.accept(Evidence.against("answer", node + " still answers, so the process that Minos started is not the node; start the store itself, in the foreground"));
+            }
         }
         attempts.finish();
     }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The machines lose power, all at the same moment: the processes are gone, and of what they wrote only what was synced is left. A killed process alone loses nothing, since
@@ -57,6 +58,7 @@ final class PowerCut implements Fault {
             attempts.attempt(() -> stop(node));
         }
         for (String node : targets) {
+            attempts.attempt(() -> requireData(node, seen));
             attempts.attempt(() -> Files.writeString(disks.diskFromHere(node).resolve(WRITTEN), node));
         }
         dark.addAll(targets);
@@ -68,6 +70,15 @@ final class PowerCut implements Fault {
         }
         ended.forEach(seen); // what the disk lost says more
         attempts.finish();
+    }
+
+    /** A node that keeps its files elsewhere is only killed, and loses nothing of what it has not synced. */
+    private void requireData(String node, Consumer<Evidence> seen) throws IOException {
+        try (Stream<Path> files = Files.walk(disks.dataDirFromHere(node))) {
+            if (files.noneMatch(Files::isRegularFile)) {
+                seen.accept(Evidence.against("disk", node + " has no file on the disk that lost power; it must keep its data in the directory that Minos gives it"));
+            }
+        }
     }
 
     private void sync(String node) throws IOException {

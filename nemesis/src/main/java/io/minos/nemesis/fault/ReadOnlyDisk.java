@@ -5,10 +5,14 @@ import io.minos.nemesis.fault.Particulars.Part;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * The node's file system finds an error and turns read-only under it, as ext4 does on most systems. Like those it needs a restart: healing ends what is left of the node,
@@ -18,10 +22,13 @@ final class ReadOnlyDisk implements Fault {
     static final Particulars PARTICULARS = Particulars.breaking(Part.DISK, ReadOnlyDisk::new).onDevices().only(Ground.HERE)
             .says("The targets' file systems turn read-only, and are repaired in the end.");
 
+    private static final Pattern READ_ONLY = Pattern.compile("(?i)read-only file ?system|EROFS");
+
     private final NodeDisks disks;
     private final ClusterControl cluster;
     private final List<String> targets;
     private final Set<String> broken = new LinkedHashSet<>();
+    private final Map<String, DiskSymptoms> symptoms = new LinkedHashMap<>();
     private final Set<String> ended = new LinkedHashSet<>();
 
     ReadOnlyDisk(Injection it) {
@@ -42,6 +49,7 @@ final class ReadOnlyDisk implements Fault {
     private Evidence turn(String node) throws IOException {
         Path probe = disks.diskFromHere(node).resolve("read-only-probe");
         Files.writeString(probe, node);
+        symptoms.put(node, new DiskSymptoms(cluster, node, READ_ONLY, () -> cluster.takesWrites(node) ? Optional.empty() : Optional.of("none was acknowledged")));
         broken.add(node);
         disks.failing().turnReadOnly(node);
         try {
@@ -55,6 +63,7 @@ final class ReadOnlyDisk implements Fault {
     @Override
     public void observe(Consumer<Evidence> seen) {
         for (String node : broken) {
+            symptoms.get(node).observe(seen);
             if (cluster.pid(node).isEmpty() && ended.add(node)) {
                 seen.accept(Evidence.note("process", node + "'s process has ended while its disk was read-only"));
             }
@@ -63,8 +72,9 @@ final class ReadOnlyDisk implements Fault {
 
     @Override
     public void heal(Consumer<Evidence> seen) throws IOException {
-        observe(seen);
         Attempts attempts = new Attempts();
+        symptoms.values().forEach(node -> attempts.attempt(() -> node.conclude(seen)));
+        attempts.attempt(() -> observe(seen));
         for (String node : List.copyOf(broken)) {
             if (attempts.attempt(() -> repair(node))) {
                 broken.remove(node);

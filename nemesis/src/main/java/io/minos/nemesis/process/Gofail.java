@@ -18,7 +18,7 @@ public record Gofail(URI uri) {
         }
     }
 
-    /** How often the program came by since it was enabled; empty: an old gofail, which does not count. */
+    /** Returns how often the term was carried out since it was enabled; empty if gofail answers without a count. */
     public OptionalInt count(String name) throws IOException {
         HttpAnswer answer = HttpAnswer.to("GET", uri.resolve("/" + name + "/count"), "");
         return answer.isGood() && answer.text().matches("\\d{1,9}") ? OptionalInt.of(Integer.parseInt(answer.text())) : OptionalInt.empty();

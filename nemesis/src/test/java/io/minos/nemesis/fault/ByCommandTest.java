@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -34,6 +35,7 @@ final class ByCommandTest {
     @BeforeEach
     void keepOutputs() {
         cluster.outputs = directory.resolve("commands");
+        cluster.silent = node -> Files.exists(directory.resolve(node + ".broken"));
     }
 
     private static FaultSpec spec(String target, Map<String, String> parameters) {
@@ -64,7 +66,9 @@ final class ByCommandTest {
         assertThat(directory.resolve("n1.broken")).doesNotExist();
         assertThat(directory.resolve("n3.broken")).doesNotExist();
         assertThat(fault.effective()).isTrue();
-        assertThat(seen(fault)).containsExactly("FOR inject n1: exit status 0", "FOR inject n3: exit status 0", "NOTE heal n1: exit status 0", "NOTE heal n3: exit status 0");
+        assertThat(seen(fault)).containsExactly("NOTE inject n1: exit status 0", "NOTE inject n3: exit status 0",
+                "FOR node n1 answered before, and does not within 500 ms now", "FOR node n3 answered before, and does not within 500 ms now",
+                "NOTE heal n1: exit status 0", "NOTE heal n3: exit status 0");
         assertThat(history.last(F.FAULT_INJECT).value().at("/parameters/inject").asText()).endsWith("/{node}.broken");
     }
 
@@ -77,6 +81,28 @@ final class ByCommandTest {
         assertThat(late.effective()).as("looked for again").isTrue();
         assertThat(Files.readString(directory.resolve("commands/f1-n2.txt"))).contains("$ touch ", "$ ls ", "\nn2.broken\n");
         nemesis.healAll();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "true"})
+    void a_command_that_succeeds_and_does_nothing_to_the_node_has_no_effect(String evidence) {
+        ActiveFault fault = nemesis.inject(breaking("n1", "inject", "true", "evidence", evidence));
+        nemesis.healAll();
+
+        assertThat(fault.effective()).isFalse();
+        assertThat(seen(fault)).anyMatch(one -> one.startsWith("AGAINST node n1 kept running and answering"));
+    }
+
+    @Test
+    void a_node_that_ends_or_loses_its_leadership_later_has_felt_the_command() {
+        ActiveFault deposed = nemesis.inject(breaking("n1", "inject", "true"));
+        ActiveFault ended = nemesis.inject(breaking("n2", "inject", "true"));
+        cluster.leader = Optional.of("n3");
+        cluster.running.remove("n2");
+        nemesis.healAll();
+
+        assertThat(seen(deposed)).contains("FOR node n1 led before, and n3 does now");
+        assertThat(seen(ended)).contains("FOR node n2 has ended");
     }
 
     @Test
@@ -132,10 +158,10 @@ final class ByCommandTest {
 
     @Test
     void names_in_braces_stand_for_the_target() throws Exception {
-        nemesis.inject(breaking("n1", "evidence", "echo {node} on {host}, ${PATH:+path}, pid {pid}"));
+        nemesis.inject(breaking("n1", "evidence", "host=own pid=2; echo {node} on {host}, ${host} ${pid}, pid {pid}"));
         nemesis.healAll();
 
-        assertThat(Files.readString(directory.resolve("commands/f1-n1.txt"))).contains("\nn1 on 127.0.0.1, path, pid 1\n");
+        assertThat(Files.readString(directory.resolve("commands/f1-n1.txt"))).contains("\nn1 on 127.0.0.1, own 2, pid 1\n");
     }
 
     @Test
@@ -149,6 +175,7 @@ final class ByCommandTest {
     void a_command_that_is_missing_is_one_clear_line() {
         assertThatThrownBy(() -> spec("n1", Map.of("inject", "true"))).hasMessage("command needs heal, the command that mends it");
         assertThatThrownBy(() -> spec("n1", Map.of("heal", "true", "inject", " "))).hasMessage("command needs inject, the command that breaks a node");
+        assertThatThrownBy(() -> breaking("n1", "heal", "ssh {hots} true")).hasMessage("heal cannot have {hots}; there are {node}, {host}, {pid}, and ${hots} is the shell's");
         assertThatThrownBy(() -> breaking("n1", "timeout", "soon")).hasMessage("timeout must look like 200ms or 2s, not: soon");
     }
 

@@ -63,6 +63,7 @@ final class DiskFaultsTest {
     private FaultSpec use(FaultKind kind, boolean failing) throws Exception {
         assumeTrue(kind.missing().isEmpty(), () -> "skipped: " + kind.text() + " " + kind.missing().orElseThrow());
         disks = NodeDisks.open(directory.resolve("disks"), List.of("n1"), 16 << 20, failing);
+        cluster.putDisk("n1", disks.dataDirFromHere("n1"));
         nemesis = new Nemesis(fabric, disks, cluster, new ListRecorder(), new SplittableRandom(7));
         return FaultSpec.of(kind, new Target.All());
     }
@@ -91,7 +92,13 @@ final class DiskFaultsTest {
 
     @Test
     void a_power_cut_ends_the_process_and_takes_what_was_not_synced() throws Exception {
-        ActiveFault fault = inject(FaultKind.POWER_CUT, true);
+        FaultSpec cut = use(FaultKind.POWER_CUT, true);
+        ActiveFault withoutData = nemesis.inject(cut);
+        nemesis.heal(withoutData);
+        assertThat(details(withoutData, Weight.AGAINST)).singleElement().asString().startsWith("n1 has no file on the disk");
+
+        cluster.put("n1", "key", new byte[1]);
+        ActiveFault fault = nemesis.inject(cut);
         assertThat(cluster.pids()).isEmpty();
         assertThat(details(fault, Weight.FOR)).first().isEqualTo("n1: what was synced just before is there, and what was only written is gone");
         nemesis.heal(fault);

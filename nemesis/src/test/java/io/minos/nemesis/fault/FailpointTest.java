@@ -11,11 +11,19 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Failpoints behind a server that answers as gofail's does ({@code runtime/http.go}). */
 final class FailpointTest {
@@ -24,13 +32,19 @@ final class FailpointTest {
     private final List<String> asked = new ArrayList<>();
     private HttpServer server;
     private int passed;
-    private boolean panics;
+    private int countStatus = 200;
+    /** What the node logs as it ends at the first request; empty: it goes on. */
+    private String lastWords = "";
+
+    @TempDir
+    Path directory;
 
     @BeforeEach
     void open() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", this::answer);
         server.start();
+        cluster.log = Optional.of(Files.writeString(directory.resolve("n1.log"), "panic: failpoint panic: of an earlier fault\n"));
         cluster.failpoints = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
     }
 
@@ -42,13 +56,14 @@ final class FailpointTest {
     private void answer(HttpExchange exchange) throws IOException {
         String path = exchange.getRequestURI().getPath();
         asked.add((exchange.getRequestMethod() + " " + path + " " + new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)).strip());
-        if (panics) {
+        if (!lastWords.isEmpty()) {
+            Files.writeString(cluster.log.orElseThrow(), lastWords, StandardOpenOption.APPEND);
             cluster.pids.remove("n1");
         }
         if (!path.startsWith("/raftBeforeSave")) {
             reply(exchange, 400, "fail to set failpoint: failpoint: failpoint does not exist");
         } else if (path.endsWith("/count")) {
-            reply(exchange, 200, Integer.toString(passed));
+            reply(exchange, countStatus, Integer.toString(passed));
         } else {
             reply(exchange, 204, "");
         }
@@ -87,12 +102,47 @@ final class FailpointTest {
 
     @Test
     void a_node_that_ends_of_it_is_started_again() throws IOException {
-        panics = true;
+        lastWords = "panic: failpoint panic: {}\n";
         Failpoint fault = failpoint("raftBeforeSave");
         fault.inject(seen::add);
         fault.heal(seen::add);
         assertThat(cluster.pids).containsKey("n1");
         assertThat(seen).extracting(Evidence::weight).containsExactly(Weight.FOR, Weight.NOTE);
+    }
+
+    private void injectAndHeal(Failpoint fault) throws IOException {
+        Thread.currentThread().interrupt(); // nobody has to wait
+        fault.inject(seen::add);
+        Thread.interrupted();
+        fault.heal(seen::add);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {404, 500})
+    void an_error_in_place_of_the_count_proves_nothing(int status) throws IOException {
+        passed = 17;
+        countStatus = status;
+        injectAndHeal(failpoint("raftBeforeSave"));
+
+        assertThat(Evidence.prove(seen)).isFalse();
+        assertThat(seen).singleElement().extracting(Evidence::detail).asString().startsWith("n1 answers without a count");
+    }
+
+    @Test
+    void a_node_that_ends_of_something_else_proves_nothing() throws IOException {
+        lastWords = "fatal error: out of memory\n";
+        injectAndHeal(failpoint("raftBeforeSave"));
+
+        assertThat(seen).contains(Evidence.against("failpoint", "n1 has ended, and its log has no panic of raftBeforeSave"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', value = {"off; false", "print; false", "sleep(\"soon\"); false", "sleep(\"0s\"); false", "sleep(50); true", "2*off->sleep(\"1.5s\"); true"})
+    void a_term_must_do_something_to_the_store(String term, boolean effective) throws IOException {
+        passed = 17;
+        injectAndHeal(new Failpoint(cluster, List.of("n1"), "raftBeforeSave", term));
+
+        assertThat(Evidence.prove(seen)).isEqualTo(effective);
     }
 
     @Test

@@ -219,6 +219,20 @@ final class NemesisTest {
     }
 
     @Test
+    void a_kill_after_which_the_node_still_answers_is_not_effective() throws Exception {
+        use(new FakeCluster(NODES) {
+            @Override
+            public boolean answers(String node, Duration deadline) {
+                return true; // as a container does whose client was killed
+            }
+        });
+
+        ActiveFault fault = nemesis.inject(spec(FaultKind.KILL, "n2"));
+
+        assertThat(details(fault, Weight.AGAINST)).singleElement().asString().startsWith("n2 still answers");
+    }
+
+    @Test
     void a_process_that_takes_its_time_to_die_was_killed_all_the_same() throws Exception {
         use(new FakeCluster(NODES) {
             @Override
@@ -499,7 +513,8 @@ final class NemesisTest {
         cluster.raiseAlarm("n2");
         nemesis.observe();
         nemesis.observe();
-        assertThat(whats(fault, Weight.NOTE)).containsExactly("alarm", "put-refused");
+        assertThat(whats(fault, Weight.NOTE)).containsExactly("alarm");
+        assertThat(details(fault, Weight.FOR)).contains("n2 has raised an alarm");
         nemesis.heal(fault);
         assertThat(cluster.put("n2", "key", new byte[1])).isEmpty();
         assertThat(cluster.recovered()).containsExactly(DiskFull.PROBE_KEY);
@@ -516,6 +531,7 @@ final class NemesisTest {
                 writeAndFree(file);
             }
         });
+        cluster.raiseAlarm("n2");
         for (int i = 0; i < 20; i++) {
             ActiveFault fault = nemesis.inject(spec(FaultKind.DISK_FULL, "n2"));
             nemesis.heal(fault);

@@ -2,6 +2,7 @@ package io.minos.nemesis.fault;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,6 +23,7 @@ final class OperatedCluster implements ClusterControl, Operators, Restarts {
     boolean handsOver = true;
     boolean endsWhenRestarted;
     Optional<String> noWayBack = Optional.empty();
+    Optional<Path> log = Optional.empty();
     URI failpoints = URI.create("http://127.0.0.1:1");
 
     @Override
@@ -48,6 +50,11 @@ final class OperatedCluster implements ClusterControl, Operators, Restarts {
     @Override
     public void start(String node) {
         pids.putIfAbsent(node, 100L);
+    }
+
+    @Override
+    public Optional<Path> logFile(String node) {
+        return log;
     }
 
     @Override

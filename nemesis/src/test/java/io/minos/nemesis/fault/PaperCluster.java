@@ -9,12 +9,15 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** A cluster without processes: who runs, who leads and what a put is answered is what a test says. */
 final class PaperCluster implements ClusterControl {
     final Set<String> running = new TreeSet<>(Set.of("n1", "n2", "n3"));
     /** Refusals of the next puts; then all are accepted. */
     final Deque<String> refusals = new ArrayDeque<>();
+    Predicate<String> silent = node -> false;
+    Set<String> alarms = Set.of();
     Optional<String> leader = Optional.of("n1");
     Path outputs = Path.of("target", "commands");
 
@@ -50,7 +53,7 @@ final class PaperCluster implements ClusterControl {
 
     @Override
     public boolean answers(String node, Duration deadline) {
-        return running.contains(node);
+        return running.contains(node) && !silent.test(node);
     }
 
     @Override
@@ -60,7 +63,7 @@ final class PaperCluster implements ClusterControl {
 
     @Override
     public Set<String> noSpaceAlarms() {
-        return Set.of();
+        return alarms;
     }
 
     @Override

@@ -67,7 +67,7 @@ record PlannedRun(Scenario scenario, long seed, String again, StoreProgram progr
     }
 
     private Judgement perform(Options options, PrintWriter terminal) throws Exception {
-        var plan = new ClusterUnderTest.Plan(program, scenario.cluster(), options.directory().resolve("nodes"), toxiproxy, new SplittableRandom(seed).split(), scenario.faultKinds());
+        var plan = new ClusterUnderTest.Plan(program, scenario, options.directory().resolve("nodes"), toxiproxy, new SplittableRandom(seed).split());
         var progress = new Progress();
         try (var cluster = new ClusterUnderTest(plan); var printer = ProgressLine.printer(progress::line, terminal)) {
             for (FaultKind kind : scenario.faultKinds()) {

@@ -16,6 +16,7 @@ import io.minos.nemesis.fault.ClusterControl;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.nemesis.fault.Contents;
 import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Membership;
 import io.minos.nemesis.fault.Nemesis;
 import io.minos.nemesis.fault.Operators;
@@ -69,8 +70,24 @@ public final class ClusterUnderTest implements SystemUnderTest, ClusterControl {
      * @param toxiproxy an API to use in place of the built-in one
      * @param random for what is random in the network
      * @param faults that may be injected
+     * @param fillsQuota whether a fault is to fill the store's quota, which then has to be small
      */
-    public record Plan(StoreProgram program, Scenario.Cluster cluster, Path directory, Optional<URI> toxiproxy, RandomGenerator random, Set<FaultKind> faults) {
+    public record Plan(StoreProgram program, Scenario.Cluster cluster, Path directory, Optional<URI> toxiproxy, RandomGenerator random, Set<FaultKind> faults,
+            boolean fillsQuota) {
+        /** For the cluster and the faults of a scenario. */
+        public Plan(StoreProgram program, Scenario scenario, Path directory, Optional<URI> toxiproxy, RandomGenerator random) {
+            this(program, scenario.cluster(), directory, toxiproxy, random, scenario.faultKinds(), scenario.faults().stream().anyMatch(FaultSpec::fillsQuota));
+        }
+
+        /** For faults of which none fills the store's quota. */
+        public Plan(StoreProgram program, Scenario.Cluster cluster, Path directory, Optional<URI> toxiproxy, RandomGenerator random, Set<FaultKind> faults) {
+            this(program, cluster, directory, toxiproxy, random, faults, false);
+        }
+
+        boolean hasSmallQuota() {
+            return fillsQuota && program.hasQuota();
+        }
+
         /** For faults that need no preparation. */
         public Plan(StoreProgram program, Scenario.Cluster cluster, Path directory, Optional<URI> toxiproxy, RandomGenerator random) {
             this(program, cluster, directory, toxiproxy, random, Set.of());
@@ -282,6 +299,21 @@ public final class ClusterUnderTest implements SystemUnderTest, ClusterControl {
     }
 
     @Override
+    public Optional<Path> logFile(String node) {
+        return Optional.of(roster.member(node).process().log());
+    }
+
+    @Override
+    public boolean hasCrashed(String node) {
+        return roster.member(node).process().hasCrashed();
+    }
+
+    @Override
+    public boolean hasSmallQuota() {
+        return plan.hasSmallQuota();
+    }
+
+    @Override
     public Optional<String> leader() {
         return leadership().map(Leadership::node);
     }
@@ -349,7 +381,7 @@ public final class ClusterUnderTest implements SystemUnderTest, ClusterControl {
         Set<String> full = store.full();
         if (!full.isEmpty()) {
             List<CompletableFuture<?>> tries = roster.alive().filter(roster.founders()::contains)
-                    .<CompletableFuture<?>>map(member -> tryout.full(member.name(), connectDirectly(member.name(), ANSWER_WITHIN))).toList();
+                    .<CompletableFuture<?>>map(member -> tryout.full(member.name(), connectDirectly(member.name(), ANSWER_WITHIN), answers(F.ALARMS))).toList();
             tries.forEach(CompletableFuture::join);
         }
         return full;

@@ -75,6 +75,11 @@ public interface NodeBinary extends StoreProgram {
     }
 
     @Override
+    default boolean hasQuota() {
+        return program().hasQuota();
+    }
+
+    @Override
     default int peerPorts() {
         return program().peerPorts();
     }

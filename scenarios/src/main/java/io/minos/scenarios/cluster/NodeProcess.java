@@ -97,6 +97,11 @@ class NodeProcess {
         return process != null && process.root().isAlive();
     }
 
+    /** Returns whether it has ended although nobody asked it to. */
+    synchronized boolean hasCrashed() {
+        return process != null && !isAlive() && !endWanted;
+    }
+
     synchronized OptionalLong pid() {
         return isAlive() ? OptionalLong.of(process.root().pid()) : OptionalLong.empty();
     }

@@ -9,7 +9,6 @@ import io.minos.nemesis.network.DirectAccess;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.NodeAddress;
 import io.minos.scenarios.store.NodePlace;
-import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -26,6 +25,8 @@ import java.util.random.RandomGenerator;
 /** All nodes on this machine: a Toxiproxy proxy for each link, and a file system for each node. */
 final class ThisMachine implements Site {
     private static final String DISKS = "disks";
+    /** Besides a full database, a disk must hold the log and a copy of the database, for a snapshot or a defragmentation. */
+    private static final int QUOTAS_A_DISK = 12;
 
     private final Dialers dialers;
     private final Fabric fabric;
@@ -44,17 +45,18 @@ final class ThisMachine implements Site {
         disks = NodeDisks.open(directory, fabric.nodes(), plan.cluster().diskBytes(), plan.faults().stream().anyMatch(FaultKind::needsDevices));
         for (NodeAddress address : addresses) {
             int known = Math.max(plan.cluster().nodes(), places.size() + 1); // those that found the cluster know of no spare
-            places.add(place(address, fabric.nodes().subList(0, known), plan.program()));
+            places.add(place(address, fabric.nodes().subList(0, known), plan));
         }
     }
 
-    private NodePlace place(NodeAddress address, List<String> members, StoreProgram program) throws IOException {
+    private NodePlace place(NodeAddress address, List<String> members, ClusterUnderTest.Plan plan) throws IOException {
         Map<String, List<InetSocketAddress>> reached = new LinkedHashMap<>();
         for (String node : members) {
-            boolean byDialer = program.addressesByDialer() && !node.equals(address.name());
+            boolean byDialer = plan.program().addressesByDialer() && !node.equals(address.name());
             reached.put(node, byDialer ? fabric.peersFor(address.name(), node) : fabric.advertisedPeers(node));
         }
-        OptionalLong bytesMax = disks.bounded() ? OptionalLong.empty() : OptionalLong.of(disks.bytesEach());
+        OptionalLong bytesMax = plan.hasSmallQuota() ? OptionalLong.of(disks.bytesEach() / QUOTAS_A_DISK)
+                : disks.bounded() ? OptionalLong.empty() : OptionalLong.of(disks.bytesEach());
         return new NodePlace(address.name(), disks.dataDir(address.name()), address.peers(), address.client(), reached, bytesMax);
     }
 

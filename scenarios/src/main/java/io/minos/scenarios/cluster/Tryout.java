@@ -20,10 +20,11 @@ final class Tryout {
         return journal.perform(node, client, write).join().success().isPresent();
     }
 
-    /** A full store refuses to write, and reads and deletes. */
-    CompletableFuture<?> full(String node, Store client) {
+    /** A full store refuses to write, and reads and deletes. If it has alarms, each node must list the same. */
+    CompletableFuture<?> full(String node, Store client, boolean hasAlarms) {
         String key = SystemUnderTest.OWN_PREFIX + "full-" + node;
-        return journal.perform(node, client, new Operation.Read(key))
+        CompletableFuture<?> listed = hasAlarms ? journal.perform(node, client, new Operation.Administration.Alarms()) : CompletableFuture.completedFuture(key);
+        return listed.thenCompose(alarms -> journal.perform(node, client, new Operation.Read(key)))
                 .thenCompose(read -> journal.perform(node, client, new Operation.Write(key, "w" + written.getAndIncrement())))
                 .thenCompose(write -> journal.perform(node, client, new Operation.Delete(key)));
     }

@@ -110,6 +110,11 @@ public interface StoreProgram {
         return List.of();
     }
 
+    /** Whether it raises an alarm when its data reach {@link NodePlace#bytesMax}, as etcd does at its quota. */
+    default boolean hasQuota() {
+        return false;
+    }
+
     /** Whether {@link StoreNodes#leader} can tell who leads. If it cannot, a fault for the leader or a follower hits any node. */
     default boolean tellsLeader() {
         return true;

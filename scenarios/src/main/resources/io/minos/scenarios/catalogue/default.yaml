@@ -4,7 +4,7 @@ description: registers, sets, transactions and watches under five faults, one af
 cluster:
   target: reference
   nodes: 3
-  disk: 192MiB          # each node's own file system, so that it can be full
+  disk: 192MiB          # each node's own file system, and twelve times its quota
 
 workloads:
   - {kind: register, share: 4, keys: 5, operationsPerKey: 120}
@@ -25,4 +25,4 @@ faults:
   - {kind: kill, target: leader, at: 12s, for: 4s}
   - {kind: pause, target: leader, at: 19s, for: 4s}
   - {kind: partition-one-way, target: leader, at: 26s, for: 5s}
-  - {kind: disk-full, target: leader, at: 34s, for: 5s}
+  - {kind: disk-full, target: leader, parameters: {quota: true}, at: 34s, for: 3s}   # NOSPACE, and a restart under it

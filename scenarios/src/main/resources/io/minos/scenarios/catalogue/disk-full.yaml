@@ -1,5 +1,5 @@
 name: disk-full
-description: a disk that fills up until NOSPACE, then space again; first the leader's, then a follower's
+description: the store fills up until NOSPACE, its leader restarts, and space is freed; then a follower's disk is full
 
 cluster:
   disk: 192MiB
@@ -16,5 +16,5 @@ rate: 200
 duration: 32s
 
 faults:
-  - {kind: disk-full, target: leader, at: 3s, for: 6s}
+  - {kind: disk-full, target: leader, parameters: {quota: true}, at: 3s, for: 6s}
   - {kind: disk-full, target: follower, at: 18s, for: 6s}

@@ -108,4 +108,23 @@ class RealEtcdTest {
     private int execute(String... arguments) {
         return Main.execute(arguments, new PrintWriter(out, true), new PrintWriter(err, true));
     }
+
+    @Test
+    void a_full_quota_raises_the_alarm_which_survives_a_restart_and_is_checked_and_cleared() throws Exception {
+        assumeThatCode(() -> Stores.program("etcd")).as("etcd is on the PATH").doesNotThrowAnyException();
+        Path scenario = Files.writeString(directory.resolve("full.yaml"), """
+                name: full
+                cluster: {disk: 192MiB}
+                workloads: [{kind: register}]
+                rate: 100
+                duration: 3s
+                faults: [{kind: disk-full, target: follower, parameters: {quota: true}, at: 1s, for: 1s}]
+                """);
+
+        int exit = execute("run", scenario.toString(), "--target", "etcd", "--out", directory.resolve("run").toString());
+
+        assertThat(exit).as(out.toString()).isZero();
+        assertThat(out.toString()).containsPattern("VALID +quota ");
+        assertThat(directory.resolve("run/history.jsonl")).content().containsSubsequence("NOSPACE is raised", "restarted under the alarm", "\"disarmed\":[{");
+    }
 }

@@ -55,8 +55,8 @@ final class RealRun {
     }
 
     private static Judgement performed(StoreProgram program, Options options) throws Exception {
-        var plan = new ClusterUnderTest.Plan(program, options.scenario().cluster(), options.directory().resolve(RunLogs.NODES), Optional.empty(),
-                new SplittableRandom(options.seed()).split(), options.scenario().faultKinds());
+        var plan = new ClusterUnderTest.Plan(program, options.scenario(), options.directory().resolve(RunLogs.NODES), Optional.empty(),
+                new SplittableRandom(options.seed()).split());
         try (var cluster = new ClusterUnderTest(plan)) {
             var run = new Run(options, cluster, (recorder, random) -> Faults.of(cluster.nemesis(recorder, random)), new Progress());
             return Interrupts.heeding(run::perform, cluster);

@@ -27,6 +27,8 @@ final class EtcdOperators implements Operators {
     private static final String READ = "compacted";
     /** As the start of a range and as its end. */
     private static final ByteString ALL_KEYS = ByteString.copyFrom(new byte[1]);
+    /** The load may take up less than this while a database is defragmented. */
+    private static final long FREE_BYTES_MIN = 4 << 20;
     private static final int VALUE_BYTES_SHOWN = 40;
 
     private final EtcdNodes nodes;
@@ -62,11 +64,16 @@ final class EtcdOperators implements Operators {
 
     @Override
     public String defragment(String node) throws IOException {
-        long before = status(node).getDbSize();
+        StatusResponse before = status(node);
         long startNanos = System.nanoTime();
         ok("defragment", operator.ask(node, new Operation.Administration.Defragment()));
         long millis = (System.nanoTime() - startNanos) / 1_000_000;
-        return String.format(Locale.ROOT, "%d bytes → %d bytes, in %d ms", before, status(node).getDbSize(), millis);
+        long after = status(node).getDbSize();
+        long free = before.getDbSizeInUse() == 0 ? 0 : before.getDbSize() - before.getDbSizeInUse();
+        if (free > Math.max(FREE_BYTES_MIN, before.getDbSize() / 2) && after >= before.getDbSize()) {
+            throw new IOException(node + " answered that it is defragmented, and gave back none of its " + free + " free bytes");
+        }
+        return String.format(Locale.ROOT, "%d bytes → %d bytes, in %d ms", before.getDbSize(), after, millis);
     }
 
     @Override

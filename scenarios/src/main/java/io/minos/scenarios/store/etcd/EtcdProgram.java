@@ -66,6 +66,11 @@ public interface EtcdProgram extends StoreProgram {
     }
 
     @Override
+    default boolean hasQuota() {
+        return true;
+    }
+
+    @Override
     default String log() {
         return "member/wal/*.wal";
     }

@@ -34,16 +34,16 @@ final class Operator {
 
     /** The nodes for which the cluster has raised NOSPACE. */
     Set<String> noSpaceAlarms() {
-        return alarms().stream()
+        return alarms().orElse(List.of()).stream()
                 .filter(alarm -> alarm.kind().equals(Action.Alarm.NOSPACE))
                 .map(alarm -> nodes.nodeOf(Long.parseUnsignedLong(alarm.member(), 16)))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** As the first node that answers says; alarms are the cluster's, not a node's. */
-    private List<Action.Alarm> alarms() {
+    /** As the first node that answers says; alarms are the cluster's, not a node's. Empty: no node answers. */
+    private Optional<List<Action.Alarm>> alarms() {
         return nodes.running().flatMap(member -> ask(member, member.status(), new Administration.Alarms()).success().stream()).findFirst()
-                .map(answer -> ((Action.Administration.Alarms) answer.told()).alarms()).orElse(List.of());
+                .map(answer -> ((Action.Administration.Alarms) answer.told()).alarms());
     }
 
     /**
@@ -96,7 +96,11 @@ final class Operator {
     }
 
     private Optional<String> disarm(Member member) {
-        return alarms().stream()
+        Optional<List<Action.Alarm>> alarms = alarms();
+        if (alarms.isEmpty()) {
+            return Optional.of("no node lists its alarms");
+        }
+        return alarms.get().stream()
                 .flatMap(alarm -> ask(member, member.operator(), new Administration.Disarm(alarm)).problem().map(error -> "disarm: " + error).stream())
                 .findFirst();
     }

@@ -1,0 +1,55 @@
+package io.minos.nemesis.fault;
+
+import java.io.BufferedReader;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Looks for a line that a node logs from now on. */
+final class LogWatch {
+    private static final int CHARS_SHOWN = 100;
+
+    private final Optional<Path> log;
+    private final Pattern sign;
+    private long bytesRead;
+
+    LogWatch(ClusterControl cluster, String node, Pattern sign) {
+        this.log = cluster.logFile(node);
+        this.sign = sign;
+        bytesRead = log.map(file -> file.toFile().length()).orElse(0L);
+    }
+
+    /** Returns the sign with the text around it, if a line has it that was logged since the last call. */
+    Optional<String> look() {
+        if (log.isEmpty()) {
+            return Optional.empty();
+        }
+        // A stream, unlike a channel, can be read by a thread that is interrupted, as it is when a run is aborted.
+        try (InputStream file = new FileInputStream(log.get().toFile())) {
+            long end = log.get().toFile().length();
+            file.skipNBytes(bytesRead);
+            // Latin-1 has a character for each byte, whatever the node prints.
+            var lines = new BufferedReader(new InputStreamReader(file, StandardCharsets.ISO_8859_1));
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                Matcher found = sign.matcher(line);
+                if (found.find()) {
+                    int from = Math.max(0, found.start() - CHARS_SHOWN);
+                    return Optional.of(line.substring(from, Math.min(line.length(), found.end() + CHARS_SHOWN)).strip());
+                }
+                if (bytesRead + line.length() >= end) {
+                    break; // the rest of this line may be yet to come
+                }
+                bytesRead += line.length() + 1;
+            }
+            return Optional.empty();
+        } catch (IOException noLogYet) {
+            return Optional.empty();
+        }
+    }
+}
