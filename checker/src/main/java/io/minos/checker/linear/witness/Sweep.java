@@ -1,6 +1,7 @@
 package io.minos.checker.linear.witness;
 
 import java.util.Arrays;
+import java.util.function.BooleanSupplier;
 
 /**
  * One pass in the order of revisions, with the store as it was at each: does real time allow the place of every operation, and
@@ -14,6 +15,7 @@ final class Sweep {
     final Store store;
     private final int[] order;
     private final int[] at;
+    private BooleanSupplier goesOn = () -> false;
     private int ordered;
     private int latestInvoked = NONE;
     private int latest = Slots.NOBODY;
@@ -36,11 +38,20 @@ final class Sweep {
 
     /** @return whether it got to the end */
     boolean run() {
+        return run(() -> false);
+    }
+
+    /**
+     * @param goesOn asked wherever something does not fit, with the fields of this sweep saying what; true passes over it
+     * @return whether it got to the end
+     */
+    boolean run(BooleanSupplier goesOn) {
+        this.goesOn = goesOn;
         for (int revision = 0; revision <= slots.last; revision++) {
             stoppedAt = revision;
             int owner = slots.owner[revision];
             if (owner == Slots.NOBODY) owner = adopt(revision);
-            if (owner == Slots.NOBODY && revision > 1 && !columns.others) return false;
+            if (owner == Slots.NOBODY && revision > 1 && !columns.others && !stop(Slots.NOBODY, NONE)) return false;
             if (owner != Slots.NOBODY && !make(owner, revision)) return false;
             for (int i = slots.firstReader[revision]; i < slots.firstReader[revision + 1]; i++) {
                 int reader = slots.readers[i];
@@ -71,7 +82,7 @@ final class Sweep {
         if (!comesNext(op)) return false;
         boolean changed = false;
         for (int part = columns.firstPart[op]; part < columns.firstPart[op + 1]; part++) {
-            if (!store.holds(part)) return stop(op, part);
+            if (!store.holds(part) && !stop(op, part)) return false;
             changed |= store.change(part, revision);
         }
         return changed || stop(op, NONE);
@@ -82,7 +93,7 @@ final class Sweep {
         for (int part = columns.firstPart[op]; part < columns.firstPart[op + 1]; part++) {
             // A deletion that made no revision found nothing.
             boolean holds = columns.kind[part] == Part.DELETE ? !store.isThere(columns.key[part]) : store.holds(part);
-            if (!holds) return stop(op, part);
+            if (!holds && !stop(op, part)) return false;
         }
         return true;
     }
@@ -90,7 +101,8 @@ final class Sweep {
     private boolean comesNext(int op) {
         if (columns.returned[op] < latestInvoked) {
             tooLate = latest;
-            return stop(op, NONE);
+            if (!stop(op, NONE)) return false;
+            tooLate = Slots.NOBODY;
         }
         if (columns.invoked[op] > latestInvoked) {
             latestInvoked = columns.invoked[op];
@@ -104,7 +116,7 @@ final class Sweep {
     private boolean stop(int op, int part) {
         stoppedBy = op;
         stoppedPart = part;
-        return false;
+        return goesOn.getAsBoolean();
     }
 
     /** Everybody who has a place, in order. */

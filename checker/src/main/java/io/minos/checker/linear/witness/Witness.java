@@ -4,15 +4,18 @@ import io.minos.checker.linear.Budget;
 import io.minos.checker.linear.witness.Testimony.Contradicted;
 import io.minos.checker.linear.witness.Testimony.Explained;
 import io.minos.checker.linear.witness.Testimony.Undecided;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Judges a whole etcd history by its revisions. Each answered change made the revision it was told; each other answer was
  * given at its revision; so the order is known but for operations of unknown outcome. Those are placed where an answer proves
  * them, and what is left of the revisions is shared out among the rest. Then one sweep decides. A contradiction is told only
- * if it follows from what is certain; if a guess may be to blame, nothing is told.
+ * if it follows from what is certain; where a guess may be to blame, the sweep resumes behind it.
  */
 public final class Witness {
     private static final int TRIES_MAX = 64;
@@ -63,13 +66,13 @@ public final class Witness {
         proofs.hints();
         Set<Integer> notAdopted = new HashSet<>();
         for (int tries = 0; tries < TRIES_MAX; tries++) {
-            if (!gaps.fill(notAdopted, budget)) return undecided("no choice among the operations of unknown outcome fits");
+            if (!gaps.fill(notAdopted, budget)) break;
             Sweep sweep = new Sweep(columns, slots);
             if (sweep.run()) return new Explained(sweep.order(), sweep.at(), unknowns.placedCount());
             boolean again = sweep.stoppedBy == Slots.NOBODY ? notAdopted.add(sweep.stoppedAt) : blame(sweep, slots, gaps);
-            if (!again) return stopped(sweep, slots, unknowns, stories);
+            if (!again) break;
         }
-        return undecided("too many choices among the operations of unknown outcome do not fit");
+        return resume(slots, unknowns, stories);
     }
 
     /** @return whether a guess may be what does not fit: it is not made again */
@@ -85,14 +88,23 @@ public final class Witness {
         return true;
     }
 
-    private Testimony stopped(Sweep sweep, Slots slots, Unknowns unknowns, Stories stories) {
-        if (sweep.stoppedBy == Slots.NOBODY) return undecided("nobody is known to have made revision " + sweep.stoppedAt);
-        Contradicted told = tell(sweep, slots, unknowns, stories);
-        return told != null ? told : undecided("the operations of unknown outcome leave too much to choose at revision " + sweep.stoppedAt);
+    /** No guess explains everything. Sweeps to the end all the same, past whatever a guess may be to blame for. */
+    private Testimony resume(Slots slots, Unknowns unknowns, Stories stories) {
+        Certainty certainty = new Certainty(columns, slots, unknowns);
+        Sweep sweep = new Sweep(columns, slots);
+        List<Contradicted> found = new ArrayList<>(1);
+        Set<Integer> passed = new TreeSet<>();
+        sweep.run(() -> {
+            Contradicted told = sweep.stoppedBy == Slots.NOBODY ? null : tell(sweep, certainty, stories);
+            if (told != null) found.add(told);
+            passed.add(sweep.stoppedAt);
+            return told == null && budget.spend(0, slots.last);
+        });
+        if (!found.isEmpty()) return found.get(0);
+        return undecided("indeterminate operations leave too much to choose at " + passed.size() + " of " + slots.last + " revisions");
     }
 
-    private @Nullable Contradicted tell(Sweep sweep, Slots slots, Unknowns unknowns, Stories stories) {
-        Certainty certainty = new Certainty(columns, slots, unknowns);
+    private @Nullable Contradicted tell(Sweep sweep, Certainty certainty, Stories stories) {
         int revision = sweep.stoppedAt;
         if (sweep.tooLate != Slots.NOBODY) {
             boolean certain = certainty.placed(sweep.tooLate, revision) && certainty.placed(sweep.stoppedBy, revision);
