@@ -2,6 +2,7 @@ package io.minos.reports;
 
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
@@ -11,9 +12,16 @@ import java.util.Comparator;
 record ChecksSection(Markup page, Judgement judgement) {
     void write() {
         judgement.checks().stream().sorted(Comparator.comparing(CheckResult::verdict).reversed()).forEach(this::check);
+        judgement.skipped().forEach(this::skipped);
         if (judgement.checks().isEmpty()) {
             page.leaf("p", "No check ran.", "class", "none");
         }
+    }
+
+    private void skipped(SkippedCheck check) {
+        page.open("details", "class", "check held").open("summary").leaf("span", "– skipped", "class", "badge skipped");
+        page.leaf("strong", check.check()).leaf("span", check.reason(), "class", "reason").close();
+        page.leaf("p", "A skipped check neither passes nor fails, and a gate does not count it.").close();
     }
 
     private void check(CheckResult check) {

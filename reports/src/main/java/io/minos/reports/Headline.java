@@ -1,7 +1,9 @@
 package io.minos.reports;
 
+import io.minos.checker.check.RecoveryCheck;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -14,7 +16,7 @@ import java.util.stream.Collectors;
 public record Headline(Verdict verdict, String sentence) {
     public static Headline of(Judgement judgement) {
         String sentence = switch (judgement.verdict()) {
-            case VALID -> valid(judgement) + Caveats.excusedCrashes(judgement);
+            case VALID -> valid(judgement) + skipped(judgement) + Caveats.excusedCrashes(judgement);
             case INVALID -> invalid(judgement);
             case UNKNOWN -> unknown(judgement);
         };
@@ -45,8 +47,18 @@ public record Headline(Verdict verdict, String sentence) {
         return switch (broken.size()) {
             case 0 -> "The store broke a promise: " + ended(judgement.reason());
             case 1 -> "The store broke a promise, " + broken.get(0).check() + ": " + ended(broken.get(0).reason());
-            default -> "The store broke " + broken.size() + " of " + judgement.checks().size() + " promises: " + broken.stream().map(CheckResult::check).collect(Collectors.joining(", ")) + ".";
+            default -> "The store broke " + broken.size() + " of " + judgement.checks().size() + " promises: " + broken.stream().map(CheckResult::check).collect(Collectors.joining(", ")) + "."
+                    + broken.stream().filter(Headline::isLastingDamage).findFirst().map(check -> " " + ended(check.reason())).orElse("");
         };
+    }
+
+    /** A cluster that stays down or divided is what an operator needs to hear, whatever else was violated. */
+    private static boolean isLastingDamage(CheckResult check) {
+        return check.check().equals(RecoveryCheck.NAME) || check.anomalies().stream().limit(1).anyMatch(anomaly -> anomaly.kind().equals("behind"));
+    }
+
+    private static String skipped(Judgement judgement) {
+        return judgement.skipped().isEmpty() ? "" : judgement.skipped().stream().map(SkippedCheck::check).collect(Collectors.joining(", ", " Skipped: ", "."));
     }
 
     private static String unknown(Judgement judgement) {

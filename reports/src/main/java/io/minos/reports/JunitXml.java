@@ -5,6 +5,7 @@ import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Experiment.Hypothesis;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Judgement.FaultRecord;
+import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
@@ -33,20 +34,26 @@ public final class JunitXml {
         List<Case> shown = Stream.of(Stream.ofNullable(judgement.experiment().hypothesis()).map(JunitXml::hypothesis), judgement.checks().stream().map(JunitXml::check),
                 judgement.faults().stream().map(JunitXml::fault)).flatMap(each -> each).toList();
         List<Case> cases = Stream.concat(shown.stream(), unshown(judgement, shown).stream()).toList();
-        return of(suite, judgement.run(), cases);
+        return of(suite, judgement.run(), cases, judgement.skipped());
     }
 
     /** @param properties of the suite, in this order */
     public static String of(String suite, Map<String, Object> properties, List<Case> cases) {
+        return of(suite, properties, cases, List.of());
+    }
+
+    private static String of(String suite, Map<String, Object> properties, List<Case> cases, List<SkippedCheck> skipped) {
         Markup xml = new Markup().raw("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
-        xml.open("testsuite", "name", suite, "time", seconds(cases.stream().mapToLong(Case::millis).sum()), "tests", cases.size(),
-                "errors", count(cases, Verdict.UNKNOWN), "skipped", 0, "failures", count(cases, Verdict.INVALID)).line();
+        xml.open("testsuite", "name", suite, "time", seconds(cases.stream().mapToLong(Case::millis).sum()), "tests", cases.size() + skipped.size(),
+                "errors", count(cases, Verdict.UNKNOWN), "skipped", skipped.size(), "failures", count(cases, Verdict.INVALID)).line();
         if (!properties.isEmpty()) {
             xml.open("properties").line();
             properties.forEach((name, value) -> xml.empty("property", "name", name, "value", RunFacts.text(value)));
             xml.close();
         }
         cases.forEach(c -> write(xml, suite, c));
+        skipped.forEach(check -> xml.open("testcase", "name", check.check(), "classname", suite + ".checks", "time", seconds(0)).line()
+                .empty("skipped", "message", check.reason()).close());
         return xml.close().toString();
     }
 

@@ -1,5 +1,7 @@
 package io.minos.reports;
 
+import io.minos.checker.check.EnoughEvidence;
+import io.minos.checker.check.RevisionMonotonic;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.judge.Judge;
@@ -21,7 +23,8 @@ public record RunFacts(Map<String, Object> run, String directory) {
     private static final String COMMAND = "command";
 
     /** What stands elsewhere in every report. */
-    private static final Set<String> BY_THEMSELVES = Set.of(COMMAND, Judge.HYPOTHESIS, Caveats.IMPOSED_SETTINGS, HistoryReader.CUT_OFF_LINE);
+    private static final Set<String> BY_THEMSELVES = Set.of(COMMAND, Judge.HYPOTHESIS, Caveats.IMPOSED_SETTINGS, HistoryReader.CUT_OFF_LINE, EnoughEvidence.WORKLOADS,
+            RevisionMonotonic.SPARSE);
 
     private static final String FORMAT = "historyVersion";
     private static final String SCENARIO = "scenario";

@@ -30,7 +30,8 @@ record RunSection(Markup page, RunReport report) {
         Judgement.Counts counts = judgement.counts();
         long longest = judgement.availability().windows().stream().mapToLong(w -> w.toNanos() - w.fromNanos()).max().orElse(0);
         page.open("div", "class", "tiles");
-        tile("Checks held", count(Verdict.VALID) + " of " + judgement.checks().size(), count(Verdict.INVALID) + " broken, " + count(Verdict.UNKNOWN) + " undecided");
+        tile("Checks held", count(Verdict.VALID) + " of " + judgement.checks().size(), count(Verdict.INVALID) + " broken, " + count(Verdict.UNKNOWN) + " undecided"
+                + (judgement.skipped().isEmpty() ? "" : ", " + judgement.skipped().size() + " skipped"));
         faultsTile();
         tile("Operations", Units.count(counts.operations()), Units.share(counts.ok(), counts.operations()) + " ok, "
                 + Units.share(counts.fail(), counts.operations()) + " fail, " + Units.share(counts.info(), counts.operations()) + " info");

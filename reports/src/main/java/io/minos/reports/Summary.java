@@ -76,6 +76,7 @@ public final class Summary {
         row("Verdict", "Check", "Why");
         row("---", "---", "---");
         judgement.checks().forEach(check -> row(VerdictMark.glyph(check.verdict()) + " " + check.verdict(), escaped(check.check()), escaped(check.reason())));
+        judgement.skipped().forEach(check -> row("– skipped", escaped(check.check()), escaped(check.reason())));
     }
 
     /** The first anomaly of each broken check. */

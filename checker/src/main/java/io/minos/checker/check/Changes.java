@@ -45,6 +45,11 @@ final class Changes {
     /** What the operation changes if it takes effect, the last change of each key only. Empty for what certainly changed nothing. */
     static List<Change> of(Operation operation) {
         if (operation.failed() || Boolean.FALSE.equals(changed(operation))) return List.of();
+        return requested(operation);
+    }
+
+    /** Returns the changes that the request asks for, whatever became of it. */
+    static List<Change> requested(Operation operation) {
         Action action = operation.action();
         if (action instanceof Action.Write write) return List.of(new Change(operation, write.key(), write.value()));
         if (action instanceof Action.Delete delete) return List.of(new Change(operation, delete.key(), null));
@@ -96,6 +101,12 @@ final class Changes {
     /** Whether the operation hangs its key on a lease, if it takes effect. */
     static boolean leases(Operation operation) {
         return operation.action() instanceof LeaseAction.Put || operation.action() instanceof LockAction.Try;
+    }
+
+    /** Returns the lease that the operation attaches its key to, or 0. */
+    static long lease(Operation operation) {
+        if (operation.action() instanceof LeaseAction.Put put) return put.lease();
+        return operation.action() instanceof LockAction.Try attempt ? attempt.lease() : 0;
     }
 
     /** Every key the answer shows as it was. */

@@ -3,6 +3,7 @@ package io.minos.checker.check;
 import io.minos.checker.history.History;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
+import java.util.Optional;
 
 /**
  * Judges one promise. Stateless, so that one instance may serve many histories and threads. Pure: the same history and an
@@ -15,6 +16,14 @@ public interface Check {
     /** Whether the history holds anything the promise is about; a check that is not concerned says UNKNOWN when asked all the same. */
     default boolean concerns(History history) {
         return true;
+    }
+
+    /**
+     * Returns why the check cannot look at what it is about in this history. If there is a reason, a result without
+     * anomalies is reported as skipped and not as VALID.
+     */
+    default Optional<String> skipReason(History history) {
+        return Optional.empty();
     }
 
     /** {@code millis} of the result is 0: the judge measures it. */

@@ -1,8 +1,11 @@
 package io.minos.checker.check;
 
 import io.minos.checker.history.History;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -32,12 +35,15 @@ public final class Checks {
                 new SerializableReads(),
                 new Sessions(),
                 new Compactions(),
+                new KeyVersions(),
+                new Responses(),
                 new Quota(),
                 new Members(),
                 new Backups(),
                 new RaftLog(logs),
                 new NodeLogs(logs),
                 new InnerPromises(),
+                new RecoveryCheck(),
                 new AvailabilityCheck(),
                 new FaultsEffective(),
                 new EnoughEvidence());
@@ -46,6 +52,20 @@ public final class Checks {
     /** The checks that the history gives anything to judge. A scenario that wants one in any case asks for it by {@link #named}. */
     public static List<Check> concerning(History history, Map<String, Supplier<Stream<String>>> logs) {
         return standard(logs).stream().filter(check -> check.concerns(history)).toList();
+    }
+
+    /**
+     * Returns the names with those that no pass can do without. Whatever a scenario asks for, the run must have seen something,
+     * the cluster must come back, and the responses must make sense;
+     * and linearizability is a claim about all fields of a key, versions included.
+     */
+    public static Set<String> withImplied(Collection<String> names, History history) {
+        Set<String> all = new LinkedHashSet<>(names);
+        all.add(Responses.NAME);
+        all.add(EnoughEvidence.NAME);
+        if (new RecoveryCheck().concerns(history)) all.add(RecoveryCheck.NAME);
+        if (names.stream().anyMatch(name -> name.startsWith("linearizable-")) && new KeyVersions().concerns(history)) all.add(KeyVersions.NAME);
+        return all;
     }
 
     /** The names {@link #named} takes, in the order of {@link #standard}. */

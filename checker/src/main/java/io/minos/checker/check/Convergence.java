@@ -8,11 +8,13 @@ import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Impossible;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -47,6 +49,12 @@ public final class Convergence implements Check {
     }
 
     @Override
+    public Optional<String> skipReason(History history) {
+        boolean alone = history.run().path("nodes").size() <= 1 && lastReads(history).values().stream().allMatch(byNode -> byNode.size() <= 1);
+        return alone ? Optional.of("there is one member, and no other to compare it with") : Optional.empty();
+    }
+
+    @Override
     public CheckResult check(History history, Budget budget) {
         Ruling ruling = new Ruling(name(), "After heal all members hold the same keys, values and revisions, and list the same members, alarms and leases.", history);
         Map<String, Map<String, Operation>> reads = lastReads(history);
@@ -59,7 +67,7 @@ public final class Convergence implements Check {
             for (String node : nodes) {
                 if (!entry.getValue().containsKey(node)) ruling.doubt("no final read of " + node + (entry.getKey().isEmpty() ? "" : " for " + entry.getKey() + "*"));
             }
-            compared += compare(List.copyOf(entry.getValue().values()), RevisionMonotonic.isShared(history.run()), healed, ruling);
+            compared += compare(List.copyOf(entry.getValue().values()), history, healed, ruling);
         }
         List<String> lists = new Lists(history, ruling).compare(nodes, healed, catchUpNanos);
         ruling.fact("nodes", nodes.size());
@@ -81,14 +89,15 @@ public final class Convergence implements Check {
         return reads;
     }
 
-    private long compare(List<Operation> reads, boolean shared, long healed, Ruling ruling) {
+    private long compare(List<Operation> reads, History history, long healed, Ruling ruling) {
+        boolean shared = RevisionMonotonic.isShared(history.run());
         Operation newest = reads.stream().max(Comparator.comparingLong(Operation::revision)).orElseThrow();
         long compared = 0;
         for (Operation read : reads) {
             if (read == newest) continue;
             if (read.revision() == newest.revision()) compared += equal(newest, read, ruling);
             else if (shared && kvs(newest).values().stream().allMatch(kv -> kv.mod() <= read.revision())) compared += contains(read, newest, ruling);
-            else behind(newest, read, healed, ruling);
+            else behind(newest, read, Told.of(history), healed, ruling);
         }
         return compared;
     }
@@ -132,7 +141,7 @@ public final class Convergence implements Check {
     }
 
     /** Behind is lawful for a while; what both hold of the same revision must be equal at any time. */
-    private void behind(Operation newest, Operation read, long healed, Ruling ruling) {
+    private void behind(Operation newest, Operation read, Told told, long healed, Ruling ruling) {
         Map<String, Kv> newer = kvs(newest);
         for (Kv kv : kvs(read).values()) {
             Kv same = newer.get(kv.key());
@@ -140,8 +149,11 @@ public final class Convergence implements Check {
         }
         long since = healed == Long.MAX_VALUE ? 0 : read.invokedNanos() - healed;
         String summary = read.node() + " was at revision " + read.revision() + " when " + newest.node() + " was at " + newest.revision();
-        if (healed != Long.MAX_VALUE && since > catchUpNanos && newest.completedNanos() < read.invokedNanos()) {
-            ruling.anomaly("behind", summary + ", " + since / 1_000_000_000 + " s after the last fault was healed.", null, newest, read);
+        boolean wasAhead = newest.completedNanos() < read.invokedNanos() || read.invokedNanos() - told.exceededNanos(read.revision()) > catchUpNanos;
+        if (healed != Long.MAX_VALUE && since > catchUpNanos && wasAhead) {
+            String when = healed == 0 ? "although no fault was injected" : since / 1_000_000_000 + " s after the last fault was healed";
+            ruling.anomaly("behind", "The members ended at different revisions: " + summary + ", " + when + ".", null, List.of(newest.index(), read.index()),
+                    List.of(newest.describe() + ".", read.describe() + "."), new Impossible(read.index(), null, "revision " + newest.revision()));
         } else {
             ruling.doubt(summary + ", so they could not be compared");
         }

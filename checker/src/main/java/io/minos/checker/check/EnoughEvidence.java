@@ -7,6 +7,7 @@ import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,45 +18,80 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * A run that saw too little proves nothing: each workload needs answered reads and changes, each node a final read of
- * all that was changed.
+ * A run that saw too little proves nothing. Only the requests of the load count: each workload needs answered reads and
+ * writes, no kind of request may always fail, the load must meet the faults, and each node must answer a final read of all
+ * that was changed.
  */
 public final class EnoughEvidence implements Check {
+    public static final String NAME = "evidence";
+    /** The field of the run event that maps the key prefix of each planned workload to the workload's kind. */
+    public static final String WORKLOADS = "workloadPrefixes";
+    /** A few requests of a rare kind may all meet a fault by chance. */
+    private static final int UNANSWERED_MAX = 9;
+
     @Override
     public String name() {
-        return "evidence";
+        return NAME;
     }
 
     @Override
     public CheckResult check(History history, Budget budget) {
-        Ruling ruling = new Ruling(name(), "The run saw enough to be judged: answered reads and changes of every workload, and from every node a final read of all that was changed.", history);
-        Workloads workloads = Workloads.of(history);
-        Keys registers = workloads.registers().keys();
-        if (!registers.isEmpty()) {
-            need("register read", workloads.registers().operations().stream().filter(operation -> operation.action() instanceof Action.Read), ruling);
-            // One change an operation: what changes several keys is a txn, and its keys are no registers.
-            need("register change", Changes.of(history).stream().filter(change -> registers.contains(change.key())).map(Changes.Change::operation), ruling);
-        }
-        if (!workloads.sets().keys().isEmpty()) {
-            need("set add", history.operations(Action.Write.class).stream().filter(operation -> operation.f().equals(F.ADD)), ruling);
-            need("set read", history.operations(Action.Range.class).stream().filter(operation -> operation.f().equals(F.MEMBERS)), ruling);
-        }
-        if (!workloads.txns().keys().isEmpty()) {
-            need("writing txn", history.operations(Action.Txn.class).stream().filter(operation -> ((Action.Txn) operation.action()).writes()), ruling);
-            need("reading txn", history.operations(Action.Txn.class).stream().filter(operation -> ((Action.Txn) operation.action()).reads()), ruling);
-        }
+        Ruling ruling = new Ruling(name(), "The run saw enough to be judged: answered reads and writes of every workload, during the faults and after them, and from every node a final read of all that was changed.", history);
+        LoadRequests load = LoadRequests.of(history);
+        long ok = load.all().stream().filter(Operation::ok).count();
+        if (ok == 0) ruling.doubt("no operation was answered");
+        else if (load.all().stream().noneMatch(LoadRequests::wrote)) ruling.doubt("no write succeeded");
+        byKeys(history, load.all(), ruling);
+        load.byWorkload().forEach((workload, requests) -> planned(workload, requests, ruling));
+        byKind("", load.all(), ruling);
+        String duringFaults = new FaultCoverage(history, load.all(), ruling).check();
         boolean readInTheEnd = FinalReads.areDue(history);
         if (readInTheEnd) finalReads(history, ruling);
-        long ok = history.operations().stream().filter(operation -> operation.ok() && operation.ofLoad()).count();
         ruling.fact("answered", ok);
-        if (ok == 0) ruling.doubt("no operation was answered");
-        return ruling.result(Quantity.of(ok, "answered operation") + (readInTheEnd ? ", and final reads of all changes from every node" : ""));
+        return ruling.result(Quantity.of(ok, "answered operation") + duringFaults + (readInTheEnd ? ", and final reads of all changes from every node" : ""));
+    }
+
+    /** Registers, sets and transactions are known by what is done to their keys, also in a history that names no workloads. */
+    private static void byKeys(History history, List<Operation> load, Ruling ruling) {
+        Keys registers = Workloads.of(history).registers().keys();
+        List<Operation> ofRegisters = load.stream().filter(operation -> operation.action() instanceof Action.OfKey one && registers.contains(one.key())).toList();
+        if (!ofRegisters.isEmpty()) {
+            need("register read", ofRegisters.stream().filter(operation -> operation.action() instanceof Action.Read), ruling);
+            need("register change", ofRegisters.stream().filter(LoadRequests::wrote), ruling);
+        }
+        if (load.stream().anyMatch(operation -> operation.f().equals(F.ADD))) {
+            need("set add", load.stream().filter(operation -> operation.f().equals(F.ADD)), ruling);
+            need("set read", load.stream().filter(operation -> operation.f().equals(F.MEMBERS)), ruling);
+        }
+        List<Operation> txns = load.stream().filter(operation -> operation.action() instanceof Action.Txn).toList();
+        if (!txns.isEmpty()) {
+            need("writing txn", txns.stream().filter(LoadRequests::wrote), ruling);
+            need("reading txn", txns.stream().filter(LoadRequests::read), ruling);
+        }
     }
 
     private static void need(String what, Stream<Operation> operations, Ruling ruling) {
         long answered = operations.filter(Operation::ok).count();
         ruling.fact(what + "s answered", answered);
         if (answered == 0) ruling.doubt("no " + what + " was answered");
+    }
+
+    private static void planned(String workload, List<Operation> requests, Ruling ruling) {
+        if (requests.stream().noneMatch(LoadRequests::wrote)) ruling.doubt("no write of the workload " + workload + " succeeded");
+        else if (requests.stream().noneMatch(LoadRequests::read)) ruling.doubt("no read of the workload " + workload + " was answered");
+        byKind(" of the workload " + workload, requests, ruling);
+    }
+
+    private static void byKind(String whose, List<Operation> requests, Ruling ruling) {
+        Map<String, List<Operation>> byKind = new TreeMap<>();
+        for (Operation request : requests) {
+            byKind.computeIfAbsent(request.action().serializable() ? "serializable " + request.f() : request.f(), absent -> new ArrayList<>()).add(request);
+        }
+        byKind.forEach((kind, sent) -> {
+            if (sent.size() <= UNANSWERED_MAX || sent.stream().anyMatch(Operation::ok)) return;
+            String error = sent.get(sent.size() - 1).error();
+            ruling.doubt("none of " + sent.size() + " " + kind + " requests" + whose + " was answered" + (error == null ? "" : " (last error: " + error + ")"));
+        });
     }
 
     /** Only what was read in the end can be seen to be lost: every node must have answered for every key that was changed. */

@@ -23,6 +23,7 @@ import java.time.Duration;
  *   <li>partial, split: some of a lease's keys were gone and others there, at one revision, or deleted at several.
  *   <li>renewed-after-revoke, renewed-after-gone: a keep-alive was told that the lease lives on, after it had ended.
  *   <li>granted-twice: an id was granted while the lease of that id lived.
+ *   <li>never-granted, wrong-ttl: a request succeeded with a lease that does not exist, or a time to live is not the granted one.
  * </ul>
  */
 public final class LeaseCheck implements Check {
@@ -67,6 +68,7 @@ public final class LeaseCheck implements Check {
             }
             lives.judge(lease);
         }
+        LeaseResponses.check(history, ruling);
         LeaseEnds ends = new LeaseEnds(history, endBoundNanos, ruling);
         ends.judge();
         long granted = leases.all().stream().filter(lease -> lease.ttlSeconds() > 0).count();

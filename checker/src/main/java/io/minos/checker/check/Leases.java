@@ -3,7 +3,6 @@ package io.minos.checker.check;
 import io.minos.checker.check.Changes.Change;
 import io.minos.checker.history.History;
 import io.minos.checker.history.LeaseAction;
-import io.minos.checker.history.LockAction;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.WatchStream;
 import java.util.ArrayList;
@@ -117,7 +116,7 @@ final class Leases {
     }
 
     private void changed(Change change) {
-        long lease = leaseOf(change.operation());
+        long lease = Changes.lease(change.operation());
         if (lease != 0) {
             Long before = ofKey.putIfAbsent(change.key(), lease);
             if (before != null && before != lease) shared.add(change.key());
@@ -127,11 +126,6 @@ final class Leases {
         } else {
             shared.add(change.key());
         }
-    }
-
-    private static long leaseOf(Operation operation) {
-        if (operation.action() instanceof LeaseAction.Put put) return put.lease();
-        return operation.action() instanceof LockAction.Try attempt ? attempt.lease() : 0;
     }
 
     private void watched(WatchStream stream) {

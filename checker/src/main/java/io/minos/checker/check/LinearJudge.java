@@ -17,7 +17,9 @@ import io.minos.checker.linear.witness.Testimony;
 import io.minos.checker.linear.witness.Witness;
 import io.minos.checker.linear.zones.UniqueValues;
 import io.minos.checker.model.Model;
+import io.minos.checker.verdict.Anomaly;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -66,6 +68,7 @@ final class LinearJudge {
     <S, A> void judge(List<Named<S, A>> all) {
         List<Named<S, A>> searched = new ArrayList<>();
         for (Named<S, A> group : all) if (!settledByWitness(group)) searched.add(group);
+        searched.sort(Comparator.comparing(group -> group.name.startsWith(Anomaly.PROBE_PREFIX))); // only the first few are made small
         Map<Integer, Finding> undecided = new TreeMap<>();
         Groups.share(searched.size(), budget, Crew.ALONE, (share, i) -> {
             Named<S, A> group = searched.get(i);

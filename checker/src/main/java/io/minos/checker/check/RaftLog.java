@@ -8,6 +8,7 @@ import io.minos.checker.verdict.CheckResult;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -39,6 +40,13 @@ public final class RaftLog implements Check {
     @Override
     public boolean concerns(History history) {
         return !RaftLogs.of(history).dumps().isEmpty() || !leaders().isEmpty();
+    }
+
+    @Override
+    public Optional<String> skipReason(History history) {
+        return RaftLogs.of(history).dumps().isEmpty()
+                ? Optional.of("the members' Raft logs cannot be read; the nodes' own logs show no term with two leaders")
+                : Optional.empty();
     }
 
     @Override

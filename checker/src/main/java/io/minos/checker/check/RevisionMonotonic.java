@@ -1,7 +1,6 @@
 package io.minos.checker.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.minos.checker.check.Changes.Change;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
@@ -9,14 +8,15 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.history.WatchStream;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Impossible;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.stream.LongStream;
 
 /**
  * {@code header.revision} orders the store's life: it never falls from one answer to the next request, every change has one of
@@ -25,6 +25,9 @@ import java.util.stream.LongStream;
 public final class RevisionMonotonic implements Check {
     /** Of the run event: true when others than the run write to the store, and may compact it: keys of their own, of which the history knows nothing. */
     public static final String SHARED = "sharedWithOthers";
+
+    /** Of the run event: true when the store's revisions order its changes and leave gaps, as ZooKeeper's zxids do. */
+    public static final String SPARSE = "sparseRevisions";
 
     @Override
     public String name() {
@@ -41,12 +44,12 @@ public final class RevisionMonotonic implements Check {
         Ruling ruling = new Ruling(name(), "Revisions never fall, every change has one of its own, and none comes from nowhere.", history);
         List<Operation> told = Told.of(history).answers();
         ownRevisions(told, ruling);
-        realTime(Told.of(history), ruling);
+        realTime(history, ruling);
         for (Operation operation : told) newerThanItself(operation, ruling);
         Timeline timeline = Timeline.of(history);
         contradictions(timeline, ruling);
         appliedTwice(timeline, ruling);
-        gaps(history, timeline, ruling);
+        RevisionGaps.check(history, ruling);
         ruling.fact("answersWithRevision", told.size());
         if (told.isEmpty()) ruling.doubt("no answer told a revision");
         return ruling.result(Quantity.of(told.size(), "answer") + ", their revisions in order");
@@ -57,26 +60,47 @@ public final class RevisionMonotonic implements Check {
         for (Operation operation : told) {
             if (!Changes.madeRevision(operation)) continue;
             Operation other = owners.putIfAbsent(operation.revision(), operation);
-            if (other != null) contradict("shared", "Two changes were both given revision " + operation.revision() + ".", other, operation, ruling);
+            if (other != null) contradict("shared", "Two changes were both given revision " + operation.revision() + ".", new Report(other, other.completed(), other.revision()), operation, ruling);
         }
     }
 
-    /** One sweep over the history: what was invoked after an answer may not be told a lower revision. */
-    private static void realTime(Told told, Ruling ruling) {
-        List<Operation> byCompletion = told.byCompletion();
-        int done = 0;
-        Operation newest = null;
-        for (Operation operation : told.answers()) {
-            for (; done < byCompletion.size() && byCompletion.get(done).completed() < operation.index(); done++) {
-                Operation before = byCompletion.get(done);
-                if ((newest == null || before.revision() > newest.revision()) && !before.action().serializable()) newest = before;
-            }
-            if (newest == null || operation.revision() > newest.revision() || operation.action().serializable()) continue;
-            boolean back = operation.revision() < newest.revision();
-            boolean notNew = operation.revision() == newest.revision() && Changes.madeRevision(operation) && !Changes.madeRevision(newest);
-            if (back) contradict("went-back", "The revision went back from " + newest.revision() + " to " + operation.revision() + ", told to a later request.", newest, operation, ruling);
-            else if (notNew) contradict("not-new", "A change was given revision " + operation.revision() + ", which the store had before.", newest, operation, ruling);
+    /** A revision that some response reported, at this index of the history. */
+    private record Report(Operation operation, long index, long revision) {}
+
+    /**
+     * A member reports only committed revisions, in whatever response. So a request that goes through consensus and is sent
+     * later may not be given a lower revision, and a write must be given a higher one.
+     */
+    private static void realTime(History history, Ruling ruling) {
+        List<Report> reports = new ArrayList<>();
+        for (Operation operation : history.operations()) {
+            if (operation.ok() && operation.revision() != 0) reports.add(new Report(operation, operation.completed(), operation.revision()));
         }
+        for (WatchStream stream : history.watches()) {
+            stream.responses().forEach(response -> reports.add(new Report(stream.request(), response.index(), response.revision())));
+        }
+        reports.sort(Comparator.comparingLong(Report::index));
+        int done = 0;
+        Report newest = null;
+        for (Operation operation : history.operations()) {
+            if (!isLinearizable(operation)) continue;
+            for (; done < reports.size() && reports.get(done).index() < operation.index(); done++) {
+                if (newest == null || reports.get(done).revision() > newest.revision()) newest = reports.get(done);
+            }
+            if (newest == null || operation.revision() > newest.revision()) continue;
+            boolean shared = Changes.madeRevision(newest.operation());
+            if (operation.revision() < newest.revision()) {
+                contradict("went-back", "The revision went back from " + newest.revision() + " to " + operation.revision() + ", told to a later request.", newest, operation, ruling);
+            } else if (Changes.madeRevision(operation) && !shared) {
+                contradict("not-new", "A change was given revision " + operation.revision() + ", which the store had before.", newest, operation, ruling);
+            }
+        }
+    }
+
+    private static boolean isLinearizable(Operation operation) {
+        Action action = operation.action();
+        boolean ordered = Told.isOfKeys(action) || action instanceof Action.Compact || action instanceof LeaseAction.Grant || action instanceof LeaseAction.Revoke;
+        return operation.ok() && operation.revision() != 0 && ordered && !action.serializable();
     }
 
     private static void newerThanItself(Operation operation, Ruling ruling) {
@@ -113,35 +137,6 @@ public final class RevisionMonotonic implements Check {
         }
     }
 
-    /**
-     * A revision nobody can be found for needs a change of unknown outcome; there must be enough of them. Judged up to where
-     * somebody else begins to write: filling a store up is done with keys outside the history.
-     */
-    private static void gaps(History history, Timeline timeline, Ruling ruling) {
-        // What this version does not know may make revisions too.
-        if (!history.isWhole() || !history.operations(Action.Other.class).isEmpty()) return;
-        long end = history.notes().stream().filter(RevisionMonotonic::writesItself).mapToLong(Event::index).min().orElse(Long.MAX_VALUE);
-        List<Operation> mayChange = Changes.operations(history).stream().filter(operation -> operation.index() < end).toList();
-        long told = end == Long.MAX_VALUE ? end : history.operations().stream().filter(operation -> operation.completed() < end).mapToLong(Operation::revision).max().orElse(0);
-        LongStream made = mayChange.stream().filter(RevisionMonotonic::made).mapToLong(Operation::revision);
-        long[] known = LongStream.concat(timeline.revisions(), made).filter(revision -> revision <= told).sorted().toArray();
-        if (known.length == 0) return;
-        int revisions = 1;
-        long gap = 0;
-        for (int i = 1; i < known.length; i++) {
-            if (known[i] > known[i - 1]) revisions++;
-            if (gap == 0 && known[i] > known[i - 1] + 1) gap = known[i - 1] + 1;
-        }
-        long missing = known[known.length - 1] - known[0] + 1 - revisions;
-        // Each lease ends once, at a revision that nobody asked for by name.
-        long ends = history.operations(LeaseAction.Grant.class).stream().filter(operation -> operation.index() < end && !operation.failed()).count();
-        long loose = ends + mayChange.stream().filter(operation -> !made(operation) && !isPlaced(operation, timeline)).count();
-        ruling.fact("revisions", revisions);
-        ruling.fact("revisionsOfUnknownChanges", missing);
-        if (missing <= loose) return;
-        ruling.anomaly("gap", missing + " revisions, the first of them " + gap + ", belong to no known change, and only " + loose + " changes of unknown outcome" + (ends == 0 ? "" : " or ends of leases") + " could have made them.", null, List.of(), List.of());
-    }
-
     /** Whether from this note on somebody writes to the store behind the history's back: a fault, or others who share it. */
     static boolean writesItself(Event note) {
         JsonNode value = note.value();
@@ -159,18 +154,10 @@ public final class RevisionMonotonic implements Check {
         return operation.revision() > 0 && Changes.madeRevision(operation);
     }
 
-    /** Whether the revision that the operation may have made is among the known ones. */
-    private static boolean isPlaced(Operation operation, Timeline timeline) {
-        return Changes.of(operation).stream().anyMatch(change -> isPlaced(change, timeline));
-    }
-
-    private static boolean isPlaced(Change change, Timeline timeline) {
-        return change.value() != null && timeline.attempts(change.key(), change.value()).size() == 1
-                && timeline.of(change.key()).stream().anyMatch(place -> Objects.equals(place.known().value(), change.value()));
-    }
-
-    private static void contradict(String kind, String summary, Operation one, Operation other, Ruling ruling) {
-        ruling.anomaly(kind, summary, null, List.of(one.index(), other.index()), List.of(one.describe() + ".", other.describe() + "."),
+    private static void contradict(String kind, String summary, Report one, Operation other, Ruling ruling) {
+        Operation reporter = one.operation();
+        String report = reporter.action() instanceof Action.Watch ? "; its response #" + one.index() + " has revision " + one.revision() : "";
+        ruling.anomaly(kind, summary, null, List.of(reporter.index(), other.index()), List.of(reporter.describe() + report + ".", other.describe() + "."),
                 new Impossible(other.index(), null, "revision " + (made(other) ? one.revision() + 1 : one.revision()) + " or later"));
     }
 }

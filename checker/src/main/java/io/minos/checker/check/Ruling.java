@@ -1,5 +1,6 @@
 package io.minos.checker.check;
 
+import io.minos.checker.history.Action;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.verdict.Anomaly;
@@ -9,6 +10,7 @@ import io.minos.checker.verdict.Impossible;
 import io.minos.checker.verdict.Verdict;
 import io.minos.checker.verdict.Violations;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class Ruling {
     private static final int ANOMALIES_MAX = 20;
     private static final int DOUBTS_SHOWN_MAX = 3;
+    private static final Comparator<Anomaly> BEST_EXAMPLE = Comparator.comparing(Anomaly::onProbeKey).thenComparingInt(anomaly -> anomaly.operations().size());
 
     private final String check;
     private final String promise;
@@ -40,7 +43,7 @@ public final class Ruling {
 
         void add(Anomaly anomaly) {
             count++;
-            if (smallest == null || anomaly.operations().size() < smallest.operations().size()) smallest = anomaly;
+            if (smallest == null || BEST_EXAMPLE.compare(anomaly, smallest) < 0) smallest = anomaly;
         }
     }
 
@@ -52,9 +55,20 @@ public final class Ruling {
 
     void anomaly(Anomaly anomaly) {
         anomalyCount++;
-        Anomaly known = anomaly.impossible() == null ? anomaly.with(Culprits.of(anomaly, history)) : anomaly;
+        Anomaly known = withProbeKey(anomaly.impossible() == null ? anomaly.with(Culprits.of(anomaly, history)) : anomaly);
         alike.computeIfAbsent(Culprits.fingerprint(check, known, history), absent -> new Alike()).add(known);
-        if (anomalies.size() < ANOMALIES_MAX) anomalies.add(known);
+        int at = anomalies.size();
+        while (at > 0 && !known.onProbeKey() && anomalies.get(at - 1).onProbeKey()) at--;
+        anomalies.add(at, known);
+        if (anomalies.size() > ANOMALIES_MAX) anomalies.remove(ANOMALIES_MAX);
+    }
+
+    /** An anomaly about revisions names no key, although the response that shows it may be to a probe. */
+    private Anomaly withProbeKey(Anomaly anomaly) {
+        Impossible impossible = anomaly.impossible();
+        if (anomaly.key() != null || impossible == null) return anomaly;
+        Action action = history.operation(impossible.operation()).map(Operation::action).orElse(null);
+        return action instanceof Action.OfKey one && one.key().startsWith(Anomaly.PROBE_PREFIX) ? anomaly.about(one.key()) : anomaly;
     }
 
     /** @param operations the indices of their invocations, in any order */

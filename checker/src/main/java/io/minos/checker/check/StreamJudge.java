@@ -5,17 +5,20 @@ import io.minos.checker.check.Timeline.Place;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.Operation;
+import io.minos.checker.history.WatchStream;
 import io.minos.checker.history.WatchStream.Response;
 import io.minos.checker.history.WatchStream.WatchEvent;
-import io.minos.checker.history.WatchStream;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Impossible;
 import io.minos.checker.verdict.Shapes;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** One watch stream against the promises. */
@@ -23,7 +26,10 @@ final class StreamJudge {
     private final WatchStream stream;
     private final Action.Watch watch;
     private final Timeline timeline;
+    private final CompactionRequests compactions;
     private final Ruling ruling;
+    /** The last event of each key on this stream. */
+    private final Map<String, WatchEvent> lastEvents = new HashMap<>();
 
     /** The numbers of the known events that were told. */
     private final BitSet delivered = new BitSet();
@@ -33,8 +39,10 @@ final class StreamJudge {
     private long lastRevision;
     private long lastRevisionResponse = -1;
     private long bookmark;
+    private long prevsExcused;
 
-    StreamJudge(WatchStream stream, Timeline timeline, Ruling ruling) {
+    StreamJudge(WatchStream stream, Timeline timeline, CompactionRequests compactions, Ruling ruling) {
+        this.compactions = compactions;
         this.stream = stream;
         this.watch = stream.watch();
         this.timeline = timeline;
@@ -74,6 +82,7 @@ final class StreamJudge {
         explained(response, event, place);
         if (watch.prevKv()) prev(response, event, place.before());
         if (!event.delete()) created(response, event, place.before() == null ? null : place.before().known());
+        follows(response, event, lastEvents.put(key, event), place);
         if (firstDelivered == 0) firstDelivered = revision;
         if (revision >= lastRevision) {
             lastRevision = revision;
@@ -106,10 +115,12 @@ final class StreamJudge {
         Known before = place == null ? null : place.known();
         String key = event.kv().key();
         Kv prev = event.prev();
-        boolean mayBeCompacted = timeline.mayBeCompacted(event.revision() - 1);
         if (prev == null) {
-            boolean wasThere = before != null && !before.delete() && (event.delete() || event.kv().create() != event.revision());
-            if ((wasThere || event.delete()) && !mayBeCompacted) prevAnomaly("came without the value before it", response, event, before);
+            long create = event.kv().create();
+            boolean wasThere = event.delete() || (create == 0 ? before != null && !before.delete() : create != event.revision());
+            // etcd reads the previous value when it sends the event, so only a compaction before that can have removed it.
+            if (wasThere && (compactions.areUnrecorded() || compactions.removed(event.revision() - 1, response.index()))) prevsExcused++;
+            else if (wasThere) prevAnomaly("came without the value before it", response, event, before);
             return;
         }
         if (!prev.key().equals(key) || prev.mod() >= event.revision()) prevAnomaly("came with the value before it " + prev, response, event, before);
@@ -143,7 +154,31 @@ final class StreamJudge {
         if (wrong != null) anomaly("create-flag", "The event " + event + " " + wrong + ".", kv.key(), response, before == null ? List.of() : List.of(before));
     }
 
+    /**
+     * Versions reveal a change that the stream left out, even one that nothing else proves. A change that others prove is
+     * reported by {@link #missing()}.
+     */
+    private void follows(Response response, WatchEvent event, @Nullable WatchEvent last, Place place) {
+        if (last == null || place.before() == null || place.before().revision() != last.revision()) return;
+        long version = event.kv().version();
+        boolean skips = event.delete() ? last.delete() : version > 0 && (last.delete() || last.kv().version() > 0) && version != last.kv().version() + 1;
+        if (!skips) return;
+        String summary = "After " + last + " came " + event + (event.delete() ? "" : " with version " + version) + ": a change in between was never delivered.";
+        // A deletion that was left out, and a compaction since: this is how a known bug of etcd shows.
+        boolean below = last.revision() < timeline.compactRevisionMax();
+        boolean deletion = version == 1 && LongStream.range(last.revision() + 1, Math.min(event.revision(), timeline.compactRevisionMax() + 1)).anyMatch(timeline::compactedAt);
+        anomaly(below ? "compacted" : "reliable", deletion ? Shapes.DELETION_AT_COMPACTION : below ? Shapes.GAP_BELOW_COMPACTION : null, summary, event.kv().key(), response, List.of());
+    }
+
+    /** Returns the number of events that lack their previous value because a compaction may have removed it. */
+    long prevsExcused() {
+        return prevsExcused;
+    }
+
     private void compacted(Response response) {
+        if (!compactions.mayBeAt(response.compactRevision(), response.index())) {
+            anomaly("compacted", "Cancelled for compaction at revision " + response.compactRevision() + ", which no request had asked for.", null, response, List.of());
+        }
         long next = Math.max(lastRevision + 1, first);
         if (next >= response.compactRevision()) anomaly("compacted", "Cancelled for compaction at revision " + response.compactRevision() + ", although the next to be told was " + next + ".", null, response, List.of());
     }

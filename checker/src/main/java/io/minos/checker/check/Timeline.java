@@ -6,8 +6,8 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Sorted;
-import io.minos.checker.history.WatchStream.WatchEvent;
 import io.minos.checker.history.WatchStream;
+import io.minos.checker.history.WatchStream.WatchEvent;
 import io.minos.checker.model.Footprint.Fact;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -108,14 +108,12 @@ final class Timeline {
     private final Set<String> leased = new HashSet<>();
     private final Set<Long> compactRevisions = new HashSet<>();
     private long compactRevisionMax;
-    private final boolean othersCompact;
 
     static Timeline of(History history) {
         return history.derived(Timeline.class, Timeline::new);
     }
 
     private Timeline(History history) {
-        othersCompact = RevisionMonotonic.isShared(history.run());
         for (Change change : Changes.of(history)) change(change);
         for (Operation operation : history.operations(Action.Compact.class)) compaction(operation);
         Map<String, List<Kv>> ranges = new HashMap<>();
@@ -261,11 +259,6 @@ final class Timeline {
     /** The greatest revision at which the store may have been compacted; 0: none. */
     long compactRevisionMax() {
         return compactRevisionMax;
-    }
-
-    /** Whether what was there at this revision may be gone. */
-    boolean mayBeCompacted(long revision) {
-        return othersCompact || compactRevisionMax >= revision;
     }
 
     /** Whether somebody compacted at exactly this revision, or may have. */

@@ -34,8 +34,11 @@ final class Told {
 
     /** Whether the answer's revision is the store's: a compaction's, an administrator's and that of a lease itself need not be. */
     static boolean tells(Operation operation) {
-        if (!operation.ok() || operation.revision() == 0) return false;
-        Action action = operation.action();
+        return operation.ok() && operation.revision() != 0 && isOfKeys(operation.action());
+    }
+
+    /** Returns whether the request reads or changes keys. */
+    static boolean isOfKeys(Action action) {
         return action instanceof Action.OfKey || action instanceof Action.Txn || action instanceof Action.Range || action instanceof Action.ReadAt || action instanceof LeaseAction.Put || action instanceof LockAction;
     }
 

@@ -47,10 +47,12 @@ public final class WatchCheck implements Check {
         long events = 0;
         long expected = 0;
         long progress = 0;
+        long excused = 0;
         for (WatchStream stream : history.watches()) {
-            StreamJudge judge = new StreamJudge(stream, timeline, ruling);
+            StreamJudge judge = new StreamJudge(stream, timeline, CompactionRequests.of(history), ruling);
             judge.received();
             expected += judge.missing();
+            excused += judge.prevsExcused();
             judge.late(healed, liveBoundNanos);
             events += stream.responses().stream().mapToLong(response -> response.events().size()).sum();
             progress += stream.responses().stream().filter(WatchStream.Response::progress).count();
@@ -60,7 +62,8 @@ public final class WatchCheck implements Check {
         ruling.fact("progressNotifications", progress);
         ruling.fact("eventsProvenAndExpected", expected);
         if (events == 0) ruling.doubt("no watcher was told of any change");
-        return ruling.result(Quantity.of(events, "event") + " on " + Quantity.of(history.watches().size(), "stream") + "; all " + expected + " that others prove were delivered");
+        return ruling.result(Quantity.of(events, "event") + " on " + Quantity.of(history.watches().size(), "stream") + "; all " + expected + " that others prove were delivered"
+                + (excused == 0 ? "" : "; " + excused + " without a previous value, which a compaction may have removed"));
     }
 
     private static void contradiction(Timeline.Contradiction contradiction, Ruling ruling) {

@@ -16,12 +16,15 @@ import io.minos.checker.verdict.Experiment.Abort;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Judgement.Counts;
 import io.minos.checker.verdict.Judgement.FaultRecord;
+import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -64,13 +67,25 @@ public final class Judge {
 
     /** The verdict is the gravest of the checks'; no check at all, a history without operations, or a run that was aborted, is UNKNOWN. */
     public Judgement judge(History history, List<Check> checks) {
-        return judge(history, checks, Map.of());
+        return judge(history, checks, Map.of(), List.of());
     }
 
-    /** @param logs each node's log, line by line, for the snapshots that came before an anomaly */
-    public Judgement judge(History history, List<Check> checks, Map<String, Supplier<Stream<String>>> logs) {
+    /**
+     * @param logs each node's log, line by line, for the snapshots that came before an anomaly
+     * @param notRun the checks that the caller left out although the history concerns them
+     */
+    public Judgement judge(History history, List<Check> checks, Map<String, Supplier<Stream<String>>> logs, List<SkippedCheck> notRun) {
         List<CompletableFuture<CheckResult>> running = checks.stream().map(check -> CompletableFuture.supplyAsync(() -> run(check, history), executor)).toList();
-        List<CheckResult> results = Preludes.addedTo(running.stream().map(CompletableFuture::join).toList(), history, logs);
+        List<CheckResult> counted = new ArrayList<>();
+        List<SkippedCheck> skipped = new ArrayList<>(notRun);
+        for (int i = 0; i < checks.size(); i++) {
+            CheckResult result = running.get(i).join();
+            Optional<String> skipReason = result.verdict() == Verdict.VALID ? checks.get(i).skipReason(history) : Optional.empty();
+            skipReason.ifPresentOrElse(why -> skipped.add(new SkippedCheck(result.check(), why)), () -> counted.add(result));
+        }
+        // Reports begin with the first violation, which is to be the cause and not what a probe saw of it afterwards.
+        counted.sort(Comparator.comparing(result -> !result.anomalies().isEmpty() && result.anomalies().get(0).onProbeKey()));
+        List<CheckResult> results = Preludes.addedTo(counted, history, logs);
         Verdict verdict = results.stream().map(CheckResult::verdict).reduce(Verdict.VALID, Verdict::and);
         boolean nothing = results.isEmpty() || history.operations().isEmpty();
         if (nothing) verdict = verdict.and(Verdict.UNKNOWN);
@@ -84,7 +99,7 @@ public final class Judge {
             reason = verdict == Verdict.INVALID ? reason + " " + abort.sentence() : abort.sentence();
         }
         return new Judgement(Judgement.FORMAT_VERSION, verdict, reason, run(history), results, reckoning.faults(), reckoning.availability(), counts, Performances.of(history),
-                experiments.of(verdict, reason, results));
+                experiments.of(verdict, reason, results), skipped);
     }
 
     /** A check that crashes has judged nothing; whatever the others found stands. */
@@ -110,7 +125,7 @@ public final class Judge {
     }
 
     private static String reason(Verdict verdict, List<CheckResult> results, Counts counts, List<FaultRecord> faults) {
-        if (counts.operations() == 0) return "The history has no operations.";
+        if (counts.operations() == 0 && verdict != Verdict.INVALID) return "The history has no operations.";
         if (results.isEmpty()) return "Nothing was checked.";
         List<CheckResult> deciding = results.stream().filter(result -> result.verdict() == verdict).toList();
         if (verdict == Verdict.VALID) {

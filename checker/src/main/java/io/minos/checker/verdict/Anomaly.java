@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Anomaly(String kind, String summary, @Nullable String key, List<Long> operations, List<String> steps, @Nullable Impasse impasse, List<Call> calls,
         @Nullable String shape, @Nullable KnownBug looksLike, @Nullable Impossible impossible, List<Precedence> cycle, @Nullable Prelude prelude) {
+    /** The prefix of the keys with which Minos itself probes a cluster. No workload uses it. */
+    public static final String PROBE_PREFIX = "p/";
+
     public Anomaly {
         summary = Brief.of(summary);
         operations = Parts.list(operations);
@@ -47,6 +50,16 @@ public record Anomaly(String kind, String summary, @Nullable String key, List<Lo
 
     /** The same, with its operations as they are to be drawn. */
     public Anomaly with(List<Call> calls) {
+        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude);
+    }
+
+    /** Returns whether a probe of Minos shows it. That is usually a consequence of something that happened to the load's keys. */
+    public boolean onProbeKey() {
+        return key != null && key.startsWith(PROBE_PREFIX);
+    }
+
+    /** Returns the same anomaly with this key. */
+    public Anomaly about(String key) {
         return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude);
     }
 

@@ -18,10 +18,11 @@ import org.jspecify.annotations.Nullable;
  * @param performance of the store, by kind of operation, most frequent first
  * @param availability windows without success, recovery times, leader changes, and how the times were distributed
  * @param experiment what the run was to show, and what it took
+ * @param skipped the checks that could not look; they are not among {@code checks}
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Judgement(int formatVersion, Verdict verdict, String reason, Map<String, Object> run, List<CheckResult> checks, List<FaultRecord> faults, Availability availability, Counts counts,
-        List<Performance> performance, Experiment experiment) {
+        List<Performance> performance, Experiment experiment, List<SkippedCheck> skipped) {
     public static final int FORMAT_VERSION = 1;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -32,6 +33,12 @@ public record Judgement(int formatVersion, Verdict verdict, String reason, Map<S
         faults = Parts.list(faults);
         performance = Parts.list(performance);
         experiment = Parts.experiment(experiment);
+        skipped = Parts.list(skipped);
+    }
+
+    public Judgement(int formatVersion, Verdict verdict, String reason, Map<String, Object> run, List<CheckResult> checks, List<FaultRecord> faults, Availability availability, Counts counts,
+            List<Performance> performance, Experiment experiment) {
+        this(formatVersion, verdict, reason, run, checks, faults, availability, counts, performance, experiment, List.of());
     }
 
     public Judgement(int formatVersion, Verdict verdict, String reason, Map<String, Object> run, List<CheckResult> checks, List<FaultRecord> faults, Availability availability, Counts counts) {

@@ -157,18 +157,23 @@ class ChecksTest {
             contradiction;  w1 watch x from 1 | 0 w x 1 @2 | 0? w x 2 | w1 > x=2~2 | w1.
             valid;          w1 watch x from 1 | 0 w x 1 @2 | w1 > x=1~2 | w1 progress @2 | w1 progress @2 | w1.
             valid;          w1 watch x from 1 | 0 w x 1 @2 | w1 > x=1~2 | w1 compacted 0 | w1?
-            valid;          w1 watch x from 1 prev | 0 w x 1 @2 | 0 w x 2 @3 | 0 compact 2 | w1 > x=1~2.2.1 x=2~3.2.2 | w1.
+            valid;          w1 watch x from 1 prev | 0 w x 1 @2 | 0 w x 2 @3 | 0 compact 3 | w1 > x=1~2.2.1 x=2~3.2.2 | w1.
+            valid;          w1 watch x from 1 prev | 0 w x 1 @2 | 0 w x 2 @3 | 1? compact 3 | w1 > x=1~2.2.1 x=2~3.2.2 | w1.
+            prev-value;     w1 watch x from 1 prev | 0 w x 1 @2 | 0 w x 2 @3 | 1! compact 3 | w1 > x=1~2.2.1 x=2~3.2.2 | w1.
+            prev-value;     w1 watch x from 1 prev | 0 w x 1 @2 | 0 w x 2 @3 | 0 compact 2 | w1 > x=1~2.2.1 x=2~3.2.2 | w1.
+            prev-value;     w1 watch x from 1 prev | 0 w x 1 @2 | 0 w x 2 @3 | w1 > x=1~2.2.1 x=2~3.2.2 | 0 compact 3 | w1.
+            compacted;      0 w x 1 @2 | 0 w x 2 @3 | 0 w x 3 @4 | 0 compact 3 | w1 watch x from 1 | w1 compacted 4 | w1?
             prev-value;     w1 watch x from 1 prev | 0 w x 1 @2 | 0 w x 2 @3 | w1 > x=1~2 x=2~3<2~3 | w1.
             prev-value;     w1 watch x from 1 prev | 0 w x 1 @2 | 0 w x 9 @3 | 0 w x 3 @4 | w1 > x=1~2 x=9~3<1~2 x=3~4<1~3 | w1.
             prev-value;     w1 watch x from 1 prev | 0 w x 1 @2 | 0? w x 5 | 1 w x 3 @4 | w1 > x=1~2.2.1 x=3~4.2.3<7~3.2.2 | w1.
-            valid;          w1 watch x from 1 prev | 0 w x 1 @2 | 0? w x 5 | 1 w x 3 @4 | w1 > x=1~2.2.1 x=3~4.2.3<5~3.2.2 | w1.
+            reliable;       w1 watch x from 1 prev | 0 w x 1 @2 | 0? w x 5 | 1 w x 3 @4 | w1 > x=1~2.2.1 x=3~4.2.3<5~3.2.2 | w1.
             valid;          w1 watch x from 1 prev | 0 w x 1 @2 | 0 w x 2 @3 | w1 > x=1~2.2.1 x=2~3.2.2<1~2.2.1 | w1.
             create-flag;    w1 watch x from 1 prev | 0 w x 1 @2 | 0 w x 2 @3 | w1 > x=1~2.2.1 x=2~3.2.3<1~2.2.1 | w1.
             create-flag;    w1 watch x from 1 | 0 w x 1 @2 | 0 del x 1 @3 | 0 w x 2 @4 | w1 > x=1~2.2.1 -x~3 x=2~4.3.2 | w1.
             create-flag;    w1 watch x from 1 | 0 w x 1 @3 | 0 w x 2 @4 | w1 > x=1~3.3.1 x=2~4.2.2 | w1.
             create-flag;    w1 watch x from 1 prev | 0 w x 1 @2 | 0 w x 2 @4 | w1 > x=1~2 x=2~4.4.1<1~2 | w1.
             create-flag;    w1 watch x from 1 | 0 w x 1 @2 | 0 w x 2 @3 | w1 > x=1~2.2.1 x=2~3.3.1 | w1.
-            valid;          w1 watch x from 1 | 0 w x 1 @2 | 0? del x | 1 w x 2 @4 | w1 > x=1~2.2.1 x=2~4.4.1 | w1.
+            reliable;       w1 watch x from 1 | 0 w x 1 @2 | 0? del x | 1 w x 2 @4 | w1 > x=1~2.2.1 x=2~4.4.1 | w1.
             compacted;      0 w x 1 @2 | 0 w x 2 @3 | 0 w x 3 @4 | 0 compact 4 | w1 watch x from 2 | w1 > x=1~2 x=2~3 | w1 compacted 4 | w1?
             compacted;      w2 watch x from 1 | 0 w x 1 @2 | w2 > x=1~2 | 0 compact 3 | w1 watch x from 3 | w1 compacted 3 | w1?
             reliable;       w1 watch x from 1 | 0 w x 1 @2 | 0 w x 2 @3 | 0 w x 3 @4 | 0 compact 3 | w1 > x=1~2 | w1 > x=3~4 | w1.
@@ -417,7 +422,7 @@ class ChecksTest {
 
     @Test
     void every_check_has_a_name_of_its_own_and_is_found_by_it() {
-        assertThat(Checks.names()).doesNotHaveDuplicates().hasSize(22);
+        assertThat(Checks.names()).doesNotHaveDuplicates().hasSize(25);
         assertThat(Checks.named(List.of("watch", "set"), Map.of())).extracting(Check::name).containsExactly("set", "watch");
         org.assertj.core.api.Assertions.assertThatThrownBy(() -> Checks.named(List.of("sett"), Map.of())).hasMessageContaining("sett").hasMessageContaining("linearizable-register");
     }
@@ -425,11 +430,11 @@ class ChecksTest {
     @Test
     void checks_that_the_history_gives_nothing_to_judge_are_left_out() {
         assertThat(Checks.concerning(Notation.history("0 w x 1 | 0 r x 1"), Map.of())).extracting(Check::name)
-                .containsExactly("linearizable-register", "evidence");
+                .containsExactly("linearizable-register", "responses", "evidence");
         assertThat(Checks.concerning(Notation.history("0 w x 1 @2 | 0 r x 1~2 @2"), Map.of())).extracting(Check::name)
-                .containsExactly("linearizable-register", "revision", "evidence");
+                .containsExactly("linearizable-register", "revision", "versions", "responses", "evidence");
         assertThat(Checks.concerning(Notation.history("nodes n1 | 0 w x 1 | 0 r x 1"), Map.of())).extracting(Check::name)
-                .containsExactly("linearizable-register", "durability", "convergence", "revision", "evidence");
+                .containsExactly("linearizable-register", "durability", "convergence", "revision", "responses", "recovery", "evidence");
     }
 
     @Test

@@ -31,7 +31,12 @@ record WeighedRun(RecordedRun run, Verdict verdict) {
 
     /** Those that came to a verdict. */
     List<String> checks() {
-        return run.judgement().checks().stream().filter(check -> !isUnknown(check)).map(CheckResult::check).toList();
+        return run.judgement().checks().stream().filter(check -> !isUnknown(check) && !sawNoLog(check)).map(CheckResult::check).toList();
+    }
+
+    /** Results written before checks could be skipped call this one VALID although it read no Raft log. */
+    private static boolean sawNoLog(CheckResult check) {
+        return check.check().equals("raft-log") && check.verdict() == Verdict.VALID && check.facts().get("logs") instanceof Number logs && logs.longValue() == 0;
     }
 
     /** With the reason why it is undecided. */

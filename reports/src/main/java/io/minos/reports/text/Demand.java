@@ -52,6 +52,12 @@ public final class Demand {
             Map.entry("served-below", "A read below a compaction must be refused."),
             Map.entry("inexact", "A read of an old revision must show the key as it was then."),
             Map.entry("diverged", "All members must hold the same data at the same revision."),
+            Map.entry("behind", "Once every fault is healed, all members must reach the same revision."),
+            Map.entry("no-writes", "Once every fault is healed, the cluster must take writes again."),
+            Map.entry("node-down", "Once every fault is healed, every node must answer again."),
+            Map.entry("term-fell", "The term that a member reports must never fall."),
+            Map.entry("unwritten", "A response must show only values that were written."),
+            Map.entry("other-request", "A response must answer the request that was sent."),
             Map.entry("two-leaders", "A term must have one leader at most."));
 
     private Demand() {}

@@ -40,6 +40,7 @@ final class Conclusion {
             out.printf(Locale.ROOT, "  %-8s %-22s %s%n", check.verdict(), check.check(), PlainText.line(check.verdict() == Verdict.VALID ? check.reason() : said.once(check.reason(), check.check())));
             check.anomalies().stream().limit(1).forEach(anomaly -> print(out, anomaly, check, said));
         }
+        judgement.skipped().forEach(check -> out.printf(Locale.ROOT, "  %-8s %-22s %s%n", "skipped", check.check(), PlainText.line(check.reason())));
         FaultGroups groups = FaultGroups.of(judgement.faults());
         if (groups.worthwhile()) {
             groups.groups().forEach(group -> out.printf(Locale.ROOT, "  %-8s %-22s %,d injected, %,d with evidence%n",

@@ -2,6 +2,7 @@ package io.minos.scenarios.cluster;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.check.RevisionMonotonic;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
@@ -182,6 +183,9 @@ public final class ClusterUnderTest implements SystemUnderTest, ClusterControl {
         facts.put("target", plan.program().name());
         facts.put("targetVersion", plan.program().version());
         plan.program().file().flatMap(Sha256::of).ifPresent(digest -> facts.put("targetSha256", digest));
+        if (plan.program().hasSparseRevisions()) {
+            facts.put(RevisionMonotonic.SPARSE, "true");
+        }
         facts.putAll(site.facts());
         Map<String, String> imposed = plan.program().imposedSettings(site.places().get(0), plan.cluster().flags());
         if (!imposed.isEmpty()) {

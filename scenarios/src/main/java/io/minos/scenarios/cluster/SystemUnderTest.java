@@ -1,6 +1,8 @@
 package io.minos.scenarios.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.history.Recorder;
+import io.minos.checker.verdict.Anomaly;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
 import io.minos.nemesis.fault.ClusterState;
@@ -12,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import io.minos.checker.history.Recorder;
 
 /** A store that a run can judge. */
 public interface SystemUnderTest extends Closeable {
@@ -20,7 +21,7 @@ public interface SystemUnderTest extends Closeable {
     record Leadership(String node, long term) {}
 
     /** Of the keys that the harness itself changes; no workload's begins so. */
-    String OWN_PREFIX = "p/";
+    String OWN_PREFIX = Anomaly.PROBE_PREFIX;
 
     List<String> nodes();
 

@@ -1,7 +1,10 @@
 package io.minos.scenarios.runner;
 
+import io.minos.checker.check.RecoveryCheck;
+import io.minos.checker.check.RevisionMonotonic;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
+import io.minos.checker.history.Kv;
 import io.minos.checker.history.Recorder;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
@@ -17,6 +20,8 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +31,6 @@ import java.util.stream.Stream;
 
 /** After the heal: waits until every node serves again, then reads everything from every node. Each attempt is recorded. */
 final class FinalPhase {
-    private static final Duration RECOVERED_WITHIN = Duration.ofSeconds(60);
     private static final Duration READ_WITHIN = Duration.ofSeconds(30);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
     /** Beyond what the check of convergence allows a member to be behind. */
@@ -39,13 +43,17 @@ final class FinalPhase {
     /** On top of their time to live; longer than the check allows them. */
     private static final Duration LEASES_END_WITHIN = Duration.ofSeconds(10);
     private static final long LOOK_MILLIS = 250;
+    private static final long REREAD_MILLIS = 1_000;
 
     private final Duration timeout;
     private final SystemUnderTest system;
+    private final boolean shared;
     private final Recorder recorder;
     private final ProcessIds ids;
     private final List<String> prefixes;
     private final Map<String, Long> lastRevisions = new HashMap<>();
+    /** The nodes that have not taken a write since the heal. Nothing waits for them a second time. */
+    private final Set<String> down = new LinkedHashSet<>();
     private int written;
 
     /**
@@ -55,30 +63,41 @@ final class FinalPhase {
     FinalPhase(Duration timeout, SystemUnderTest system, Recorder recorder, ProcessIds ids, Collection<String> prefixes) {
         this.timeout = timeout;
         this.system = system;
+        this.shared = system.facts().containsKey(RevisionMonotonic.SHARED);
         this.recorder = recorder;
         this.ids = ids;
         this.prefixes = Stream.concat(prefixes.stream(), Stream.of(SystemUnderTest.OWN_PREFIX)).toList();
     }
 
     /**
-     * Returns when a write through each node has succeeded, by the way clients go, and was looked at; or, without a complaint, when that took
-     * too long: what is missing then is for the checks to say.
+     * Writes and reads through each node, by the way clients go, until that has succeeded everywhere or has failed for longer
+     * than the check {@code recovery} allows.
+     *
+     * @return whether every node served
      */
-    void awaitRecovery() throws InterruptedException {
-        long deadline = System.nanoTime() + RECOVERED_WITHIN.toNanos();
-        for (String node : system.nodes()) {
-            boolean served = false;
-            while (!served && System.nanoTime() < deadline) {
-                helpOut();
-                var write = new Operation.Write(SystemUnderTest.OWN_PREFIX + node, "recovered-" + written++);
-                served = attempt(node, system::connect, timeout, write).isPresent();
-                if (served) {
-                    attempt(node, system::connect, timeout, new Operation.Read(write.key()));
-                } else {
-                    Thread.sleep(REST_MILLIS);
-                }
-            }
+    boolean awaitRecovery() throws InterruptedException {
+        down.addAll(system.nodes());
+        probe();
+        long deadline = System.nanoTime() + RecoveryCheck.BOUND.toNanos();
+        boolean last = false;
+        while (!down.isEmpty() && !last) {
+            Thread.sleep(REST_MILLIS);
+            last = System.nanoTime() > deadline;
+            probe();
         }
+        return down.isEmpty();
+    }
+
+    private void probe() {
+        helpOut();
+        down.removeIf(node -> {
+            var write = new Operation.Write(SystemUnderTest.OWN_PREFIX + node, "recovered-" + written++);
+            boolean served = attempt(node, system::connect, timeout, write).isPresent();
+            if (served) {
+                attempt(node, system::connect, timeout, new Operation.Read(write.key()));
+            }
+            return served;
+        });
     }
 
     private void helpOut() {
@@ -107,22 +126,51 @@ final class FinalPhase {
         }
     }
 
+    /** Reads everything from every node, and then again where the nodes' own states differ, until they agree or it is too late. */
     void read() throws InterruptedException {
         long deadline = System.nanoTime() + READ_WITHIN.toNanos();
+        Set<String> silent = new HashSet<>();
+        Map<String, Map<String, Answer>> states = new LinkedHashMap<>();
         for (FinalReads.FinalRead read : FinalReads.of(system.nodes(), prefixes)) {
-            readUntil(deadline, read.node(), read.operation());
+            String kind = read.node() + (read.operation().serializable() ? " serializable" : "");
+            Optional<Answer> answer = silent.contains(kind) ? Optional.empty() : readUntil(deadline, read.node(), read.operation());
+            if (answer.isEmpty() && down.contains(read.node())) {
+                silent.add(kind);
+            } else if (answer.isPresent() && read.operation().serializable()) {
+                states.computeIfAbsent(read.operation().prefix(), absent -> new LinkedHashMap<>()).put(read.node(), answer.get());
+            }
+        }
+        long alikeDeadline = System.nanoTime() + ALIKE_WITHIN.toNanos();
+        states.values().removeIf(this::agree);
+        for (boolean last = false; !states.isEmpty() && !last; states.values().removeIf(this::agree)) {
+            Thread.sleep(REREAD_MILLIS);
+            last = System.nanoTime() > alikeDeadline;
+            states.forEach((prefix, byNode) -> byNode.replaceAll((node, before) -> readOnce(node, new Operation.FinalRead(prefix, true)).orElse(before)));
         }
     }
 
-    private void readUntil(long deadline, String node, Operation.FinalRead read) throws InterruptedException {
-        do {
-            Optional<Answer> answer = attempt(node, system::connectDirectly, READ_TIMEOUT, read);
-            if (answer.isPresent()) {
-                remember(read.prefix(), answer.get().told());
-                return;
-            }
+    /** The revision of a cluster that others write to never comes to rest. */
+    private boolean agree(Map<String, Answer> byNode) {
+        return byNode.values().stream().map(answer -> List.of(new HashSet<>(kvs(answer.told())), shared ? 0L : answer.facts().revision())).distinct().count() <= 1;
+    }
+
+    private Optional<Answer> readUntil(long deadline, String node, Operation.FinalRead read) throws InterruptedException {
+        Optional<Answer> answer = readOnce(node, read);
+        while (answer.isEmpty() && !down.contains(node) && System.nanoTime() < deadline) {
             Thread.sleep(REST_MILLIS);
-        } while (System.nanoTime() < deadline);
+            answer = readOnce(node, read);
+        }
+        return answer;
+    }
+
+    private Optional<Answer> readOnce(String node, Operation.FinalRead read) {
+        Optional<Answer> answer = attempt(node, system::connectDirectly, READ_TIMEOUT, read);
+        answer.ifPresent(given -> kvs(given.told()).forEach(kv -> lastRevisions.merge(read.prefix(), kv.mod(), Math::max)));
+        return answer;
+    }
+
+    private static List<Kv> kvs(Action response) {
+        return response instanceof Action.Range range && range.kvs() != null ? range.kvs() : List.of();
     }
 
     private Optional<Answer> attempt(String node, BiFunction<String, Duration, Store> connection, Duration timeout, Operation operation) {
@@ -179,12 +227,6 @@ final class FinalPhase {
 
     private Optional<Answer> addLearner(String node) {
         return attempt(node, system::connectDirectly, READ_TIMEOUT, new Administration.MemberAdd(NOBODYS_URL, true));
-    }
-
-    private void remember(String prefix, Action told) {
-        if (told instanceof Action.Range range && range.kvs() != null) {
-            range.kvs().forEach(kv -> lastRevisions.merge(prefix, kv.mod(), Math::max));
-        }
     }
 
     /** The greatest revision at which a key that is still there was written. */

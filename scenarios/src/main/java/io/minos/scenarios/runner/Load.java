@@ -2,6 +2,9 @@ package io.minos.scenarios.runner;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.history.Action;
+import io.minos.checker.history.LeaseAction;
+import io.minos.checker.history.LockAction;
 import io.minos.checker.history.Recorder;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
@@ -29,6 +32,8 @@ final class Load implements AutoCloseable {
     private static final Duration OUTSTANDING_WITHIN = Duration.ofSeconds(60);
     /** How much longer than planned a load may be at most, if it is not twice as long. */
     private static final Duration OVERTIME = Duration.ofMinutes(5);
+    private static final Duration RESUMED_MIN = Duration.ofSeconds(1);
+    private static final Duration RESUMED_MAX = Duration.ofSeconds(30);
 
     private final Scenario scenario;
     private final Progress progress;
@@ -40,6 +45,7 @@ final class Load implements AutoCloseable {
     private final DriverGauge gauge;
     private final long startNanos;
     private long worked;
+    private boolean wrote;
     private @Nullable Throwable failure;
 
     Load(Scenario scenario, SystemUnderTest system, Recorder recorder, ProcessIds ids, RandomGenerator random, Progress progress) {
@@ -83,6 +89,17 @@ final class Load implements AutoCloseable {
         finish();
     }
 
+    /**
+     * Continues the load after everything is healed, to see that the workloads succeed again. Returns after a second, or later
+     * if no write has succeeded by then, when every operation has ended.
+     */
+    void resume() throws InterruptedException {
+        long start = System.nanoTime();
+        wrote = false;
+        workUntil(start + RESUMED_MAX.toNanos(), () -> wrote && System.nanoTime() - start >= RESUMED_MIN.toNanos());
+        finish();
+    }
+
     private void workUntil(long end, BooleanSupplier isOver) throws InterruptedException {
         for (long now = System.nanoTime(); now - end < 0 && failure == null && !isOver.getAsBoolean(); now = System.nanoTime()) {
             Optional<LoadPlan.Order<ClientProcess>> order = plan.next(now);
@@ -112,10 +129,16 @@ final class Load implements AutoCloseable {
             return;
         }
         progress.completed(outcome);
+        wrote |= outcome.success().map(Answer::told).filter(Load::isWrite).isPresent();
         if (working.contains(completion.by())) {
             gauge.ended(completion.nanos(), outcome);
         }
         plan.ended(completion.by(), completion.operation(), outcome, System.nanoTime());
+    }
+
+    private static boolean isWrite(Action response) {
+        return response instanceof Action.Write || response instanceof LeaseAction.Put || response instanceof LockAction.Try attempt && attempt.entered()
+                || response instanceof Action.Txn txn && txn.writes();
     }
 
     private void finish() throws InterruptedException {

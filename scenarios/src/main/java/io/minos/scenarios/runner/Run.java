@@ -2,10 +2,7 @@ package io.minos.scenarios.runner;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.minos.checker.check.Check;
-import io.minos.checker.check.Checks;
 import io.minos.checker.check.Compactions;
-import io.minos.checker.check.FaultsEffective;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.HarnessFailure;
@@ -31,11 +28,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -50,11 +45,6 @@ import java.util.stream.Stream;
  * event of the history, which is written as things happen.
  */
 public final class Run {
-    private static final String CHECKS = "checks";
-    private static final String NOT_JUDGED = "notJudged";
-    private static final String PLANNED_FAULTS = "plannedFaults";
-    private static final String FAULTS_CHECK = new FaultsEffective().name();
-
     /** In this process. The first run of a JVM measures a slower client. */
     private static final AtomicBoolean DRIVEN = new AtomicBoolean();
 
@@ -84,24 +74,31 @@ public final class Run {
     /**
      * Runs, judges, and writes the reports.
      *
-     * @throws IOException the system did not start, or a file could not be written
+     * @throws IOException the system did not start and no node panicked, or a file could not be written
      * @throws RuntimeException the harness failed; the history up to then is in the run directory
      */
     public Judgement perform() throws IOException, InterruptedException {
         Files.createDirectories(options.directory());
         Path history = options.directory().resolve(Reports.HISTORY);
         ObjectNode facts = facts();
+        Optional<IOException> notStarted;
         try (HistoryWriter recorder = HistoryWriter.create(history, facts)) {
             Optional<Vigil> vigil = options.failFast() ? Optional.of(new Vigil(recorder, facts)) : Optional.empty();
             try {
-                phases(recorder, vigil);
+                notStarted = start(recorder);
+                if (notStarted.isEmpty()) {
+                    phases(recorder, vigil);
+                }
             } finally {
                 vigil.ifPresent(Vigil::close);
                 system.stop();
             }
-            for (ObjectNode log : system.raftLogs()) {
+            for (ObjectNode log : notStarted.isEmpty() ? system.raftLogs() : List.<ObjectNode>of()) {
                 recorder.record(Event.RUNNER, null, Event.Type.INFO, F.RAFT_LOG, log, null, null);
             }
+        }
+        if (notStarted.isPresent() && judge(options.directory(), history, system.logs(), new Judge(Runnable::run, options.timePerCheck())).verdict() != Verdict.INVALID) {
+            throw notStarted.get();
         }
         progress.phase("judging");
         Judgement judgement = judge(options.directory(), system.logs(), options.timePerCheck());
@@ -133,29 +130,12 @@ public final class Run {
             throw new HarnessFailure(directory + " has a history that others recorded: judge it again with " + run.path("command").asText());
         });
         History history = HistoryReader.read(file);
-        return judge.judge(history, checks(history, logs, SeenLogs.missing(directory, history, logs)), logs);
+        return RunChecks.judge(judge, history, logs, SeenLogs.missing(directory, history, logs));
     }
 
-    /**
-     * Those the scenario names, else those that the history gives something to judge. Faults that were planned are judged in
-     * any case: a nemesis that did nothing must not pass.
-     */
-    private static List<Check> checks(History history, Map<String, Supplier<Stream<String>>> logs, List<String> missingLogs) {
-        Set<String> names = new LinkedHashSet<>();
-        history.run().path(CHECKS).forEach(name -> names.add(name.asText()));
-        if (names.isEmpty()) {
-            Checks.concerning(history, logs).forEach(check -> names.add(check.name()));
-            history.run().path(NOT_JUDGED).forEach(check -> names.remove(check.asText()));
-            if (!missingLogs.isEmpty()) {
-                names.add(SeenLogs.NAME);
-            }
-        }
-        if (!history.run().path(PLANNED_FAULTS).isEmpty()) {
-            names.add(FAULTS_CHECK);
-        }
-        return Checks.named(List.copyOf(names), logs).stream()
-                .map(check -> missingLogs.isEmpty() || !check.name().equals(SeenLogs.NAME) ? check : new SeenLogs(check, missingLogs))
-                .toList();
+    /** Judges a history in memory as a run's, without the nodes' logs. */
+    public static Judgement judge(History history, Judge judge) {
+        return RunChecks.judge(judge, history, Map.of(), List.of());
     }
 
     private ObjectNode facts() {
@@ -168,7 +148,7 @@ public final class Run {
         facts.put("version", Version.MINOS);
         facts.put("java", Runtime.version().toString());
         fitted.leftOut().forEach(kind -> facts.withArray("workloadsLeftOut").add(kind));
-        system.notJudged().forEach(check -> facts.withArray(NOT_JUDGED).add(check));
+        system.notJudged().forEach(check -> facts.withArray(RunChecks.NOT_JUDGED).add(check));
         facts.put("rate", scenario.rate());
         facts.put("concurrency", scenario.concurrency());
         facts.put("driver", DRIVEN.getAndSet(true) ? "warm" : "cold");
@@ -178,14 +158,23 @@ public final class Run {
             facts.put(Compactions.COMPACTS_ITSELF, true);
         }
         Upgrades.versions(scenario).forEach(version -> facts.withArray("upgradedTo").add(version));
-        scenario.checks().forEach(facts.putArray(CHECKS)::add);
-        scenario.faults().forEach(fault -> facts.withArray(PLANNED_FAULTS).add(fault.kind().text()));
+        scenario.checks().forEach(facts.putArray(RunChecks.CHECKS)::add);
+        scenario.faults().forEach(fault -> facts.withArray(RunChecks.PLANNED_FAULTS).add(fault.kind().text()));
         return facts.put("started", Instant.now().toString()); // last: the logs' timestamps are matched with the history's clock by it
     }
 
-    private void phases(Recorder recorder, Optional<Vigil> vigil) throws IOException, InterruptedException {
+    /** Returns why the cluster did not start. If a node panicked, that is a verdict on the store and not a failure of Minos. */
+    private Optional<IOException> start(Recorder recorder) {
         phase(recorder, "setup");
-        system.start(recorder, ids);
+        try {
+            system.start(recorder, ids);
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(e);
+        }
+    }
+
+    private void phases(Recorder recorder, Optional<Vigil> vigil) throws IOException, InterruptedException {
         var finals = new FinalPhase(scenario.timeout(), system, recorder, ids, scenario.writtenPrefixes());
         try (var probe = new StatusProbe(system, recorder, progress);
                 var watchers = new Watchers(scenario.workloads(Workload.Watch.class).findFirst(), scenario.writtenPrefixes(), system, recorder, ids, random.split())) {
@@ -196,38 +185,52 @@ public final class Run {
             }
             var load = new Load(scenario, system, recorder, ids, random.split(), progress); // clients may take a while to connect, and faults count from then
             var schedule = new FaultSchedule(scenario.faults(), injected, new LoadedState(system, load::leaseEnds, System::nanoTime), scenario.duration(), progress);
-            try {
-                perform(load, recorder, vigil, schedule);
-            } finally {
-                phase(recorder, "heal");
-                schedule.end().forEach(new FaultJournal(recorder)::missed);
+            boolean recovered;
+            try (load) {
+                boolean whole;
+                try {
+                    whole = perform(load, recorder, vigil, schedule);
+                } finally {
+                    phase(recorder, "heal");
+                    schedule.end().forEach(new FaultJournal(recorder)::missed);
+                }
+                phase(recorder, "recovery");
+                recovered = finals.awaitRecovery();
+                if (whole && recovered && !scenario.faults().isEmpty()) {
+                    phase(recorder, "resumed");
+                    load.resume();
+                }
             }
-            phase(recorder, "recovery");
-            finals.awaitRecovery();
+            phase(recorder, "final");
             for (Workload.Operating workload : scenario.workloads(Workload.Operating.class).toList()) {
                 if (!workload.leases().isZero()) {
                     finals.awaitLeasesEnd(workload.prefix(), workload.leases());
                 }
             }
-            phase(recorder, "final");
             finals.read();
-            finals.changeMembers();
-            finals.list();
+            if (recovered) {
+                finals.changeMembers();
+                finals.list();
+            }
             watchers.awaitRevision(finals::lastRevision);
         }
         phase(recorder, "done");
     }
 
-    private void perform(Load load, Recorder recorder, Optional<Vigil> vigil, FaultSchedule schedule) throws InterruptedException {
+    /** Returns whether the load ran to its end, without an abort or a violation. */
+    private boolean perform(Load load, Recorder recorder, Optional<Vigil> vigil, FaultSchedule schedule) throws InterruptedException {
         var brake = new Brake(scenario.experiment().abort(), progress, recorder, schedule);
-        try (load) {
-            load.run(() -> brake.isPulled() || vigil.flatMap(Vigil::found).isPresent(), schedule::isThrough, () -> {
-                phase(recorder, "overtime");
-                progress.because("the load is longer than planned, so that every fault has its turn");
-            });
-            recorder.record(Event.RUNNER, null, Event.Type.INFO, F.RATE, load.rate(), null, null);
-        }
+        var stopped = new AtomicBoolean();
+        load.run(() -> {
+            stopped.compareAndSet(false, brake.isPulled() || vigil.flatMap(Vigil::found).isPresent());
+            return stopped.get();
+        }, schedule::isThrough, () -> {
+            phase(recorder, "overtime");
+            progress.because("the load is longer than planned, so that every fault has its turn");
+        });
+        recorder.record(Event.RUNNER, null, Event.Type.INFO, F.RATE, load.rate(), null, null);
         vigil.ifPresent(ended -> note(recorder, ended));
+        return !stopped.get();
     }
 
     private static void note(Recorder recorder, Vigil vigil) {

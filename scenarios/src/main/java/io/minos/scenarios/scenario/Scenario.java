@@ -2,6 +2,7 @@ package io.minos.scenarios.scenario;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.AvailabilityCheck;
+import io.minos.checker.check.EnoughEvidence;
 import io.minos.checker.check.LockCheck;
 import io.minos.checker.verdict.Measure;
 import io.minos.nemesis.fault.FaultKind;
@@ -157,6 +158,7 @@ public record Scenario(
         if (workloads.stream().anyMatch(workload -> workload instanceof Workload.Lock lock && lock.strict())) {
             run.put(LockCheck.STRICT, true);
         }
+        workloads(Workload.Writing.class).forEach(workload -> run.withObjectProperty(EnoughEvidence.WORKLOADS).put(workload.prefix(), workload.kind()));
         experiment.tell(run);
         limits.forEach((measure, limit) -> run.withObjectProperty(AvailabilityCheck.LIMITS).put(measure.text(), limit.toMillis()));
     }

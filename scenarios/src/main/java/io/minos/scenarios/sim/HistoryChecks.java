@@ -2,17 +2,20 @@ package io.minos.scenarios.sim;
 
 import io.minos.checker.check.AvailabilityCheck;
 import io.minos.checker.check.Check;
+import io.minos.checker.check.Checks;
 import io.minos.checker.check.Compactions;
 import io.minos.checker.check.Convergence;
 import io.minos.checker.check.Durability;
 import io.minos.checker.check.EnoughEvidence;
 import io.minos.checker.check.InnerPromises;
+import io.minos.checker.check.KeyVersions;
 import io.minos.checker.check.LeaseCheck;
 import io.minos.checker.check.LinearizableRegister;
 import io.minos.checker.check.LinearizableTxn;
 import io.minos.checker.check.LockCheck;
 import io.minos.checker.check.Members;
 import io.minos.checker.check.Quota;
+import io.minos.checker.check.Responses;
 import io.minos.checker.check.RevisionMonotonic;
 import io.minos.checker.check.SerializableReads;
 import io.minos.checker.check.SerializableTxn;
@@ -29,6 +32,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -44,7 +48,8 @@ final class HistoryChecks {
     /** Not whether each fault did something: that is judged over many simulations. */
     private static List<Check> checks(double driftMax) {
         return List.of(new LinearizableRegister(), new LinearizableTxn(), new SetCheck(), new WatchCheck(WHENEVER), new LeaseCheck(driftMax, WHENEVER), new LockCheck(driftMax), new Durability(),
-                new Convergence(WHENEVER), new RevisionMonotonic(), new SerializableReads(), new Sessions(), new Compactions(), new Quota(), new Members(), new AvailabilityCheck(), new EnoughEvidence());
+                new Convergence(WHENEVER), new RevisionMonotonic(), new SerializableReads(), new Sessions(), new Compactions(), new KeyVersions(), new Responses(), new Quota(),
+                new Members(), new AvailabilityCheck(), new EnoughEvidence());
     }
 
     /** Includes those that run only if a scenario names them. */
@@ -70,7 +75,8 @@ final class HistoryChecks {
         History history = History.of(events);
         List<String> doubts = new ArrayList<>();
         Optional<Violation> violation = Optional.empty();
-        for (Check check : names.isEmpty() ? checks(driftMax) : all(driftMax).filter(one -> names.contains(one.name())).toList()) {
+        Set<String> wanted = Checks.withImplied(names, history);
+        for (Check check : names.isEmpty() ? checks(driftMax) : all(driftMax).filter(one -> wanted.contains(one.name())).toList()) {
             if (!check.concerns(history)) {
                 if (!names.isEmpty()) {
                     doubts.add(check.name() + ": the scenario names this check, but its history has nothing for it");

@@ -115,6 +115,11 @@ public interface StoreProgram {
         return false;
     }
 
+    /** Returns whether the store's revisions leave gaps, so that a revision without a write is no violation. */
+    default boolean hasSparseRevisions() {
+        return false;
+    }
+
     /** Whether {@link StoreNodes#leader} can tell who leads. If it cannot, a fault for the leader or a follower hits any node. */
     default boolean tellsLeader() {
         return true;

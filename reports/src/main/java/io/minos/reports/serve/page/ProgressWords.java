@@ -16,6 +16,7 @@ final class ProgressWords {
             case "load" -> "under load, " + loaded(progress);
             case "heal" -> "the faults are healed";
             case "recovery" -> "the cluster recovers";
+            case "resumed" -> "under load again, after the heal";
             case "final" -> "final reads";
             case "done" -> "all is recorded, and Minos judges it";
             default -> progress.phase();

@@ -104,10 +104,16 @@ record ZooKeeperProgram(Installation installation) implements StoreProgram {
         return ANSWERED.contains(f);
     }
 
-    /** Sessions that begin and end have revisions too, which nobody can account for; and a stack trace in the log is told of every connection that breaks. */
+    /** Sessions that begin and end use up zxids too, and each new leader starts a new range of them. */
+    @Override
+    public boolean hasSparseRevisions() {
+        return true;
+    }
+
+    /** ZooKeeper logs a stack trace for every connection that breaks. */
     @Override
     public List<String> notJudged() {
-        return List.of("revision", "node-logs");
+        return List.of("node-logs");
     }
 
     @Override

@@ -1,0 +1,55 @@
+package io.minos.checker.check;
+
+import io.minos.checker.history.Action;
+import io.minos.checker.history.History;
+import io.minos.checker.history.Operation;
+import io.minos.checker.history.Sorted;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Says which revisions the store may have compacted by a given event of the history. */
+final class CompactionRequests {
+    /** The compactions that did not certainly fail, in the order of their invocations. */
+    private final List<Operation> requests;
+    private final long[] greatestSoFar;
+    private final Map<Long, Long> firstInvocations = new HashMap<>();
+    private final boolean unrecorded;
+
+    static CompactionRequests of(History history) {
+        return history.derived(CompactionRequests.class, CompactionRequests::new);
+    }
+
+    private CompactionRequests(History history) {
+        unrecorded = RevisionMonotonic.isShared(history.run()) || history.run().path(Compactions.COMPACTS_ITSELF).asBoolean();
+        requests = history.operations(Action.Compact.class).stream().filter(operation -> !operation.failed()).toList();
+        greatestSoFar = new long[requests.size() + 1];
+        // Another program need not record compactions. If it records none, a canceled watch proves one, at an unknown time.
+        if (requests.isEmpty() && !RunOrigin.of(history).recordsEveryField()) {
+            history.watches().stream().flatMap(stream -> stream.responses().stream()).forEach(response -> {
+                greatestSoFar[0] = Math.max(greatestSoFar[0], response.compactRevision());
+                firstInvocations.put(response.compactRevision(), -1L);
+            });
+        }
+        for (int i = 0; i < requests.size(); i++) {
+            long revision = ((Action.Compact) requests.get(i).action()).revision();
+            greatestSoFar[i + 1] = Math.max(greatestSoFar[i], revision);
+            firstInvocations.putIfAbsent(revision, requests.get(i).index());
+        }
+    }
+
+    /** Returns whether the store or its other users compact it without a request in the history. */
+    boolean areUnrecorded() {
+        return unrecorded;
+    }
+
+    /** Returns whether a compaction that was requested before the event removes the state at this revision. */
+    boolean removed(long revision, long index) {
+        return greatestSoFar[Sorted.firstNotBelow(index, requests, Operation::index)] > revision;
+    }
+
+    /** Returns whether the store may have been compacted at exactly this revision before the event. */
+    boolean mayBeAt(long revision, long index) {
+        return unrecorded || firstInvocations.getOrDefault(revision, Operation.NEVER) < index;
+    }
+}

@@ -1,0 +1,108 @@
+package io.minos.checker.check;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.checker.history.Action;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
+import io.minos.checker.history.History;
+import io.minos.checker.history.Operation;
+import io.minos.checker.linear.Budget;
+import io.minos.checker.verdict.CheckResult;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.StreamSupport;
+
+/**
+ * Checks that the cluster comes back: once every fault is healed it takes writes again, and every node answers again. Only an
+ * outage that lasts to the end of the history is a violation; limits on passing outages belong to {@link AvailabilityCheck}.
+ */
+public final class RecoveryCheck implements Check {
+    public static final String NAME = "recovery";
+    /** How long requests must have failed, with no fault in force, before the outage counts as permanent. */
+    public static final Duration BOUND = Duration.ofSeconds(60);
+    /** A full store is right to refuse writes, and {@link Quota} judges when it must stop. */
+    private static final String NO_SPACE = "no-space";
+
+    /** The requests that failed after the last success, the first and the last of them. */
+    private record Outage(Operation first, Operation last) {
+        long nanos() {
+            return last.invokedNanos() - first.invokedNanos();
+        }
+    }
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public boolean concerns(History history) {
+        return history.namesNodes() && RunOrigin.of(history) != RunOrigin.SIMULATION;
+    }
+
+    @Override
+    public CheckResult check(History history, Budget budget) {
+        Ruling ruling = new Ruling(NAME, "Within " + BOUND.toSeconds() + " s after the last fault is healed, the cluster takes writes "
+                + "and every node answers.", history);
+        long healed = WatchCheck.healedNanos(history);
+        Optional<String> unhealed = healed == Long.MAX_VALUE ? Optional.of("a fault was never healed") : failedHeal(history);
+        List<Operation> since = history.operations().stream().filter(operation -> operation.invokedNanos() >= healed && needsQuorum(operation)).toList();
+        String when = healed == 0 ? "although no fault was injected" : "after the last fault was healed";
+        Map<String, List<Operation>> subjects = new LinkedHashMap<>();
+        subjects.put("", since.stream().filter(operation -> !Changes.requested(operation).isEmpty()).toList());
+        for (JsonNode node : history.run().path("nodes")) {
+            String name = node.isObject() ? node.path("name").asText() : node.asText();
+            subjects.put(name, since.stream().filter(operation -> name.equals(operation.node())).toList());
+        }
+        subjects.forEach((node, requests) -> outage(requests).ifPresent(outage -> {
+            String what = (node.isEmpty() ? "The cluster took no write" : node + " answered no request") + " for "
+                    + outage.nanos() / 1_000_000_000 + " s " + when;
+            if (outage.nanos() >= BOUND.toNanos() && unhealed.isEmpty()) {
+                ruling.anomaly(node.isEmpty() ? "no-writes" : "node-down", what + ", and did not recover"
+                        + (outage.last().error() == null ? "." : " (last error: " + outage.last().error() + ")."), null, outage.first(), outage.last());
+            } else if (requests.stream().noneMatch(Operation::ok)) {
+                ruling.doubt(unhealed.orElse((node.isEmpty() ? "no write" : "no request to " + node) + " succeeded " + when
+                        + ", and the history ends too soon to call that permanent"));
+            }
+        }));
+        if (since.isEmpty()) ruling.doubt(unhealed.orElse("no request was sent " + when));
+        return ruling.result(healed == 0 ? "the cluster served until the end" : "the cluster served again " + when);
+    }
+
+    private static boolean needsQuorum(Operation operation) {
+        Action action = operation.action();
+        return Told.isOfKeys(action) && !action.serializable() && !NO_SPACE.equals(operation.error());
+    }
+
+    private static Optional<Outage> outage(List<Operation> requests) {
+        int first = requests.size();
+        while (first > 0 && !requests.get(first - 1).ok()) {
+            first--;
+        }
+        return first == requests.size() ? Optional.empty() : Optional.of(new Outage(requests.get(first), requests.get(requests.size() - 1)));
+    }
+
+    /** A heal that failed leaves the outage to Minos, unless it did start the node and the node then did not come up. */
+    private static Optional<String> failedHeal(History history) {
+        Map<String, Event> injections = new HashMap<>();
+        Map<String, Long> lastStarts = new HashMap<>();
+        for (Event note : history.notes()) {
+            JsonNode value = note.value();
+            if (value == null) continue;
+            String id = value.path("id").asText();
+            if (note.f().equals(F.FAULT_INJECT)) injections.put(id, note);
+            if (note.f().equals(F.NODE_STATE) && value.path("state").asText().equals("started")) lastStarts.put(value.path("node").asText(), note.index());
+            Event injection = injections.get(id);
+            if (!note.f().equals(F.FAULT_HEALED) || injection == null || !value.path("evidence").findValuesAsText("what").contains("heal-failed")) continue;
+            JsonNode targets = Objects.requireNonNull(injection.value()).path("target");
+            boolean started = StreamSupport.stream(targets.spliterator(), false).anyMatch(node -> lastStarts.getOrDefault(node.asText(), -1L) > injection.index());
+            if (!started) return Optional.of("fault " + id + " could not be healed");
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,259 @@
+package io.minos.checker.check;
+
+import io.minos.checker.history.Action;
+import io.minos.checker.history.History;
+import io.minos.checker.history.Kv;
+import io.minos.checker.history.LockAction;
+import io.minos.checker.history.Operation;
+import io.minos.checker.history.Quantity;
+import io.minos.checker.history.Seen;
+import io.minos.checker.history.WatchStream;
+import io.minos.checker.verdict.Impossible;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the body of each response by itself: its keys, counts and flags, and that its values were written. */
+final class ResponseContents {
+    private final History history;
+    private final Ruling ruling;
+    private final boolean recordsEveryField;
+    /** Whether the store reports create revisions, mod revisions and versions. */
+    private final boolean hasVersions;
+    private final boolean hasRevisions;
+
+    ResponseContents(History history, Ruling ruling) {
+        this.history = history;
+        this.ruling = ruling;
+        recordsEveryField = RunOrigin.of(history).recordsEveryField();
+        boolean[] found = {false};
+        for (Iterator<Operation> all = history.operations().iterator(); all.hasNext() && !found[0]; ) {
+            Changes.shown(all.next(), kv -> found[0] |= kv.create() > 0 && kv.mod() > 0 && kv.version() > 0);
+        }
+        hasVersions = found[0];
+        hasRevisions = new KeyVersions().concerns(history);
+    }
+
+    /** @param operation one that was answered */
+    void check(Operation operation) {
+        Action action = operation.action();
+        if (action instanceof Action.Read read) {
+            seen(operation, read.key(), read.seen());
+        } else if (action instanceof Action.ReadAt read) {
+            seen(operation, read.key(), read.seen());
+            boolean future = operation.revision() > 0 && read.revision() > operation.revision();
+            if (future) malformed(operation, "future-read", "shows a revision that the store has not reached");
+        } else if (action instanceof Action.Write write) {
+            seen(operation, write.key(), write.prev());
+        } else if (action instanceof Action.Delete delete) {
+            deleted(operation, delete.deleted(), delete.prev());
+            seen(operation, delete.key(), delete.prev());
+        } else if (action instanceof Action.Cas cas) {
+            cas(operation, cas);
+        } else if (action instanceof Action.Txn txn) {
+            txn(operation, txn);
+        } else if (action instanceof Action.Range range && range.kvs() != null) {
+            range(operation, range, range.kvs());
+        } else if (action instanceof LockAction lock) {
+            lock(operation, lock);
+        } else if (action instanceof Action.Administration.MemberList list && list.members() != null) {
+            distinct(operation, list.members().stream().map(Action.Member::id).toList());
+        } else if (action instanceof Action.Administration.Leases list && list.ids() != null) {
+            distinct(operation, list.ids());
+        } else if (action instanceof Action.Administration.Alarms list && list.alarms() != null) {
+            distinct(operation, list.alarms());
+        }
+    }
+
+    private void deleted(Operation operation, @Nullable Long deleted, @Nullable Seen prev) {
+        if (deleted == null) return;
+        if (deleted < 0 || deleted > 1) {
+            malformed(operation, "wrong-count", "reports " + deleted + " deleted keys for a request that names one key");
+        } else if (prev != null && prev.missing() != (deleted == 0)) {
+            malformed(operation, "wrong-count", "reports " + Quantity.of(deleted, "deleted key") + ", and the previous value " + prev);
+        }
+    }
+
+    private void cas(Operation operation, Action.Cas cas) {
+        Seen seen = cas.seen();
+        if (seen == null) return;
+        boolean equal = Objects.equals(seen.value(), cas.expect());
+        if (Boolean.FALSE.equals(cas.succeeded())) {
+            if (equal) malformed(operation, "wrong-comparison", "reports a failed comparison although the key had the expected value");
+            seen(operation, cas.key(), seen);
+        } else if (!equal && !seen.missing() && !cas.value().equals(seen.value())) {
+            malformed(operation, "wrong-comparison", "reports a successful comparison although the key was " + seen);
+        }
+    }
+
+    /** Each part of a transaction sees the parts before it. */
+    private void txn(Operation operation, Action.Txn txn) {
+        Map<String, Seen> own = new HashMap<>();
+        for (Action.Micro micro : txn.micros()) {
+            if (micro instanceof Action.Micro.Write write) {
+                own.put(write.key(), new Seen(new Kv(write.key(), write.value(), 0, operation.revision(), 0, 0)));
+            } else if (micro instanceof Action.Micro.Delete) {
+                own.put(micro.key(), Seen.MISSING);
+            } else if (micro instanceof Action.Micro.Read read && read.seen() != null) {
+                Seen seen = read.seen();
+                Seen before = own.putIfAbsent(read.key(), seen);
+                if (before == null) {
+                    txnRead(operation, seen.kv());
+                } else if (!Objects.equals(before.value(), seen.value()) || seen.mod() != 0 && before.mod() != 0 && seen.mod() != before.mod()) {
+                    malformed(operation, "internal", "reads " + read.key() + " as " + seen + " after its own earlier part left it " + before);
+                }
+            }
+        }
+    }
+
+    private void txnRead(Operation operation, @Nullable Kv kv) {
+        if (kv == null) return;
+        if (kv.mod() < 0 || kv.mod() == 0 && hasVersions && recordsEveryField) {
+            malformed(operation, "incomplete", "shows " + kv.key() + " with mod revision " + kv.mod());
+        }
+        written(operation, operation.completed(), kv);
+    }
+
+    private void range(Operation operation, Action.Range range, List<Kv> kvs) {
+        if (range.count() != kvs.size() && (range.count() != 0 || recordsEveryField || hasVersions)) {
+            malformed(operation, "wrong-count", "has a count of " + range.count() + " and " + Quantity.of(kvs.size(), "key"));
+        }
+        boolean sorted = true;
+        for (int i = 0; i < kvs.size(); i++) {
+            Kv kv = kvs.get(i);
+            if (!kv.key().startsWith(range.prefix())) malformed(operation, "other-key", "shows " + kv.key() + ", which is outside the range");
+            fields(operation, operation.completed(), kv);
+            sorted &= i == 0 || precedes(kvs.get(i - 1).key(), kv.key());
+        }
+        if (!sorted && distinct(operation, kvs.stream().map(Kv::key).toList()) && hasVersions) {
+            malformed(operation, "unsorted", "does not list its keys in ascending order");
+        }
+    }
+
+    /** Keys are ordered by their UTF-8 bytes, which is the order of code points and not always that of Java's strings. */
+    private static boolean precedes(String one, String other) {
+        return one.compareTo(other) < 0 || Arrays.compare(one.codePoints().toArray(), other.codePoints().toArray()) < 0;
+    }
+
+    private boolean distinct(Operation operation, List<?> elements) {
+        Set<Object> seen = new HashSet<>();
+        for (Object element : elements) {
+            if (!seen.add(element)) {
+                malformed(operation, "duplicate", "lists " + element + " twice");
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void lock(Operation operation, LockAction action) {
+        if (action instanceof LockAction.Release release) {
+            deleted(operation, release.deleted(), null);
+        } else if (action instanceof LockAction.GuardedRead read) {
+            seen(operation, read.key(), read.seen());
+        } else if (action instanceof LockAction.GuardedWrite write) {
+            seen(operation, write.key(), write.prev());
+            boolean refused = Boolean.FALSE.equals(write.succeeded());
+            if (refused && !write.fenced()) malformed(operation, "wrong-comparison", "reports a failed comparison for a write without one");
+        } else if (action instanceof LockAction.Try attempt && attempt.owner() != null) {
+            Kv owner = attempt.owner().kv();
+            if (owner == null || !owner.key().startsWith(attempt.lock()) || owner.create() > attempt.create()) {
+                malformed(operation, "wrong-owner", "names " + attempt.owner() + " as the oldest key of the lock");
+            } else {
+                fields(operation, operation.completed(), owner);
+            }
+            if (attempt.entered() && operation.revision() > 0 && attempt.create() != operation.revision()) {
+                malformed(operation, "wrong-create", "reports create revision " + attempt.create() + " for the key that it created");
+            }
+        }
+    }
+
+    void check(WatchStream stream) {
+        Operation watch = stream.request();
+        boolean created = !recordsEveryField && stream.responses().stream().noneMatch(WatchStream.Response::created);
+        boolean canceled = false;
+        for (WatchStream.Response response : stream.responses()) {
+            boolean hasEvents = !response.events().isEmpty();
+            boolean isProgress = !hasEvents && !response.created() && !response.canceled();
+            if (response.created() && created) malformed(watch, response.index(), "watch-flags", "creates a watch that exists");
+            created |= response.created();
+            if (hasEvents && !created) malformed(watch, response.index(), "watch-flags", "has events before the watch was created");
+            if (hasEvents && canceled) malformed(watch, response.index(), "watch-flags", "has events after the watch was canceled");
+            canceled |= response.canceled();
+            if (response.progress() ? !isProgress : isProgress && recordsEveryField) {
+                malformed(watch, response.index(), "watch-flags", "has flags that contradict each other or its events");
+            }
+            if (response.compactRevision() != 0 && !response.canceled()) {
+                malformed(watch, response.index(), "watch-flags", "reports a compaction and does not cancel the watch");
+            }
+            response.events().forEach(event -> event(watch, response, event));
+        }
+    }
+
+    private void event(Operation watch, WatchStream.Response response, WatchStream.WatchEvent event) {
+        Kv kv = event.kv();
+        long line = response.index();
+        if (event.revision() <= 0 || event.revision() > response.revision() && (response.revision() != 0 || recordsEveryField)) {
+            malformed(watch, line, "newer-than-header", "has revision " + response.revision() + " in its header, and the event " + event);
+        }
+        if (!event.delete()) {
+            fields(watch, line, kv);
+        } else if (!kv.value().isEmpty() || kv.create() != 0 || kv.version() != 0 || kv.lease() != 0) {
+            malformed(watch, line, "incomplete", "has a deletion of " + kv.key() + " that still holds " + KeyState.describe(kv));
+        }
+        Kv prev = event.prev();
+        if (prev == null) return;
+        if (!prev.key().equals(kv.key())) malformed(watch, line, "other-key", "has the previous value of " + prev.key() + " in " + event);
+        fields(watch, line, prev);
+    }
+
+    private void seen(Operation operation, String key, @Nullable Seen seen) {
+        Kv kv = seen == null ? null : seen.kv();
+        if (kv == null) return;
+        if (!kv.key().equals(key)) malformed(operation, "other-key", "shows " + kv.key() + " in place of " + key);
+        fields(operation, operation.completed(), kv);
+    }
+
+    /** The other checks take 0 for a field that the store does not report, so a store that reports it may not send 0. */
+    private void fields(Operation operation, long line, Kv kv) {
+        long least = Math.min(kv.mod(), Math.min(kv.create(), kv.version()));
+        if (least < 0 || least == 0 && hasVersions && (recordsEveryField || kv.create() != 0 || kv.version() != 0)) {
+            malformed(operation, line, "incomplete", "shows " + kv.key() + " with create revision " + kv.create()
+                    + ", mod revision " + kv.mod() + " and version " + kv.version());
+        }
+        written(operation, line, kv);
+    }
+
+    /** A value with a mod revision is left to {@link KeyVersions}, which demands more of it. */
+    private void written(Operation operation, long line, Kv kv) {
+        if (kv.mod() > 0 && hasRevisions) return;
+        WrittenValues values = WrittenValues.of(history);
+        if (values.mayBeWrittenBy(kv, line) || ForeignWrites.of(history).mayOwn(kv.key())) return;
+        Optional<Operation> failed = values.failedWrite(kv);
+        List<Operation> involved = Stream.concat(failed.stream(), Stream.of(operation)).toList();
+        String why = failed.map(write -> "which only #" + write.index() + " wrote, and that failed").orElse("which no request had written");
+        ruling.anomaly("unwritten", "The response to #" + operation.index() + " shows " + kv + ", " + why + ".", kv.key(),
+                involved.stream().map(Operation::index).toList(), involved.stream().map(one -> one.describe() + ".").toList(),
+                new Impossible(operation.index(), null, null));
+    }
+
+    private void malformed(Operation operation, String kind, String what) {
+        malformed(operation, operation.completed(), kind, what);
+    }
+
+    private void malformed(Operation operation, long line, String kind, String what) {
+        boolean ofWatch = line != operation.completed();
+        String subject = (ofWatch ? "Response #" + line + " of watch #" : "The response to #") + operation.index();
+        String key = operation.action() instanceof Action.OfKey one ? one.key() : null;
+        ruling.anomaly(kind, subject + " " + what + ".", key, List.of(operation.index()), List.of(operation.describe() + "."),
+                new Impossible(operation.index(), ofWatch ? line : null, null));
+    }
+}

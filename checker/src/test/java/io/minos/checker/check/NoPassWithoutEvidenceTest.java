@@ -1,0 +1,117 @@
+package io.minos.checker.check;
+
+import static io.minos.checker.check.ChecksTest.expect;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.History;
+import io.minos.checker.history.Notation;
+import io.minos.checker.judge.Judge;
+import io.minos.checker.linear.Budget;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.SkippedCheck;
+import io.minos.checker.verdict.Verdict;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Checks what a pass must rest on, one history a line in {@link Notation}. */
+class NoPassWithoutEvidenceTest {
+    private static final String LOAD = "0 w r/1 1 | 0 r r/1 1 | ";
+    private static final String NODES = "nodes n1 n2 n3 | ";
+
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(delimiter = ';', textBlock = """
+            no operation was answered;        phase setup | 0 w r/1 1 | 0 r r/1 1 | phase load | 0! w r/1 2 | phase recovery | 0 w r/1 3
+            no write succeeded;               0 r r/1 - | 0 cas r/1 7 !8 | 0 del r/1 0 | 0! w r/1 1
+            the load sent no request while;   LOAD fault f1 kill n1 | healed f1 true | 0 r r/1 1
+            answered while a fault was;       NODES LOAD fault f1 kill n1 | 0! r r/1 | +6000 | healed f1 true | 0 r r/1 1
+            after the last fault was healed;  LOAD fault f1 kill n1 | 0 r r/1 1 | healed f1 true | 0! r r/1 | phase recovery | 0 w p/n1 1
+            """)
+    void a_load_that_shows_too_little_is_unknown(String reason, String line) {
+        CheckResult result = evidence(line.replace("LOAD", LOAD).replace("NODES", NODES));
+
+        assertThat(result.verdict()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(result.reason()).contains(reason);
+    }
+
+    @Test
+    void nothing_need_be_answered_while_a_fault_holds_the_whole_cluster() {
+        assertThat(evidence(NODES + LOAD + "fault f1 kill n1 n2 n3 | 0! r r/1 | +6000 | healed f1 true | 0 r r/1 1 | "
+                + "0 final * r/1=1 | 0:n2 final * r/1=1 | 0:n3 final * r/1=1").verdict()).isEqualTo(Verdict.VALID);
+    }
+
+    @Test
+    void a_kind_of_request_that_always_fails_is_unknown_unless_it_is_rare() {
+        assertThat(evidence(LOAD + "0! del r/1 | ".repeat(9)).verdict()).isEqualTo(Verdict.VALID);
+        assertThat(evidence(LOAD + "0! del r/1 #refused | ".repeat(10)).reason()).isEqualTo("none of 10 delete requests was answered (last error: refused)");
+    }
+
+    @Test
+    void each_planned_workload_needs_its_own_successes_and_probes_do_not_count() {
+        List<Event> events = Notation.events("strict | " + LOAD + "0! w c/1 1 | 0 w p/n1 1");
+        ObjectNode run = (ObjectNode) events.get(0).value();
+        run.put("target", "etcd").put("concurrency", 1).putObject(EnoughEvidence.WORKLOADS).put("r/", "register").put("c/", "sessions");
+
+        CheckResult result = new EnoughEvidence().check(History.of(events), Budget.unlimited());
+
+        assertThat(result.reason()).isEqualTo("no write of the workload sessions succeeded");
+        assertThat(result.facts()).containsEntry("answered", 2L);
+    }
+
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(delimiter = ';', textBlock = """
+            valid;     fault f1 kill n1 | healed f1 true | 0! w x 1 | +70000 | 0 w x 2 | 0:n2 r x 2
+            no-writes; fault f1 kill n1 | healed f1 true | 0! w x 1 | +70000 | 0! w x 2 | 0 r x - | 0:n2 r x -
+            no-writes; 0 w x 1 | 0! w x 2 | +70000 | 1? w x 3
+            node-down; fault f1 kill n2 | healed f1 true | 0 w x 1 | 0:n2! r x | +70000 | 0:n2! r x | 0:n2 sr x -
+            unknown;   fault f1 kill n2 | healed f1 true | 0 w x 1 | 0:n2! r x | +50000 | 0:n2! r x
+            unknown;   fault f1 kill n1 | 0! w x 1 | +70000 | 0! w x 2
+            unknown;   fault f1 kill n1 | 0! w x 1 | +70000 | healed f1 true | 0! w x 2
+            valid;     0 w x 1 | 0! w x 2 #no-space | +70000 | 0! w x 3 #no-space
+            """)
+    void a_cluster_that_does_not_come_back_is_invalid(String expected, String line) {
+        expect(new RecoveryCheck(), expected, "nodes n1 n2 | " + line);
+    }
+
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(delimiter = ';', textBlock = """
+            behind;  +11000 | 0 sfinal * x=1~2 @2 | 0:n2 sfinal * x=2~3 @3
+            unknown; 0 sfinal * x=1~2 @2 | 0:n2 sfinal * x=2~3 @3
+            """)
+    void a_member_that_stays_behind_is_invalid_whichever_is_read_first(String expected, String line) {
+        expect(new Convergence(), expected, "nodes n1 n2 | 0 w x 1 @2 | 0:n2 w x 2 @3 | " + line);
+    }
+
+    @Test
+    void a_check_that_could_not_look_is_skipped_and_cannot_carry_a_pass() {
+        Map<String, Supplier<Stream<String>>> logs = Map.of("n1", () -> Stream.of("raft: 1 became leader at term 2"));
+
+        Judgement judgement = new Judge(Runnable::run, Duration.ofSeconds(10)).judge(Notation.history(LOAD), List.of(new RaftLog(logs)));
+
+        assertThat(judgement.checks()).isEmpty();
+        assertThat(judgement.skipped()).extracting(SkippedCheck::check).containsExactly("raft-log");
+        assertThat(judgement.verdict()).isEqualTo(Verdict.UNKNOWN);
+    }
+
+    @Test
+    void the_first_finding_is_the_lost_write_and_not_the_probe_that_reuses_its_revision() {
+        History history = Notation.history("nodes n1 | 0 add s/1 @2 | 0 add s/2 @3 | phase recovery | 1 w p/n1 1 @3 | 1 r p/n1 1~3 @3 | 2 final s/ s/1~2 @3");
+
+        Judgement judgement = new Judge(Runnable::run, Duration.ofSeconds(10)).judge(history, Checks.concerning(history, Map.of()));
+
+        assertThat(judgement.reason()).startsWith("set: s/2 is lost");
+        assertThat(judgement.checks()).filteredOn(check -> check.check().equals("revision")).extracting(CheckResult::verdict).containsExactly(Verdict.INVALID);
+    }
+
+    private static CheckResult evidence(String line) {
+        return new EnoughEvidence().check(Notation.history(line), Budget.unlimited());
+    }
+}
