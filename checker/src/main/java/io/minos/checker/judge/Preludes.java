@@ -143,8 +143,10 @@ final class Preludes {
         return last(shown, FAULTS_SHOWN_MAX).stream().map(fault -> {
             boolean healed = fault.healedNanos() != null && fault.healedNanos() <= seenNanos;
             String end = healed ? String.format(Locale.ROOT, "healed at %,.3f s", fault.healedNanos() / 1e9) : "still in force";
+            // The nemesis decides at the heal whether a fault had an effect.
+            boolean idle = !fault.effective() && fault.healedNanos() != null;
             return new Prelude.Entry(fault.injectedNanos(),
-                    "fault " + fault.describe() + ", " + end + (fault.effective() ? "" : ", without evidence of an effect"));
+                    "fault " + fault.describe() + ", " + end + (idle ? ", without evidence of an effect" : ""));
         }).toList();
     }
 

@@ -86,7 +86,7 @@ public final class Sighting {
     private static String deed(FaultRecord fault) {
         String verb = fault.target().size() > 1 ? "were " : "was ";
         if (!fault.effective()) {
-            return verb + "the target of " + fault.kind() + ", without evidence of an effect";
+            return verb + "the target of " + fault.kind() + (fault.healedNanos() == null ? "" : ", without evidence of an effect"); // decided at the heal
         }
         return verb + switch (fault.kind()) {
             case "kill" -> "killed";
