@@ -57,6 +57,7 @@ public final class PolicyFile {
     private static Policy policy(String file, Fields top) {
         Map<Amount, Long> least = new EnumMap<>(Amount.class);
         for (Amount amount : Amount.values()) {
+            requireValue(top, amount.text());
             top.optional(amount.text(), COUNT, PolicyFile::count).ifPresent(count -> least.put(amount, count));
         }
         return new Policy(file, runs(top, "scenarios"), runs(top, "targets"), checks(top), least, top.optional("unknown", "a whole number such as 2", Integer::parseUnsignedInt).orElse(0),
@@ -104,6 +105,7 @@ public final class PolicyFile {
         }
         Map<Speed, Double> budget = new EnumMap<>(Speed.class);
         for (Speed speed : Speed.values()) {
+            requireValue(fields, speed.text());
             fields.optional(speed.text(), PERCENT, PolicyFile::percent).ifPresent(percent -> budget.put(speed, percent));
         }
         if (budget.isEmpty()) {
@@ -131,6 +133,13 @@ public final class PolicyFile {
         }
         return new Waiver(fingerprint, said(fields, "reason"), said(fields, "owner"),
                 fields.optional("until", "a day such as 2026-12-31", LocalDate::parse).orElseThrow(() -> missing(fields, "until")));
+    }
+
+    /** A demand whose value was forgotten, or left empty by a template, must not vanish from the gate. */
+    private static void requireValue(Fields fields, String name) {
+        if (fields.has(name) && fields.optionalText(name).isEmpty()) {
+            throw fields.complaint(fields.pathOf(name), "has no value; give one, or remove the field");
+        }
     }
 
     private static String said(Fields fields, String name) {

@@ -94,4 +94,9 @@ class PolicyFileTest {
         assertThatThrownBy(() -> PolicyFile.parse("p.yaml", "# a policy\n" + yaml)).isInstanceOf(ScenarioException.class)
                 .hasMessageStartingWith("p.yaml " + begins).hasMessageEndingWith(ends).message().doesNotContain("\n");
     }
+
+    @Test
+    void a_demand_without_a_value_is_refused() {
+        assertThatThrownBy(() -> PolicyFile.parse("p.yaml", "faults: 3\noperations:\n")).hasMessageStartingWith("p.yaml line 2, column 1: operations has no value");
+    }
 }
