@@ -34,6 +34,9 @@ final class DirectTraffic implements DirectAccess {
     private static final String REMEDY = "give the nodes only the peer addresses that Minos passes to them, or run as"
             + " root with --hosts namespaces, which cuts all traffic between nodes";
 
+    /** A scan can take a second on a busy machine. Those around accesses rest for so many times as long as they took. */
+    private static final int REST_FACTOR = 10;
+
     private final NodePids pids;
     private final List<Watch> watches = new CopyOnWriteArrayList<>();
     private final Queue<NodeSockets.Ends> ofProxies = new ConcurrentLinkedQueue<>();
@@ -42,7 +45,9 @@ final class DirectTraffic implements DirectAccess {
     private Set<NodeSockets.Ends> scanBefore = Set.of();
     private boolean accessIsAnnounced;
     private int accesses;
-    private boolean lastScanIsRecent;
+    /** The ports at which every new connection is a proxy's or a node's: none if Minos has dialed since the last scan. */
+    private Set<Integer> attributablePorts = Set.of();
+    private long restUntilNanos = System.nanoTime();
 
     DirectTraffic(NodePids pids) {
         this.pids = pids;
@@ -67,23 +72,37 @@ final class DirectTraffic implements DirectAccess {
     /** The scans before and after set the connections of the access apart from all others. */
     @Override
     public <T> T during(Supplier<T> access) {
-        changeAccesses(1);
+        beginAccess();
         try {
             return access.get();
         } finally {
-            changeAccesses(-1);
+            endAccess();
         }
     }
 
-    private synchronized void changeAccesses(int by) {
-        if (!watches.isEmpty() && (accesses == 0 || accesses + by == 0)) {
-            try {
-                scan();
-            } catch (IOException e) {
-                log.warn("cannot read the sockets of this machine: {}", e.toString());
-            }
+    private synchronized void beginAccess() {
+        if (!attributablePorts.isEmpty()) {
+            scanAroundAccess();
         }
-        accesses += by;
+        attributablePorts = Set.of();
+        accesses++;
+    }
+
+    private synchronized void endAccess() {
+        accesses--;
+        if (accesses == 0 && !watches.isEmpty() && System.nanoTime() - restUntilNanos >= 0) {
+            scanAroundAccess();
+        }
+    }
+
+    private void scanAroundAccess() {
+        long startNanos = System.nanoTime();
+        try {
+            scan();
+        } catch (IOException e) {
+            log.warn("cannot read the sockets of this machine: {}", e.toString());
+        }
+        restUntilNanos = System.nanoTime() + REST_FACTOR * (System.nanoTime() - startNanos);
     }
 
     synchronized BypassWatch watch(Collection<Way> ways) throws IOException {
@@ -99,11 +118,10 @@ final class DirectTraffic implements DirectAccess {
     }
 
     private void scan() throws IOException {
-        boolean attributable = accessIsAnnounced && accesses == 0 && lastScanIsRecent;
-        lastScanIsRecent = false;
         var sockets = new NodeSockets(pids.running());
         Set<NodeSockets.Ends> all = sockets.all();
-        Set<NodeSockets.Ends> fresh = new HashSet<>(attributable ? all : Set.of());
+        Set<NodeSockets.Ends> fresh = new HashSet<>(all);
+        fresh.removeIf(ends -> !attributablePorts.contains(ends.remote().getPort()));
         for (NodeSockets.Ends ends = ofProxies.poll(); ends != null; ends = ofProxies.poll()) {
             fresh.remove(ends);
             all.add(ends);
@@ -113,7 +131,7 @@ final class DirectTraffic implements DirectAccess {
                 .flatMap(ends -> sockets.dialedByClosed(ends).stream()).toList();
         scanBefore = lastScan;
         lastScan = all;
-        lastScanIsRecent = true;
+        attributablePorts = accessIsAnnounced && accesses == 0 ? sockets.listeningPorts() : Set.of();
         for (Watch watch : watches) {
             watch.see(sockets, dialed);
         }
@@ -202,7 +220,9 @@ final class DirectTraffic implements DirectAccess {
         public void close() {
             synchronized (DirectTraffic.this) {
                 watches.remove(this);
-                lastScanIsRecent &= !watches.isEmpty();
+                if (watches.isEmpty()) {
+                    attributablePorts = Set.of();
+                }
             }
         }
     }

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
-/** The TCP and UDP sockets of this machine at one time, and which nodes hold them. */
+/** The sockets that nodes hold at one time, and all TCP connections to or from the ports at which they listen. */
 final class NodeSockets {
     /** One end of a TCP connection. */
     record Ends(InetSocketAddress local, InetSocketAddress remote) {
@@ -36,19 +36,24 @@ final class NodeSockets {
     private final List<Port> udp;
 
     NodeSockets(Map<String, Long> pids) throws IOException {
-        List<InetSocket> tcp = InetSocket.table("tcp");
+        String tcp = InetSocket.tables("tcp");
         ProcessTable processes = ProcessTable.now();
         pids.forEach((node, root) -> processes.tree(root).stream().flatMap(pid -> InetSocket.heldBy(pid).stream())
                 .forEach(inode -> owners.put(inode, node)));
-        tcp.stream().filter(InetSocket::isConnected)
+        listeners = ports(InetSocket.parse(tcp, (local, remote, inode) -> remote == 0 && owners.containsKey(inode)));
+        Set<Integer> ports = listeningPorts();
+        InetSocket.parse(tcp, (local, remote, inode) ->
+                        remote != 0 && (owners.containsKey(inode) || ports.contains(local) || ports.contains(remote)))
                 .forEach(socket -> inodes.put(new Ends(socket.local(), socket.remote()), socket.inode()));
-        listeners = ofNodes(tcp.stream().filter(socket -> !socket.isConnected()));
-        udp = ofNodes(InetSocket.table("udp").stream());
+        udp = ports(InetSocket.parse(InetSocket.tables("udp"), (local, remote, inode) -> owners.containsKey(inode)));
     }
 
-    private List<Port> ofNodes(Stream<InetSocket> sockets) {
-        return sockets.filter(socket -> owners.containsKey(socket.inode()))
-                .map(socket -> new Port(owners.get(socket.inode()), socket)).toList();
+    private List<Port> ports(List<InetSocket> ofNodes) {
+        return ofNodes.stream().map(socket -> new Port(owners.get(socket.inode()), socket)).toList();
+    }
+
+    Set<Integer> listeningPorts() {
+        return listeners.stream().map(port -> port.socket().local().getPort()).collect(Collectors.toSet());
     }
 
     /** Returns both ends of every TCP connection, including those that were closed within the last minute. */

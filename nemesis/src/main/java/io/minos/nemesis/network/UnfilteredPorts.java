@@ -8,7 +8,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -59,14 +58,13 @@ final class UnfilteredPorts implements BypassWatch {
 
     private Stream<String> bypasses(HostedNode node, String listed) {
         Set<Long> held = InetSocket.inodes(listed);
-        Predicate<InetSocket> unfiltered =
-                socket -> held.contains(socket.inode()) && !node.ports().contains(socket.local().getPort());
+        InetSocket.Filter unfiltered = (local, remote, inode) -> held.contains(inode) && !node.ports().contains(local);
         int udpAt = Math.max(0, listed.indexOf(UDP_FOLLOWS));
-        List<InetSocket> udp = InetSocket.parse(listed.substring(udpAt)).stream().filter(unfiltered).toList();
+        List<InetSocket> udp = InetSocket.parse(listed.substring(udpAt), unfiltered);
         Stream<String> unconnected = udp.stream()
                 .filter(socket -> !socket.isConnected() && !socket.local().getAddress().isLoopbackAddress())
                 .map(socket -> node.name() + " receives UDP at " + InetSocket.text(socket.local()));
-        Stream<String> connected = InetSocket.parse(listed).stream().filter(unfiltered).filter(InetSocket::isConnected)
+        Stream<String> connected = InetSocket.parse(listed, unfiltered).stream().filter(InetSocket::isConnected)
                 .flatMap(socket -> senders(node, socket.remote()).map(sender -> sender + " reaches " + node.name()
                         + " on the direct connection " + InetSocket.text(socket.remote()) + " → "
                         + InetSocket.text(socket.local())));

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Matcher;
+import java.util.StringTokenizer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,40 +24,61 @@ import java.util.stream.Stream;
  * @param inode 0 if no process holds the socket: it is closed, or not accepted yet
  */
 public record InetSocket(InetSocketAddress local, InetSocketAddress remote, long inode) {
-    private static final Pattern ROW = Pattern.compile(
-            " *\\d+: (\\p{XDigit}+):(\\p{XDigit}{4}) (\\p{XDigit}+):(\\p{XDigit}{4})(?: +\\S+){6} +(\\d+)");
+    /** Selects rows before their addresses are parsed: a busy machine has tens of thousands. */
+    public interface Filter {
+        boolean keeps(int localPort, int remotePort, long inode);
+    }
+
+    /** The columns are {@code sl local remote st tx:rx tr:when retrnsmt uid timeout inode}, and more. */
+    private static final int LOCAL = 1;
+    private static final int REMOTE = 2;
+    private static final int INODE = 9;
+    private static final int PORT_DIGITS = 4;
     private static final Pattern OPEN_FILE = Pattern.compile("socket:\\[(\\d+)]");
 
     /**
-     * Returns the sockets of this machine, over IPv4 and IPv6.
+     * Returns the text of this machine's tables for IPv4 and IPv6.
      *
      * @param protocol {@code tcp} or {@code udp}
      */
-    public static List<InetSocket> table(String protocol) throws IOException {
-        List<InetSocket> sockets = new ArrayList<>(parse(Files.readString(Path.of("/proc/net", protocol))));
+    public static String tables(String protocol) throws IOException {
         Path overIpv6 = Path.of("/proc/net", protocol + "6");
-        if (Files.exists(overIpv6)) {
-            sockets.addAll(parse(Files.readString(overIpv6)));
-        }
+        return Files.readString(Path.of("/proc/net", protocol)) + (Files.exists(overIpv6) ? Files.readString(overIpv6) : "");
+    }
+
+    /** Returns the selected rows in the text of one or more tables; other lines are skipped. */
+    public static List<InetSocket> parse(String tables, Filter filter) {
+        List<InetSocket> sockets = new ArrayList<>();
+        tables.lines().map(InetSocket::columns).filter(row -> row.size() > INODE && row.get(0).endsWith(":")).forEach(row -> {
+            long inode = Long.parseLong(row.get(INODE));
+            if (filter.keeps(port(row.get(LOCAL)), port(row.get(REMOTE)), inode)) {
+                sockets.add(new InetSocket(address(row.get(LOCAL)), address(row.get(REMOTE)), inode));
+            }
+        });
         return sockets;
     }
 
-    /** Returns the rows in the text of one or more tables; other lines are skipped. */
-    public static List<InetSocket> parse(String tables) {
-        return tables.lines().map(ROW::matcher).filter(Matcher::lookingAt)
-                .map(row -> new InetSocket(address(row.group(1), row.group(2)), address(row.group(3), row.group(4)),
-                        Long.parseLong(row.group(5))))
-                .toList();
+    private static List<String> columns(String line) {
+        List<String> columns = new ArrayList<>(INODE + 1);
+        for (var words = new StringTokenizer(line); words.hasMoreTokens() && columns.size() <= INODE; ) {
+            columns.add(words.nextToken());
+        }
+        return columns;
+    }
+
+    private static int port(String address) {
+        return Integer.parseInt(address, address.length() - PORT_DIGITS, address.length(), 16);
     }
 
     /** The kernel prints an address as 32-bit words in the machine's byte order. */
-    private static InetSocketAddress address(String ip, String port) {
+    private static InetSocketAddress address(String address) {
+        String ip = address.substring(0, address.indexOf(':'));
         ByteBuffer bytes = ByteBuffer.allocate(ip.length() / 2).order(ByteOrder.nativeOrder());
         for (int at = 0; at < ip.length(); at += 8) {
             bytes.putInt(Integer.parseUnsignedInt(ip, at, at + 8, 16));
         }
         try {
-            return new InetSocketAddress(InetAddress.getByAddress(bytes.array()), Integer.parseInt(port, 16));
+            return new InetSocketAddress(InetAddress.getByAddress(bytes.array()), port(address));
         } catch (UnknownHostException e) {
             throw new IllegalArgumentException("no IP address: " + ip, e);
         }

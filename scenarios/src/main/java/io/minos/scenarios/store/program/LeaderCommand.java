@@ -1,5 +1,6 @@
 package io.minos.scenarios.store.program;
 
+import io.minos.nemesis.network.DirectAccess;
 import io.minos.scenarios.process.Question;
 import io.minos.scenarios.store.Leader;
 import java.util.HashMap;
@@ -9,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Learns from the nodes who leads, by a command, at most once a second: it is asked for much more often, and starting programs is dear. Thread-safe. */
 final class LeaderCommand {
@@ -17,17 +19,20 @@ final class LeaderCommand {
     private final List<String> nodes;
     private final Predicate<String> runs;
     private final Function<String, Optional<List<String>>> command;
-    private final Function<List<String>, Question.Said> run;
+    private final Supplier<DirectAccess> direct;
     private volatile Optional<Leader> last = Optional.empty();
     private long askedNanos = System.nanoTime() - AGE_NANOS_MAX;
     private long term;
 
-    /** @param command to ask a node; empty: there is none */
-    LeaderCommand(List<String> nodes, Predicate<String> runs, Function<String, Optional<List<String>>> command, Function<List<String>, Question.Said> run) {
+    /**
+     * @param command to ask a node; empty: there is none
+     * @param direct where it is announced, since it may dial the node
+     */
+    LeaderCommand(List<String> nodes, Predicate<String> runs, Function<String, Optional<List<String>>> command, Supplier<DirectAccess> direct) {
         this.nodes = nodes;
         this.runs = runs;
         this.command = command;
-        this.run = run;
+        this.direct = direct;
     }
 
     /** Returns the last answer without asking again. */
@@ -41,7 +46,7 @@ final class LeaderCommand {
             return last;
         }
         Map<String, Integer> votes = new HashMap<>();
-        nodes.stream().filter(runs).flatMap(node -> named(node).stream()).forEach(named -> votes.merge(named, 1, Integer::sum));
+        direct.get().during(() -> nodes.stream().filter(runs).flatMap(node -> named(node).stream()).toList()).forEach(named -> votes.merge(named, 1, Integer::sum));
         Optional<String> leader = votes.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey);
         if (leader.isPresent() && !leader.equals(last.map(Leader::node))) {
             term++;
@@ -52,6 +57,6 @@ final class LeaderCommand {
     }
 
     private Optional<String> named(String node) {
-        return command.apply(node).map(run).filter(Question.Said::succeeded).map(said -> said.text().strip()).filter(nodes::contains);
+        return command.apply(node).map(words -> Question.ask(words, 1)).filter(Question.Said::succeeded).map(said -> said.text().strip()).filter(nodes::contains);
     }
 }

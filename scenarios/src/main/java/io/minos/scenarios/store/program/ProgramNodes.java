@@ -73,7 +73,7 @@ final class ProgramNodes implements StoreNodes {
         this.journal = journal;
         this.adapters = new Adapters(programs, directory.resolve("adapters"));
         this.leader = new LeaderCommand(places.stream().map(NodePlace::name).toList(), runs, node -> programs.leader().map(template -> command(template, node)),
-                words -> direct.during(() -> Question.ask(words, 1)));
+                () -> programs.leader().isPresent() ? direct : DirectAccess.UNWATCHED);
     }
 
     @Override
