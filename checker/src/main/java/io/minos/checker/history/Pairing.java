@@ -1,5 +1,7 @@
 package io.minos.checker.history;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -29,6 +31,8 @@ final class Pairing {
     /** What an object held at first is told with indices below 0. */
     private long lastIndex = Long.MIN_VALUE;
     private long lastNanos;
+    /** Whether the history is in another tool's terms, in which a {@code read} need not have the fields of ours. */
+    private boolean foreign;
 
     Pairing(Consumer<Operation> operations) {
         this.operations = operations;
@@ -41,6 +45,7 @@ final class Pairing {
         lastNanos = event.timeNanos();
         if (event.process().equals(Event.NEMESIS) || event.process().equals(Event.RUNNER)) {
             notes.add(event);
+            if (event.f().equals(F.RUN)) foreign = event.value() != null && event.value().has("recordedAs");
         } else if (event.f().equals(F.WATCH_RESPONSE)) {
             response(event);
         } else if (event.type() == Event.Type.INVOKE) {
@@ -87,11 +92,16 @@ final class Pairing {
                 invocation.node(),
                 invocation.f(),
                 outcome,
-                values.action(invocation, ok && completion != null ? completion : null),
+                foreign ? other(ok && completion != null ? completion : invocation) : values.action(invocation, ok && completion != null ? completion : null),
                 completion == null ? null : completion.error(),
                 completion == null ? null : completion.facts());
         operations.accept(operation);
         if (operation.action() instanceof Action.Watch watch && begun.responses() != null) watches.add(new WatchStream(operation, watch, begun.responses()));
+    }
+
+    private static Action other(Event event) {
+        JsonNode value = event.value();
+        return new Action.Other(value == null ? MissingNode.getInstance() : value);
     }
 
     List<Event> notes() {
