@@ -2,9 +2,12 @@ package io.minos.checker.check;
 
 import io.minos.checker.history.History;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.interop.Recording;
+import io.minos.checker.interop.Transactions;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.txn.Options;
+import io.minos.checker.txn.Phenomenon;
 import io.minos.checker.txn.TxnAnalysis;
 import io.minos.checker.txn.TxnAnomaly;
 import io.minos.checker.txn.TxnReport;
@@ -13,6 +16,7 @@ import io.minos.checker.verdict.CheckResult;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Transactions that were not recorded by us, held against the consistency model that their store promises. */
 public final class TxnsCheck implements Check {
@@ -22,7 +26,8 @@ public final class TxnsCheck implements Check {
 
     private final String name;
     private final Txns txns;
-    private final ConsistencyModel promised;
+    private final List<ConsistencyModel> promised;
+    private final @Nullable Recording recording;
 
     /** Against strict serializability. @param name of the model: {@code list-append} */
     public TxnsCheck(String name, Txns txns) {
@@ -30,9 +35,19 @@ public final class TxnsCheck implements Check {
     }
 
     public TxnsCheck(String name, Txns txns, ConsistencyModel promised) {
+        this(name, txns, List.of(promised), null);
+    }
+
+    /** Against all of these models. @throws HarnessFailure one line with the place of an operation that is no such transaction */
+    TxnsCheck(String name, Recording recording, Transactions.Kind kind, List<ConsistencyModel> promised) {
+        this(name, Transactions.of(recording, kind), promised, recording);
+    }
+
+    private TxnsCheck(String name, Txns txns, List<ConsistencyModel> promised, @Nullable Recording recording) {
         this.name = name;
         this.txns = txns;
         this.promised = promised;
+        this.recording = recording;
     }
 
     @Override
@@ -42,30 +57,38 @@ public final class TxnsCheck implements Check {
 
     @Override
     public CheckResult check(History history, Budget budget) {
-        Ruling ruling = new Ruling(name, "What transactions read and wrote fits to a store that is " + promised + ".", history);
+        String models = promised.stream().map(Object::toString).collect(Collectors.joining(" and "));
+        Ruling ruling = new Ruling(name, "What transactions read and wrote fits to a store that is " + models + ".", history);
         TxnReport report = TxnAnalysis.of(txns, Options.NOTHING_GRANTED, budget);
         SerializableTxn.tell(report, ruling);
-        List<TxnAnomaly> breaches = breaches(report, promised);
+        List<TxnAnomaly> breaches = report.anomalies().stream().filter(anomaly -> forbidden(anomaly.kind())).toList();
         breaches.forEach(breach -> SerializableTxn.tell(breach, ruling));
-        if (breaches.isEmpty()) byOrder(ruling, budget);
-        String allowed = report.anomalies().stream().map(TxnAnomaly::kind).filter(kind -> !promised.forbids(kind)).map(Object::toString).distinct().collect(Collectors.joining(", "));
-        String dependencies = Quantity.of(report.transactions(), "transaction") + ", " + promised;
+        if (breaches.isEmpty() && !byOrder(ruling, budget) && recording != null) new ImpossibleReads(recording, forbidden(Phenomenon.G1A), ruling).judge();
+        String allowed = report.anomalies().stream().map(TxnAnomaly::kind).filter(kind -> !forbidden(kind)).map(Object::toString).distinct().collect(Collectors.joining(", "));
+        String dependencies = Quantity.of(report.transactions(), "transaction") + ", " + models;
         return ruling.result(dependencies + (allowed.isEmpty() ? "" : ", which allows what they show: " + allowed));
+    }
+
+    private boolean forbidden(Phenomenon phenomenon) {
+        return promised.stream().anyMatch(model -> model.forbids(phenomenon));
     }
 
     /**
      * In which order a register was written may follow only from the promise that each process, or everybody, sees it change in that order.
      * What contradicts the order contradicts the promise, and nothing weaker.
+     *
+     * @return whether it found a violation
      */
-    private void byOrder(Ruling ruling, Budget budget) {
+    private boolean byOrder(Ruling ruling, Budget budget) {
         for (Map.Entry<ConsistencyModel, ConsistencyModel> model : WITH_ORDER) {
-            if (!promised.contains(model.getKey())) continue;
+            if (promised.stream().noneMatch(one -> one.contains(model.getKey()))) continue;
             List<TxnAnomaly> found = breaches(TxnAnalysis.of(txns, model.getKey().grants(), budget), model.getKey());
             found.forEach(breach -> SerializableTxn.tell(breach, ruling));
             if (found.isEmpty()) continue;
             ruling.fact("models", "The store did not keep " + model.getKey() + "; this does not rule out " + model.getValue() + ".");
-            return;
+            return true;
         }
+        return false;
     }
 
     private static List<TxnAnomaly> breaches(TxnReport report, ConsistencyModel model) {

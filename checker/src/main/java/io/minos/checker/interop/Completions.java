@@ -39,7 +39,7 @@ final class Completions {
             long ended = completion.outcome() == Event.Type.INFO ? Recorded.NEVER : place;
             Datum asked = completion.outcome() == Event.Type.OK ? Datum.NIL : line.value();
             operations.add(new Recorded(began, line.line(), completion.process(), line.f(), line.key(), asked, line.value(),
-                    completion.outcome(), line.error(), began, ended, line.nanos(), line.nanos()));
+                    completion.outcome(), line.error(), began, ended, line.nanos(), line.nanos(), line.node(), line.finalPhase(), null));
             begun.put(completion.process(), place + 1);
             place += 2;
         }

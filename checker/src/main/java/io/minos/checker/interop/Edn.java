@@ -18,22 +18,22 @@ import java.util.TreeMap;
 final class Edn implements Closeable {
     static final int END = -1;
     private static final int ROOM = 1 << 14;
-    private static final int DEPTH_MAX = 500;
-    private static final int TEXT_MAX = 64 << 20;
+    private static final int DEPTH_MAX = BoundedText.DEPTH_MAX;
+    private static final int REST_MAX = 200;
 
     /** The text is no EDN; the message says why, and the line is that of the reader. */
     static final class Broken extends RuntimeException {
         private static final long serialVersionUID = 1;
-        private final boolean cutOff;
+        private final boolean unfinished;
 
-        private Broken(String message, boolean cutOff) {
+        private Broken(String message, boolean unfinished) {
             super(message);
-            this.cutOff = cutOff;
+            this.unfinished = unfinished;
         }
 
-        /** Whether the text ends in the line in which the value begins: its last line was not written whole. */
-        boolean cutOff() {
-            return cutOff;
+        /** Whether nothing is wrong but that the text ends before the value does. */
+        boolean unfinished() {
+            return unfinished;
         }
     }
 
@@ -43,6 +43,7 @@ final class Edn implements Closeable {
     private int filled;
     private long line;
     private int depth;
+    private int values;
 
     /** @param line the number of the first one */
     Edn(Reader in, long line) {
@@ -87,12 +88,21 @@ final class Edn implements Closeable {
 
     /** @throws Broken if there is no whole value */
     Datum next() throws IOException {
-        peek();
-        long begun = line;
+        if (depth == 0) values = 0;
+        if (++values > BoundedText.VALUES_PER_EVENT_MAX) throw broken(BoundedText.TOO_MANY_VALUES);
+        // Before the peek, since a chain of discarded values (#_ #_ …) nests as well.
         if (++depth > DEPTH_MAX) throw broken("values are nested deeper than " + DEPTH_MAX);
-        Datum value = value(begun);
+        peek();
+        Datum value = value(line);
         depth--;
         return value;
+    }
+
+    /** The beginning of what has not been read, which need not be EDN. */
+    String rest() throws IOException {
+        StringBuilder rest = new StringBuilder();
+        while (look() != END && rest.length() < REST_MAX) rest.append((char) read());
+        return rest.toString().strip();
     }
 
     private Datum value(long begun) throws IOException {
@@ -164,7 +174,6 @@ final class Edn implements Closeable {
         StringBuilder text = new StringBuilder();
         for (int c = read(); c != '"'; c = read()) {
             if (c == END) throw unclosed("a text", '"', begun);
-            if (text.length() >= TEXT_MAX) throw broken("a text is longer than " + (TEXT_MAX >> 20) + " million characters");
             text.append(c == '\\' ? escaped(begun) : (char) c);
         }
         return text.toString();
@@ -187,8 +196,9 @@ final class Edn implements Closeable {
     private char unicode() throws IOException {
         int code = 0;
         for (int i = 0; i < 4; i++) {
-            int digit = Character.digit(read(), 16);
-            if (digit < 0) throw broken("\\u needs four hexadecimal digits after it");
+            int c = read();
+            int digit = Character.digit(c, 16);
+            if (digit < 0) throw new Broken("\\u needs four hexadecimal digits after it", c == END);
             code = code << 4 | digit;
         }
         return (char) code;
@@ -198,7 +208,6 @@ final class Edn implements Closeable {
     private String token() throws IOException {
         StringBuilder token = new StringBuilder();
         for (int c = look(); c != END && !blank(c) && "()[]{}\";".indexOf(c) < 0; c = look()) {
-            if (token.length() >= TEXT_MAX) throw broken("a word is longer than " + (TEXT_MAX >> 20) + " million characters");
             token.append((char) read());
         }
         return token.toString();
@@ -215,7 +224,7 @@ final class Edn implements Closeable {
     }
 
     private Broken unclosed(String what, char close, long begun) {
-        return new Broken(close + " is missing: " + what + " of line " + begun + " has no end", begun == line);
+        return new Broken(close + " is missing: " + what + " of line " + begun + " has no end", true);
     }
 
     private static Broken broken(String message) {

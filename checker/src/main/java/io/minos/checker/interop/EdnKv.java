@@ -24,7 +24,8 @@ public final class EdnKv {
     public static Map<String, List<Span<Action>>> read(List<String> lines) {
         try {
             Pairs pairs = new Pairs("The history");
-            EdnHistory.read(new StringReader(String.join("\n", lines)), 0, pairs);
+            BoundedText text = new BoundedText(new StringReader(String.join("\n", lines)), pairs);
+            EdnHistory.read(text, text, 0, pairs);
             return pairs.recording(Format.EDN).spans(MODEL, Format.EDN.refused());
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  */
 public final class Export {
     private static final Pattern BARE = Pattern.compile("-?(0|[1-9]\\d{0,17})|true|false");
-    private static final Pattern KEYWORD = Pattern.compile("[A-Za-z][\\w-]*");
+    private static final Pattern KEYWORD = Pattern.compile("[A-Za-z][\\w?-]*");
 
     private record Event(long place, Recorded operation, String type, long nanos, Datum value) {}
 
@@ -51,6 +51,8 @@ public final class Export {
         fields.put("process", value(Datum.of(operation.process())));
         fields.put("f", word(operation.f()));
         fields.put("value", operation.f().equals("txn") ? transaction(value) : value(operation.key() == null ? value : Datum.of(Datum.of(operation.key()), value)));
+        if (operation.node() != null) fields.put("node", text(operation.node()));
+        if (operation.finalPhase()) fields.put("final?", "true");
         if (!operation.error().equals(Datum.NIL) && !event.type().equals("invoke")) fields.put("error", value(operation.error()));
         return fields.entrySet().stream().map(field -> word(field.getKey()) + (edn ? " " : ":") + field.getValue()).collect(Collectors.joining(edn ? ", " : ",", "{", "}"));
     }

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 public enum Format {
     /** Jepsen's {@code history.edn}, or maps with {@code :key} as Porcupine's tests have them. */
     EDN,
-    /** The same maps as JSON, as elle-cli reads them. */
+    /** The same maps as JSON, as elle-cli reads them; or the operations of an etcd robustness report. */
     JSON,
     /** What Jepsen logs: {@code jepsen.log}, {@code history.txt}. */
     JEPSEN_LOG,

@@ -12,9 +12,11 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a history of any {@link Format}, as {@linkplain SavedText it was saved}. */
@@ -22,13 +24,30 @@ public final class HistoryFile {
     /** Enough for the lines that may come before the first one that tells the format. */
     private static final int HEAD_BYTES = 1 << 16;
 
+    /** What a run's directory may call its history, the most complete form first. */
+    private static final List<String> NAMES = List.of("history.jsonl", "history.edn", "history.json", "history.txt", "jepsen.log");
+
     private HistoryFile() {}
 
     /**
+     * The history in the directory of a run of Minos, Jepsen or Maelstrom, or the first one of an etcd robustness report. A file is itself.
+     *
+     * @throws HarnessFailure one line, if the directory has none
+     */
+    public static Path in(Path path) {
+        if (!Files.isDirectory(path)) return path;
+        Stream<Path> named = NAMES.stream().flatMap(name -> Stream.of(name, name + ".gz")).map(path::resolve);
+        return Stream.concat(named, Stream.concat(Stream.of(path.resolve(EtcdReport.OPERATIONS)), EtcdReport.files(path).stream())).filter(Files::isRegularFile).findFirst()
+                .orElseThrow(() -> new HarnessFailure(path + " is a directory without a history: it has none of " + String.join(", ", NAMES) + " and client-*/" + EtcdReport.OPERATIONS + "."));
+    }
+
+    /**
+     * @param path a history, or a directory that {@linkplain #in has one}
      * @param given null: found out by the content
      * @throws HarnessFailure one line, with the number of the line where there is one
      */
-    public static Recording read(Path file, @Nullable Format given) {
+    public static Recording read(Path path, @Nullable Format given) {
+        Path file = in(path);
         return opened(file, in -> read(file, given == null ? format(file, in) : given, in));
     }
 
@@ -38,14 +57,24 @@ public final class HistoryFile {
      * @throws HarnessFailure one line, if it cannot be read or is like none
      */
     public static Format format(Path file) {
-        return opened(file, in -> format(file, in));
+        Path history = in(file);
+        return opened(history, in -> format(history, in));
     }
 
     private static Format format(Path file, InputStream in) throws IOException {
+        return Format.of(file.toString(), head(in));
+    }
+
+    /** The beginning of a file. */
+    static String head(Path file) {
+        return opened(file, HistoryFile::head);
+    }
+
+    private static String head(InputStream in) throws IOException {
         in.mark(HEAD_BYTES);
         String head = new String(in.readNBytes(HEAD_BYTES - 1), StandardCharsets.UTF_8);
         in.reset();
-        return Format.of(file.toString(), head);
+        return head;
     }
 
     private interface Reader<T> {
@@ -70,14 +99,36 @@ public final class HistoryFile {
         if (format == Format.MINOS) return own(file);
         Pairs pairs = new Pairs(file.toString());
         if (format == Format.JEPSEN_LOG) {
-            JepsenLog.read(in, pairs);
+            // Other lines of a log may hold any bytes.
+            JepsenLog.read(new BoundedText(new InputStreamReader(in, StandardCharsets.UTF_8), pairs), pairs);
+        } else if (format == Format.EDN) {
+            BoundedText text = text(in, pairs);
+            BufferedReader reader = new BufferedReader(text);
+            EdnHistory.read(reader, text, skipTitles(reader, pairs), pairs);
+        } else if (EtcdReport.begins(head(in))) {
+            return EtcdReport.read(file);
         } else {
-            BufferedReader reader = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8.newDecoder()));
-            long titles = skipTitles(reader);
-            if (format == Format.JSON) JsonHistory.read(reader, titles, pairs);
-            else EdnHistory.read(reader, titles, pairs);
+            readJson(in, pairs, (line, event) -> JepsenEvents.accept(line, event, pairs));
         }
         return pairs.recording(format);
+    }
+
+    /** Gives on each object of a JSON file. */
+    static void readJson(Path file, Pairs pairs, JsonHistory.Events events) {
+        opened(file, in -> {
+            readJson(in, pairs, events);
+            return pairs;
+        });
+    }
+
+    private static void readJson(InputStream in, Pairs pairs, JsonHistory.Events events) throws IOException {
+        BoundedText text = text(in, pairs);
+        BufferedReader reader = new BufferedReader(text);
+        JsonHistory.read(reader, text, skipTitles(reader, pairs), pairs, events);
+    }
+
+    private static BoundedText text(InputStream in, Pairs pairs) {
+        return new BoundedText(new InputStreamReader(in, StandardCharsets.UTF_8.newDecoder()), pairs);
     }
 
     private static Recording own(Path file) {
@@ -87,16 +138,19 @@ public final class HistoryFile {
     }
 
     /** What a person may have written above the history. @return how many lines it took */
-    private static long skipTitles(BufferedReader reader) throws IOException {
+    private static long skipTitles(BufferedReader reader, Pairs pairs) throws IOException {
         long titles = 0;
-        while (true) {
-            reader.mark(HEAD_BYTES);
-            int first = reader.read();
-            while (first == ' ' || first == '\t') first = reader.read();
-            reader.reset();
-            if (first < 0 || Format.begins((char) first)) return titles;
-            reader.readLine();
-            titles++;
+        boolean inTitle = false;
+        for (int skipped = 0; skipped < HEAD_BYTES; skipped++) {
+            reader.mark(1);
+            int c = reader.read();
+            if (c < 0 || !inTitle && Format.begins((char) c)) {
+                reader.reset();
+                return titles;
+            }
+            if (c == '\n') titles++;
+            inTitle = c != '\n' && (inTitle || c != ' ' && c != '\t');
         }
+        throw pairs.wrong(titles + 1, "no event begins in the first 64 KiB");
     }
 }

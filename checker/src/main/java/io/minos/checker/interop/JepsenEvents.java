@@ -2,10 +2,11 @@ package io.minos.checker.interop;
 
 import io.minos.checker.interop.Pairs.Line;
 import io.minos.checker.model.named.Datum;
+import java.util.stream.Stream;
 
 /**
- * Jepsen's events as maps, whatever they are written in. Needed are {@code type} and {@code value}; {@code process f key index time error}
- * are taken. What the nemesis did is passed over.
+ * Jepsen's events as maps, whatever they are written in. Needed are {@code type} and {@code value}; {@code process f key index time error node}
+ * are taken, and the marks of final reads. What the nemesis did is passed over.
  */
 final class JepsenEvents {
     private static final String NEMESIS = "nemesis";
@@ -21,10 +22,15 @@ final class JepsenEvents {
             String process = event.field("process").text();
             if (NEMESIS.equals(process)) return;
             pairs.accept(new Line(line, event.field("index").number(-1), process, need(event, "type"), f(event), event.field("key").text(), event.field("value"), event.field("error"),
-                    event.field("time").number(0)));
+                    event.field("time").number(0), event.field("node") instanceof Datum.Scalar node ? node.text() : null, isFinal(event)));
         } catch (IllegalArgumentException e) {
             throw pairs.wrong(line, e.getMessage());
         }
+    }
+
+    /** Maelstrom marks final reads; Jepsen's Kafka workload rewinds a consumer before its final polls. */
+    private static boolean isFinal(Datum event) {
+        return Stream.of("final?", "final", "seek-to-beginning?").anyMatch(mark -> event.field(mark).equals(Datum.of("true")));
     }
 
     private static String f(Datum event) {

@@ -3,7 +3,6 @@ package io.minos.checker.interop;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.minos.checker.history.Lines;
 import io.minos.checker.interop.Pairs.Line;
 import io.minos.checker.linear.Span;
 import io.minos.checker.model.Cell;
@@ -11,12 +10,10 @@ import io.minos.checker.model.Register;
 import io.minos.checker.model.named.Datum;
 import io.minos.checker.model.named.Models;
 import io.minos.checker.model.named.NamedModel;
-import java.io.ByteArrayInputStream;
+import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -26,14 +23,18 @@ import java.util.regex.Pattern;
  * What Jepsen logs of a run: {@code INFO [2023-01-30 20:00:09,733] jepsen worker 3 - jepsen.util 0 :invoke :cas [1 2]}, as
  * {@code jepsen.log} had and has it, and without all that comes before the process, as {@code history.txt} has it. A collector may have put
  * words of its own before it, or the whole into a field of a JSON object. Other lines are passed over, and so is the nemesis. The value is
- * EDN; what comes after it says why, and nothing of the outcome.
+ * EDN; what comes after it is the error.
  */
 public final class JepsenLog {
     public static final Register MODEL = new Register("r");
 
     @SuppressWarnings("unchecked")
     private static final NamedModel<Cell, Register.Action> MODEL_NAMED = (NamedModel<Cell, Register.Action>) Models.named("cas-register");
-    private static final Pattern EVENT = Pattern.compile("(?:.*\\bjepsen\\.(?:util|print)(?:\\s*[-:])?\\s+)?(\\d+)\\s+:(invoke|ok|fail|info)\\s+:([\\w-]+)\\s*(.*)", Pattern.DOTALL);
+    private static final Pattern EVENT = Pattern.compile("(?:.*\\bjepsen\\.(?:util|print)(?:\\s*[-:])?\\s+)?(\\d+)\\s+:(invoke|ok|fail|info)\\s+:([\\w./?!-]+)\\s*(.*)", Pattern.DOTALL);
+    /** Begins as Jepsen's events do, with a process, a tab and a keyword. */
+    private static final Pattern LIKE_AN_EVENT = Pattern.compile("(?:.*\\bjepsen\\.(?:util|print)(?:\\s*[-:])?\\s+)?\\d+\\t:.*", Pattern.DOTALL);
+    /** The first lines of a log, which may go on for long before its first event. */
+    private static final Pattern PREAMBLE = Pattern.compile("(?![{#;]).{0,100}\\bINFO\\b.{0,100} jepsen\\.(?:core|cli):? (?:- )?(?:Command line|Running test|Test options|Test version).*");
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private JepsenLog() {}
@@ -46,8 +47,8 @@ public final class JepsenLog {
     public static List<Span<Register.Action>> read(List<String> lines) {
         try {
             Pairs pairs = new Pairs("The log");
-            read(new ByteArrayInputStream(String.join("\n", lines).getBytes(StandardCharsets.UTF_8)), pairs);
-            return pairs.recording(Format.JEPSEN_LOG).spans(MODEL_NAMED, Format.JEPSEN_LOG.refused()).values().stream().flatMap(List::stream).toList();
+            read(new BoundedText(new StringReader(String.join("\n", lines) + "\n"), pairs), pairs);
+            return pairs.recording(Format.JEPSEN_LOG).spans(MODEL_NAMED, Refusals.byDefault(Format.JEPSEN_LOG)).values().stream().flatMap(List::stream).toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -55,14 +56,19 @@ public final class JepsenLog {
 
     /** Whether a line of a file shows that it is such a log. */
     static boolean speaks(String line) {
-        return event(line).isPresent();
+        return event(line).isPresent() || PREAMBLE.matcher(line).matches();
     }
 
-    static void read(InputStream in, Pairs pairs) throws IOException {
-        Lines lines = new Lines(in);
-        while (lines.next()) {
-            Optional<Matcher> event = event(lines.text());
-            if (event.isPresent()) accept(lines.number(), event.get(), pairs);
+    static void read(BoundedText text, Pairs pairs) throws IOException {
+        BufferedReader lines = new BufferedReader(text);
+        long number = 0;
+        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+            text.eventEnded();
+            boolean cutOff = text.isCutOffIn(++number);
+            Optional<Matcher> event = event(line);
+            if (event.isPresent()) accept(number, event.get(), cutOff, pairs);
+            else if (cutOff && !line.isBlank()) pairs.remark("its last line has no line end and is no event; what came before is judged");
+            else if (LIKE_AN_EVENT.matcher(line).matches()) throw pairs.wrong(number, "this event is damaged: it needs a process, a type, an f and a value");
         }
     }
 
@@ -85,12 +91,20 @@ public final class JepsenLog {
         return Optional.empty();
     }
 
-    private static void accept(long number, Matcher event, Pairs pairs) throws IOException {
+    /** @param cutOff whether this is the last line, and has no line end */
+    private static void accept(long number, Matcher event, boolean cutOff, Pairs pairs) throws IOException {
+        boolean blank = event.group(4).isBlank();
+        if (cutOff && (blank || event.group(4).matches("ni?"))) {
+            pairs.cutOff("an event has no end");
+            return;
+        }
         try (Edn edn = new Edn(new StringReader(event.group(4)), number)) {
-            Datum value = event.group(4).isBlank() ? Datum.NIL : edn.next();
-            pairs.accept(new Line(number, -1, event.group(1), event.group(2), event.group(3), null, value, Datum.NIL, 0));
+            Datum value = blank ? Datum.NIL : edn.next();
+            String error = edn.rest();
+            pairs.accept(new Line(number, -1, event.group(1), event.group(2), event.group(3), null, value, error.isEmpty() ? Datum.NIL : Datum.of(error), 0, null, false));
         } catch (Edn.Broken e) {
-            throw pairs.wrong(number, "the value is no EDN: " + e.getMessage());
+            if (!cutOff || !e.unfinished()) throw pairs.wrong(number, "the value is no EDN: " + e.getMessage());
+            pairs.cutOff("an event has no end");
         }
     }
 }

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -16,9 +17,10 @@ final class Pairs {
     /**
      * @param line of the file, from 1
      * @param index of the event, as the file has it; -1: it has none
-     * @param process null: the file does not say
+     * @param process null: the file does not say; the same for {@code node}
      */
-    record Line(long line, long index, @Nullable String process, String type, String f, @Nullable String key, Datum value, Datum error, long nanos) {}
+    record Line(long line, long index, @Nullable String process, String type, String f, @Nullable String key, Datum value, Datum error, long nanos, @Nullable String node,
+            boolean finalPhase) {}
 
     private record Open(long index, String process, Line line, long nanos) {}
 
@@ -40,7 +42,20 @@ final class Pairs {
     }
 
     HarnessFailure wrong(long line, String what) {
-        return new HarnessFailure(file + " line " + line + ": " + what + ".");
+        return new HarnessFailure(file + " line " + line + ": " + Recording.shortened(what) + ".");
+    }
+
+    void remark(String remark) {
+        remarks.add(remark);
+    }
+
+    List<String> remarks() {
+        return List.copyOf(remarks);
+    }
+
+    /** Counts an event that is paired elsewhere. */
+    void skipEvent() {
+        index++;
     }
 
     /** The file ends before its last event does, which is left out: whoever wrote it was stopped. */
@@ -104,7 +119,8 @@ final class Pairs {
         Line line = begun.line();
         boolean ended = end != null && outcome != Event.Type.INFO;
         operations.add(new Recorded(begun.index(), line.line(), begun.process(), line.f(), line.key(), line.value(), end == null ? Datum.NIL : end.value(), outcome,
-                end == null ? Datum.NIL : end.error(), begun.index(), ended ? index : Recorded.NEVER, begun.nanos(), nanos));
+                end == null ? Datum.NIL : end.error(), begun.index(), ended ? index : Recorded.NEVER, begun.nanos(), nanos,
+                line.node() != null || end == null ? line.node() : end.node(), line.finalPhase() || end != null && end.finalPhase(), null));
     }
 
     /** All that was read; an operation without a completion has an unknown outcome. */
@@ -116,6 +132,7 @@ final class Pairs {
             remarks.add("the history has completions only: when operations began is not known, and not judged");
         }
         operations.sort(Comparator.comparingLong(Recorded::index));
-        return new Recording(file, format, operations, remarks);
+        List<String> nodes = operations.stream().map(Recorded::node).filter(Objects::nonNull).distinct().sorted().toList();
+        return new Recording(file, format, operations, remarks, nodes);
     }
 }

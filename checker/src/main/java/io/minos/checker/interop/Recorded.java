@@ -16,10 +16,18 @@ import org.jspecify.annotations.Nullable;
  * @param error what the completion says about its outcome; nil: nothing
  * @param invoked the place of its invocation, {@code returned} that of its completion; {@link #NEVER} without one
  * @param invokedNanos since the start; 0 where the history has no times
+ * @param node that the request was sent to; null: not known
+ * @param finalPhase whether the history marks it as one of the final reads, which begin when the cluster has recovered
+ * @param malformed why no correct store can have given its response; null: nothing is known against it
  */
 public record Recorded(long index, long line, String process, String f, @Nullable String key, Datum asked, Datum answered, Event.Type outcome, Datum error,
-        long invoked, long returned, long invokedNanos, long returnedNanos) {
+        long invoked, long returned, long invokedNanos, long returnedNanos, @Nullable String node, boolean finalPhase, @Nullable String malformed) {
     public static final long NEVER = Long.MAX_VALUE;
+
+    public Recorded(long index, long line, String process, String f, @Nullable String key, Datum asked, Datum answered, Event.Type outcome, Datum error,
+            long invoked, long returned, long invokedNanos, long returnedNanos) {
+        this(index, line, process, f, key, asked, answered, outcome, error, invoked, returned, invokedNanos, returnedNanos, null, false, null);
+    }
 
     public boolean ok() {
         return outcome == Event.Type.OK;
@@ -41,11 +49,26 @@ public record Recorded(long index, long line, String process, String f, @Nullabl
     }
 
     Recorded about(@Nullable String other, Datum nowAsked, Datum nowAnswered) {
-        return new Recorded(index, line, process, f, other, nowAsked, nowAnswered, outcome, error, invoked, returned, invokedNanos, returnedNanos);
+        return new Recorded(index, line, process, f, other, nowAsked, nowAnswered, outcome, error, invoked, returned, invokedNanos, returnedNanos, node, finalPhase, malformed);
+    }
+
+    /** The same as a final {@code read}. */
+    Recorded asFinalRead() {
+        return new Recorded(index, line, process, "read", key, asked, answered, outcome, error, invoked, returned, invokedNanos, returnedNanos, node, true, malformed);
+    }
+
+    Recorded withMalformedResponse(String why) {
+        return new Recorded(index, line, process, f, key, asked, answered, outcome, error, invoked, returned, invokedNanos, returnedNanos, node, finalPhase, why);
+    }
+
+    /** The same as if its response had never come. */
+    public Recorded indeterminate() {
+        Datum request = Accesses.needsArgument(this) ? argument() : asked;
+        return new Recorded(index, line, process, f, key, request, Datum.NIL, Event.Type.INFO, error, invoked, NEVER, invokedNanos, returnedNanos, node, finalPhase, null);
     }
 
     /** What was done, in words: {@code read → 5}, {@code cas [1 2]}. */
-    String words() {
+    public String words() {
         String object = key == null ? "" : " " + key;
         String arguments = asked.equals(Datum.NIL) ? "" : " " + asked;
         boolean repeats = answered.equals(asked) || answered.equals(Datum.NIL) && !asked.equals(Datum.NIL);

@@ -27,8 +27,9 @@ import org.jspecify.annotations.Nullable;
  * @param file its name, for what goes wrong
  * @param operations by invocation
  * @param remarks what whoever reads the verdict should know of the file, one line each
+ * @param nodes of the cluster; empty: the history does not name them
  */
-public record Recording(String file, Format format, List<Recorded> operations, List<String> remarks) {
+public record Recording(String file, Format format, List<Recorded> operations, List<String> remarks, List<String> nodes) {
     /** Whether values are pairs of a key and a value, as of Jepsen's independent keys. */
     public enum Keys {
         /** If every value can be such a pair. */
@@ -39,18 +40,30 @@ public record Recording(String file, Format format, List<Recorded> operations, L
 
     /** The fact of a run that only a history of others has: what it was written in. */
     public static final String RECORDED_AS = "recordedAs";
+    private static final int MESSAGE_MAX = 300;
 
     public Recording {
         operations = List.copyOf(operations);
         remarks = List.copyOf(remarks);
+        nodes = List.copyOf(nodes);
+    }
+
+    public Recording(String file, Format format, List<Recorded> operations, List<String> remarks) {
+        this(file, format, operations, remarks, List.of());
     }
 
     public Recording(String file, Format format, List<Recorded> operations) {
         this(file, format, operations, List.of());
     }
 
-    private Recording with(List<Recorded> others) {
-        return new Recording(file, format, others, remarks);
+    /** The same with other operations. */
+    public Recording with(List<Recorded> others) {
+        return new Recording(file, format, others, remarks, nodes);
+    }
+
+    /** The same with each {@code final-read} as a {@code read} that is marked as final. */
+    public Recording withFinalReads() {
+        return with(operations.stream().map(operation -> operation.f().equals(F.FINAL_READ) ? operation.asFinalRead() : operation).toList());
     }
 
     /**
@@ -59,8 +72,8 @@ public record Recording(String file, Format format, List<Recorded> operations, L
      * @throws HarnessFailure one line, if a value must be a pair and is none
      */
     public Recording by(Keys keys) {
-        boolean tuples = keys == Keys.TUPLES || keys == Keys.AUTO && !operations.isEmpty() && operations.stream().allMatch(Recording::mayBeTuple);
-        return tuples ? with(operations.stream().map(this::keyed).toList()) : this;
+        boolean tuples = keys == Keys.TUPLES || keys == Keys.AUTO && IndependentKeys.areUsed(operations);
+        return tuples ? with(each(IndependentKeys::keyed)) : this;
     }
 
     /**
@@ -69,26 +82,6 @@ public record Recording(String file, Format format, List<Recorded> operations, L
      */
     public Recording part(boolean transactions) {
         return format == Format.MINOS ? with(MinosHistory.part(operations, transactions)) : this;
-    }
-
-    /** A cas and a transaction have values that look like a pair without being one. */
-    private static boolean mayBeTuple(Recorded operation) {
-        if (operation.key() != null || !(operation.argument() instanceof Datum.Items pair) || !isPair(pair) || operation.ok() && !isPair(operation.answer())) return false;
-        return !operation.f().equals("cas") || pair.items().get(1) instanceof Datum.Items;
-    }
-
-    private static boolean isPair(Datum value) {
-        return value instanceof Datum.Items pair && pair.items().size() == 2 && pair.items().get(0) instanceof Datum.Scalar;
-    }
-
-    private Recorded keyed(Recorded operation) {
-        try {
-            List<Datum> asked = operation.argument().items(2);
-            boolean answers = operation.outcome() == Event.Type.OK && !operation.answered().equals(Datum.NIL);
-            return operation.about(asked.get(0).toString(), asked.get(1), answers ? operation.answered().items(2).get(1) : Datum.NIL);
-        } catch (IllegalArgumentException e) {
-            throw wrong(operation, "a pair of a key and a value is needed: " + e.getMessage());
-        }
     }
 
     /**
@@ -129,9 +122,15 @@ public record Recording(String file, Format format, List<Recorded> operations, L
         return all;
     }
 
-    /** In one line, with the operation's place. */
+    /** In one line, with the operation's place; its cause has the words without the place. */
     HarnessFailure wrong(Recorded operation, String what) {
-        return new HarnessFailure(file + (operation.line() > 0 ? " line " + operation.line() : " operation #" + operation.index()) + ": " + what + ".");
+        return new HarnessFailure(file + (operation.line() > 0 ? " line " + operation.line() : " operation #" + operation.index()) + ": " + shortened(what) + ".",
+                new IllegalArgumentException(shortened(what)));
+    }
+
+    /** A message may quote a value of megabytes. */
+    static String shortened(String message) {
+        return message.length() <= MESSAGE_MAX ? message : message.substring(0, MESSAGE_MAX / 2) + " … " + message.substring(message.length() - MESSAGE_MAX / 2);
     }
 
     /**
@@ -141,10 +140,15 @@ public record Recording(String file, Format format, List<Recorded> operations, L
      * @throws HarnessFailure one line with the number of the line that is not in the model's vocabulary
      */
     public <S, A> Map<String, List<Span<A>>> spans(NamedModel<S, A> model, Set<String> refused) {
+        return spans(model, Refusals.of(refused));
+    }
+
+    /** The same, where {@code refused} says of each failed operation whether its failure is an answer of the object. */
+    public <S, A> Map<String, List<Span<A>>> spans(NamedModel<S, A> model, Refusals refused) {
         Map<String, List<Span<A>>> spans = new TreeMap<>();
         for (Recorded operation : operations) {
             boolean fail = operation.outcome() == Event.Type.FAIL;
-            if (fail && !refused.contains(operation.f())) continue;
+            if (fail && !refused.includes(operation)) continue;
             A action = action(operation, model);
             String object = operation.key() == null ? model.name() : operation.key();
             if (action != null) spans.computeIfAbsent(object, absent -> new ArrayList<>()).add(new Span<>(operation.index(), operation.invoked(), operation.returned(), action));
@@ -155,7 +159,7 @@ public record Recording(String file, Format format, List<Recorded> operations, L
     private <A> @Nullable A action(Recorded operation, NamedModel<?, A> model) {
         Told.Ending ending = operation.ok() ? Told.Ending.OK : operation.failed() ? Told.Ending.REFUSED : Told.Ending.UNKNOWN;
         try {
-            return model.vocabulary().action(new Told(operation.process(), operation.f(), operation.argument(), operation.answered(), ending));
+            return model.vocabulary().action(new Told(operation.process(), operation.f(), operation.argument(), operation.answered(), ending, Refusals.keyWasMissing(operation)));
         } catch (IllegalArgumentException e) {
             throw wrong(operation, e.getMessage() + " (" + model.name() + ")");
         }
@@ -188,6 +192,6 @@ public record Recording(String file, Format format, List<Recorded> operations, L
 
     private static Event event(long index, long nanos, Event.Type type, Recorded operation) {
         String error = operation.error().equals(Datum.NIL) || type == Event.Type.INVOKE ? null : operation.error().toString();
-        return new Event(index, nanos, operation.process(), null, type, operation.f(), new Action.Other(TextNode.valueOf(operation.words())), error, null);
+        return new Event(index, nanos, operation.process(), operation.node(), type, operation.f(), new Action.Other(TextNode.valueOf(operation.words())), error, null);
     }
 }

@@ -3,6 +3,7 @@ package io.minos.checker.txn;
 import static io.minos.checker.txn.Phenomenon.*;
 
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -39,7 +40,8 @@ public enum ConsistencyModel {
     STRONG_SNAPSHOT_ISOLATION(of(STRONG_SESSION_SNAPSHOT_ISOLATION, STRONG_READ_COMMITTED), EnumSet.of(G_NONADJACENT_REALTIME)),
     STRICT_SERIALIZABLE(of(STRONG_SESSION_SERIALIZABLE, STRONG_SNAPSHOT_ISOLATION), EnumSet.of(G2_ITEM_REALTIME));
 
-    private static final Map<String, String> OTHER_NAMES = Map.of("strong-serializable", "strict-serializable", "conflict-serializable", "serializable", "sequential", "strong-session-serializable");
+    private static final Map<String, String> OTHER_NAMES = Map.of("strong-serializable", "strict-serializable", "conflict-serializable", "serializable", "sequential", "strong-session-serializable",
+            "linearizable", "strict-serializable", "causal-cerone", "causal");
 
     private final Set<ConsistencyModel> weaker;
     private final Set<Phenomenon> forbids;
@@ -73,6 +75,15 @@ public enum ConsistencyModel {
         String wanted = OTHER_NAMES.getOrDefault(name.toLowerCase(Locale.ROOT), name);
         return Stream.of(values()).filter(model -> model.toString().equalsIgnoreCase(wanted)).findFirst().orElseThrow(() -> new IllegalArgumentException(
                 "there is no consistency model " + name + "; there are " + Stream.of(values()).map(ConsistencyModel::toString).collect(Collectors.joining(", "))));
+    }
+
+    /**
+     * By their names, separated by commas.
+     *
+     * @throws IllegalArgumentException as {@link #named}
+     */
+    public static List<ConsistencyModel> allNamed(String names) {
+        return Stream.of(names.strip().split("\\s*,\\s*", -1)).map(ConsistencyModel::named).distinct().toList();
     }
 
     /** What may be taken for granted of each key by itself, to look for a contradiction to this model. */

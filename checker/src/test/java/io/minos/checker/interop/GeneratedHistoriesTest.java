@@ -43,7 +43,8 @@ class GeneratedHistoriesTest {
         if (new Wgl().check(reduced, JepsenLog.MODEL, Budget.unlimited()) instanceof Finding.NotLinearizable not) {
             var small = new Shrinker<>(new Wgl(), JepsenLog.MODEL, Budget.unlimited()).shrink(reduced, not);
             assertThat(small.definite()).isBetween(1L, 16L);
-            assertThat(new Wgl().check(small.spans(), JepsenLog.MODEL, Budget.unlimited())).isInstanceOf(expected(false));
+            assertThat(new Wgl().check(small.spans(), JepsenLog.MODEL, Budget.unlimited()))
+                    .isInstanceOf(expected(false));
         }
     }
 

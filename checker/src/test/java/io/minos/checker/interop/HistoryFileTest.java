@@ -254,7 +254,7 @@ class HistoryFileTest {
                 Arguments.of(first + "{:type :ok, :process 0, :f :write, :index :x}\n", "line 2: x is not a whole number."),
                 Arguments.of(first + "{:type :invoke, :process 1, :f :jump}\n", "line 2: jump is no operation of this model (cas-register)."),
                 Arguments.of(first + "{:type :invoke, :process 1, :f :cas, :value 3}\n", "line 2: 3 is not a sequence of values (cas-register)."),
-                Arguments.of("INFO  jepsen.util - 0\t:invoke\t:cas\t[1", "line 1: the value is no EDN: ] is missing: [ of line 1 has no end."));
+                Arguments.of("INFO  jepsen.util - 0\t:invoke\t:cas\t[1\n", "line 1: the value is no EDN: ] is missing: [ of line 1 has no end."));
     }
 
     @ParameterizedTest

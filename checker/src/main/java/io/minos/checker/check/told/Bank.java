@@ -4,9 +4,13 @@ import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.interop.Recorded;
 import io.minos.checker.interop.Recording;
+import io.minos.checker.model.named.Datum;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -19,20 +23,28 @@ final class Bank implements Promise {
         }
     }
 
+    /** The accounts that transfers name. */
+    private final Set<String> used = new HashSet<>();
     private final List<Read> reads;
     private final NamedCheck.Terms terms;
 
     Bank(Recording recording, NamedCheck.Terms terms) {
-        this.reads = recording.each(Bank::read);
+        this.reads = recording.each(this::read);
         this.terms = terms;
     }
 
-    private static @Nullable Read read(Recorded operation) {
-        if (operation.f().equals("transfer")) return null;
+    private @Nullable Read read(Recorded operation) {
+        if (operation.f().equals("transfer")) {
+            if (operation.argument() instanceof Datum.Fields transfer) used.addAll(List.of(transfer.field("from").toString(), transfer.field("to").toString()));
+            return null;
+        }
         Words.only(operation, "read");
         if (!operation.ok()) return null;
         SortedMap<String, Long> balances = new TreeMap<>();
-        operation.answered().fieldsOrNone().forEach((account, balance) -> balances.put(account, Words.whole(balance)));
+        operation.answered().fieldsOrNone().forEach((account, balance) -> {
+            if (balance.equals(Datum.NIL)) throw new IllegalArgumentException("account " + account + " has no balance");
+            balances.put(account, Words.whole(balance));
+        });
         return new Read(operation.index(), balances);
     }
 
@@ -46,6 +58,7 @@ final class Bank implements Promise {
     private void compare(Ruling ruling) {
         long total = terms.total() != null ? terms.total() : usual();
         ruling.fact("total", total);
+        findUnknownAccounts(ruling);
         for (Read read : reads) {
             String saw = "#" + read.operation() + " read ";
             if (read.total() != total) {
@@ -56,6 +69,17 @@ final class Bank implements Promise {
             read.balances().forEach((account, balance) -> {
                 if (balance < 0) ruling.anomaly("overdrawn", saw + balance + " in account " + account + ".", account, List.of(read.operation()), List.of(saw + read.balances()));
             });
+        }
+    }
+
+    /** An account exists if a transfer names it, or at least half of the reads have it. */
+    private void findUnknownAccounts(Ruling ruling) {
+        Map<String, Integer> readsWith = new HashMap<>();
+        for (Read read : reads) for (String account : read.balances().keySet()) readsWith.merge(account, 1, Integer::sum);
+        for (Read read : reads) for (String account : read.balances().keySet()) {
+            if (used.contains(account) || 2 * readsWith.get(account) >= reads.size()) continue;
+            ruling.anomaly("unexpected-account", "#" + read.operation() + " read account " + account + ", which no transfer names and most reads do not have.", account,
+                    List.of(read.operation()), List.of());
         }
     }
 

@@ -2,6 +2,7 @@ package io.minos.checker.check.told;
 
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.interop.FinalReadSelection;
 import io.minos.checker.interop.Recording;
 import java.util.Comparator;
 import java.util.List;
@@ -16,8 +17,10 @@ import java.util.function.ToLongFunction;
 final class Counter implements Promise {
     private final List<Addition> additions;
     private final List<Reading> readings;
+    private final FinalReadSelection finals;
 
     Counter(Recording recording) {
+        finals = FinalReadSelection.of(recording, false);
         additions = Addition.of(recording);
         readings = Reading.of(recording);
     }
@@ -35,12 +38,12 @@ final class Counter implements Promise {
             String possible = least == most ? "only " + least + " was possible" : least + " to " + most + " were possible";
             ruling.anomaly("out-of-bounds", "#" + read.operation() + " read " + read.value() + ", where " + possible + ".", null, List.of(read.operation()), List.of());
         }
-        if (readings.isEmpty()) ruling.doubt("no read was answered");
+        finals.missing().forEach(ruling::doubt);
         return Quantity.of(readings.size(), "read") + " of " + Quantity.of(additions.size(), "addition") + ", each within its bounds";
     }
 
     /** How much had been added by a moment, of one sign. */
-    private record Sums(NavigableMap<Long, Long> byTime) {
+    record Sums(NavigableMap<Long, Long> byTime) {
         static Sums of(List<Addition> additions, ToLongFunction<Addition> time, int sign) {
             NavigableMap<Long, Long> sums = new TreeMap<>();
             long sum = 0;

@@ -4,6 +4,7 @@ import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.interop.Recorded;
 import io.minos.checker.interop.Recording;
+import io.minos.checker.model.named.Datum;
 import java.util.List;
 
 /** Whoever is told something is answered the same. */
@@ -20,11 +21,20 @@ final class Echo implements Promise {
     @Override
     public String judge(Ruling ruling) {
         for (Recorded one : answered) {
-            if (!one.answer().equals(one.asked())) {
-                ruling.anomaly("other", "#" + one.index() + " said " + one.asked() + " and was answered " + one.answer() + ".", null, List.of(one.index()), List.of());
+            if (one.asked().equals(Datum.NIL)) {
+                ruling.doubt("the history does not say what was asked");
+            } else if (!echoes(one)) {
+                ruling.anomaly("other", "#" + one.index() + " said " + one.asked() + " and was answered " + one.answered() + ".", null, List.of(one.index()), List.of());
             }
         }
         if (answered.isEmpty()) ruling.doubt("nothing was answered");
         return Quantity.of(answered.size(), "answer") + ", each what was said";
+    }
+
+    /** Maelstrom records the whole body of the response. */
+    private static boolean echoes(Recorded operation) {
+        if (operation.answered().equals(operation.asked())) return true;
+        return operation.answered() instanceof Datum.Fields body && body.field("echo").equals(operation.asked())
+                && (body.field("type").equals(Datum.NIL) || body.field("type").equals(Datum.of("echo_ok")));
     }
 }

@@ -2,16 +2,17 @@ package io.minos.checker.check.told;
 
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.interop.FinalReadSelection;
+import io.minos.checker.interop.Recorded;
 import io.minos.checker.interop.Recording;
-import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
- * Each process' last read, if it began when nothing was being added any more, is the sum of all that certainly was added, and of some of
- * what perhaps was.
+ * Each final read is the sum of all that certainly was added, and of some of what perhaps was. An earlier read may be stale, but cannot
+ * exceed what had been requested by its end.
  */
 final class EventualCounter implements Promise {
     /** Of sums that are possible: twenty additions of unknown outcome, each of another size. */
@@ -20,20 +21,24 @@ final class EventualCounter implements Promise {
 
     private final List<Addition> additions;
     private final List<Reading> readings;
+    private final FinalReadSelection finals;
 
     EventualCounter(Recording recording) {
         additions = Addition.of(recording);
         readings = Reading.of(recording);
+        finals = FinalReadSelection.of(recording, true);
     }
 
     @Override
     public String judge(Ruling ruling) {
-        Collection<Reading> last = lastReads();
+        Set<Long> indices = finals.reads().stream().map(Recorded::index).collect(Collectors.toSet());
+        List<Reading> last = readings.stream().filter(read -> indices.contains(read.operation())).toList();
         TreeSet<Long> possible = possible();
-        if (last.isEmpty()) ruling.doubt("nobody read the counter after the last addition");
+        finals.missing().forEach(ruling::doubt);
         if (possible.size() > SUMS_MAX) ruling.doubt("the outcome of too many additions is unknown");
         else for (Reading read : last) judge(read, possible, ruling);
-        return Quantity.of(last.size(), "last read") + " of " + Quantity.of(additions.size(), "addition") + ", each the sum";
+        judgeBounds(readings.stream().filter(read -> !indices.contains(read.operation())).toList(), ruling);
+        return Quantity.of(last.size(), "final read") + " of " + Quantity.of(additions.size(), "addition") + ", each the sum";
     }
 
     private static void judge(Reading read, TreeSet<Long> possible, Ruling ruling) {
@@ -41,15 +46,20 @@ final class EventualCounter implements Promise {
         String sums = possible.size() == 1 ? "the sum of all additions is " + possible.first() : "what was added makes "
                 + (possible.size() <= SHOWN_MAX ? String.join(" or ", possible.stream().map(String::valueOf).toList())
                         : "one of " + possible.size() + " sums from " + possible.first() + " to " + possible.last());
-        ruling.anomaly("wrong-sum", "#" + read.operation() + ", the last read of process " + read.process() + ", saw " + read.value() + ", where " + sums + ".",
+        ruling.anomaly("wrong-sum", "#" + read.operation() + ", the final read of process " + read.process() + ", saw " + read.value() + ", where " + sums + ".",
                 null, List.of(read.operation()), List.of());
     }
 
-    private Collection<Reading> lastReads() {
-        long quiet = additions.stream().mapToLong(addition -> addition.certain() ? addition.returned() : addition.invoked()).max().orElse(-1);
-        Map<String, Reading> last = new LinkedHashMap<>();
-        for (Reading read : readings) if (read.invoked() > quiet) last.put(read.process(), read);
-        return last.values();
+    private void judgeBounds(List<Reading> earlier, Ruling ruling) {
+        Counter.Sums up = Counter.Sums.of(additions, Addition::invoked, 1);
+        Counter.Sums down = Counter.Sums.of(additions, Addition::invoked, -1);
+        for (Reading read : earlier) {
+            long least = down.before(read.returned());
+            long most = up.before(read.returned());
+            if (read.value() >= least && read.value() <= most) continue;
+            ruling.anomaly("out-of-bounds", "#" + read.operation() + " read " + read.value() + ", where the additions requested by then allow " + least + " to " + most + ".",
+                    null, List.of(read.operation()), List.of());
+        }
     }
 
     private TreeSet<Long> possible() {

@@ -2,11 +2,12 @@ package io.minos.checker.check.told;
 
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.interop.FinalReadSelection;
 import io.minos.checker.interop.Recorded;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.model.named.Datum;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,73 +15,85 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** An element is lost if it was known to be in, by its acknowledgement or by a read, when the last read began that does not have it. */
+/**
+ * A set that only grows. An element is lost if it was known to be in the set, by its acknowledgement or by a read, when a final read began
+ * that does not have it. Earlier reads may be stale, but have no element twice and none that nobody had asked to add by then.
+ */
 final class GrowingSet implements Promise {
     private static final long MILLI = 1_000_000;
 
-    private record Read(long operation, long invoked, long returned, long invokedNanos, long returnedNanos, List<String> elements) {}
+    private record Read(Recorded operation, List<Datum> elements) {}
 
     private static final class Element {
-        /** Of whoever added it. */
-        private long operation;
-        private long known = Recorded.NEVER;
-        private long knownNanos;
-        private boolean seen;
+        /** The first that may have added it. */
+        private final Recorded add;
+        /** The first to complete of its acknowledgement and the reads that have it. */
+        private @Nullable Recorded knownBy;
         /** How many reads have it, from the last one back to the first that does not. */
         private int lastReads;
 
-        private void known(long place, long nanos) {
-            if (place < known) {
-                known = place;
-                knownNanos = nanos;
-            }
+        private Element(Recorded add) {
+            this.add = add;
+        }
+
+        private void shownBy(Recorded operation) {
+            if (operation.ok() && (knownBy == null || operation.returned() < knownBy.returned())) knownBy = operation;
         }
     }
 
-    private final Map<String, Element> elements = new LinkedHashMap<>();
+    private final Recording recording;
+    private final boolean everyProcess;
+    private final Map<Datum, Element> elements = new LinkedHashMap<>();
     /** The last that began comes first. */
     private final List<Read> reads = new ArrayList<>();
 
-    GrowingSet(Recording recording) {
+    /** @param everyProcess whether every process ends with a final read, as in Maelstrom */
+    GrowingSet(Recording recording, boolean everyProcess) {
+        this.recording = recording;
+        this.everyProcess = everyProcess;
         reads.addAll(recording.each(this::told));
-        reads.sort(Comparator.comparingLong(Read::invoked).reversed());
+        Collections.reverse(reads);
     }
 
     private @Nullable Read told(Recorded operation) {
-        if (operation.f().equals("read")) {
-            if (!operation.ok()) return null;
-            return new Read(operation.index(), operation.invoked(), operation.returned(), operation.invokedNanos(), operation.returnedNanos(),
-                    operation.answered().itemsOrNone().stream().map(Datum::toString).toList());
-        }
-        Words.only(operation, "add");
-        if (operation.failed()) return null;
-        Element element = elements.computeIfAbsent(operation.argument().toString(), absent -> new Element());
-        element.operation = operation.index();
-        element.known(operation.returned(), operation.returnedNanos());
+        if (operation.f().equals("read")) return operation.ok() ? new Read(operation, operation.answered().itemsOrNone()) : null;
+        if (!operation.f().equals("broadcast")) Words.only(operation, "add");
+        if (!operation.failed()) elements.computeIfAbsent(operation.argument(), absent -> new Element(operation)).shownBy(operation);
         return null;
     }
 
     @Override
     public String judge(Ruling ruling) {
         for (int place = 0; place < reads.size(); place++) look(place, ruling);
-        long lost = 0;
-        long stable = 0;
-        for (Map.Entry<String, Element> entry : elements.entrySet()) {
-            Element element = entry.getValue();
-            if (element.lastReads > 0) {
-                stable++;
-            } else if (!reads.isEmpty() && element.known < reads.get(0).invoked()) {
-                lost++;
-                ruling.anomaly("lost", "#" + element.operation + " added " + entry.getKey() + ", and the last read, #" + reads.get(0).operation() + ", "
-                        + (element.seen ? "no longer has it." : "does not have it."),
-                        entry.getKey(), List.of(element.operation, reads.get(0).operation()), List.of());
-            }
-        }
+        FinalReadSelection finals = FinalReadSelection.of(recording, everyProcess);
+        finals.missing().forEach(ruling::doubt);
+        Set<Datum> lost = new HashSet<>();
+        for (Recorded read : finals.reads().isEmpty() ? lastInPlaceOfFinal() : finals.reads()) findLost(read, lost, ruling);
+        long stable = elements.values().stream().filter(element -> element.lastReads > 0).count();
         ruling.fact("elements", elements.size());
-        ruling.fact("lost", lost);
-        if (stable > 0 && reads.get(0).returnedNanos() > 0) delays(ruling);
-        if (stable == 0 && lost == 0) ruling.doubt(reads.isEmpty() ? "no read was answered" : "no read saw what was added");
-        return Quantity.of(stable, "element") + ", none lost in " + Quantity.of(reads.size(), "read");
+        ruling.fact("lost", (long) lost.size());
+        if (stable > 0 && reads.get(0).operation().returnedNanos() > 0) delays(ruling);
+        if (stable == 0 && !reads.isEmpty()) ruling.doubt("no read saw what was added");
+        return Quantity.of(stable, "element") + ", none lost in " + Quantity.of(finals.reads().size(), "final read") + " of " + reads.size();
+    }
+
+    /** Jepsen's set-full holds the last read against the store even if additions go on; it then proves no more than a loss. */
+    private List<Recorded> lastInPlaceOfFinal() {
+        boolean planned = everyProcess || recording.operations().stream().anyMatch(Recorded::finalPhase);
+        return planned || reads.isEmpty() ? List.of() : List.of(reads.get(0).operation());
+    }
+
+    private void findLost(Recorded read, Set<Datum> lost, Ruling ruling) {
+        Set<Datum> present = new HashSet<>(read.answered().itemsOrNone());
+        String reader = read.node() != null ? "the final read of " + read.node()
+                : everyProcess || read.finalPhase() ? "the final read of process " + read.process() : "the last read";
+        elements.forEach((name, element) -> {
+            Recorded knownBy = element.knownBy;
+            if (knownBy == null || knownBy.returned() > read.invoked() || present.contains(name) || !lost.add(name)) return;
+            String shown = knownBy == element.add ? "" : "#" + knownBy.index() + " saw it, ";
+            ruling.anomaly("lost", "#" + element.add.index() + " added " + name + ", " + shown + "and " + reader + ", #" + read.index() + ", does not have it.",
+                    name.toString(), List.of(element.add.index(), knownBy.index(), read.index()), List.of());
+        });
     }
 
     /** From when an element was known to the begin of the last read that did not have it: how long somebody could miss it. */
@@ -91,25 +104,26 @@ final class GrowingSet implements Promise {
     }
 
     private long delayNanos(Element element) {
-        return element.lastReads == reads.size() ? 0 : Math.max(0, reads.get(element.lastReads).invokedNanos() - element.knownNanos);
+        if (element.lastReads == reads.size() || element.knownBy == null) return 0;
+        return Math.max(0, reads.get(element.lastReads).operation().invokedNanos() - element.knownBy.returnedNanos());
     }
 
     private void look(int place, Ruling ruling) {
-        Read read = reads.get(place);
-        Set<String> once = new HashSet<>();
-        for (String name : read.elements()) {
-            if (!once.add(name)) {
-                ruling.anomaly("duplicate", "#" + read.operation() + " read " + name + " twice.", name, List.of(read.operation()), List.of());
-                continue;
-            }
+        Recorded read = reads.get(place).operation();
+        Set<Datum> once = new HashSet<>();
+        for (Datum name : reads.get(place).elements()) {
             Element element = elements.get(name);
-            if (element == null) {
-                ruling.anomaly("phantom", "#" + read.operation() + " read " + name + ", which nobody added.", name, List.of(read.operation()), List.of());
-                continue;
+            if (!once.add(name)) {
+                ruling.anomaly("duplicate", "#" + read.index() + " read " + name + " twice.", name.toString(), List.of(read.index()), List.of());
+            } else if (element == null) {
+                ruling.anomaly("phantom", "#" + read.index() + " read " + name + ", which nobody added.", name.toString(), List.of(read.index()), List.of());
+            } else if (element.add.invoked() > read.returned()) {
+                ruling.anomaly("future-read", "#" + read.index() + " read " + name + " before #" + element.add.index() + " asked to add it.", name.toString(),
+                        List.of(read.index(), element.add.index()), List.of());
+            } else {
+                if (element.lastReads == place) element.lastReads++;
+                element.shownBy(read);
             }
-            element.seen = true;
-            if (element.lastReads == place) element.lastReads++;
-            element.known(read.returned(), read.returnedNanos());
         }
     }
 }

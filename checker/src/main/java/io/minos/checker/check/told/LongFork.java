@@ -2,6 +2,7 @@ package io.minos.checker.check.told;
 
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.interop.Accesses;
 import io.minos.checker.interop.Recorded;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.model.named.Datum;
@@ -22,9 +23,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class LongFork implements Promise {
     /** @param seen those of {@code keys} that had been written */
-    private record Read(long operation, SortedSet<String> keys, SortedSet<String> seen) {}
+    private record Read(long operation, SortedSet<String> keys, SortedSet<String> seen, List<String> values) {}
 
     private final List<Read> reads;
+    /** As {@code key=value}, of the writes that did not fail. */
+    private final Set<String> values = new HashSet<>();
     private final Set<String> written = new HashSet<>();
     private final Set<String> writtenAgain = new TreeSet<>();
 
@@ -34,14 +37,16 @@ final class LongFork implements Promise {
 
     private @Nullable Read told(Recorded operation) {
         List<Datum> parts = (operation.ok() ? operation.answer() : operation.asked()).itemsOrNone();
-        if (parts.stream().map(part -> part.items(3).get(0).toString()).allMatch(f -> f.equals("r") || f.equals("read"))) return operation.ok() ? read(operation.index(), parts) : null;
+        if (parts.stream().map(part -> part.items(3).get(0).toString()).allMatch(f -> f.equals("r") || f.equals("read"))) return operation.ok() ? read(operation, parts) : null;
         if (parts.size() != 1) throw new IllegalArgumentException("a transaction writes one key, or reads several");
         String key = parts.get(0).items(3).get(1).toString();
+        if (operation.failed()) return null;
+        values.addAll(Accesses.written(operation));
         if (!written.add(key)) writtenAgain.add(key);
         return null;
     }
 
-    private static Read read(long operation, List<Datum> parts) {
+    private static Read read(Recorded operation, List<Datum> parts) {
         SortedSet<String> keys = new TreeSet<>();
         SortedSet<String> seen = new TreeSet<>();
         for (Datum part : parts) {
@@ -49,7 +54,7 @@ final class LongFork implements Promise {
             keys.add(key);
             if (!part.items(3).get(2).equals(Datum.NIL)) seen.add(key);
         }
-        return new Read(operation, keys, seen);
+        return new Read(operation.index(), keys, seen, Accesses.observed(operation));
     }
 
     @Override
@@ -57,6 +62,9 @@ final class LongFork implements Promise {
         if (!writtenAgain.isEmpty()) ruling.doubt("a key was written twice: " + writtenAgain.iterator().next());
         Map<String, List<Read>> groups = reads.stream().collect(Collectors.groupingBy(read -> read.keys().toString(), TreeMap::new, Collectors.toList()));
         groups.values().forEach(group -> compare(group, ruling));
+        for (Read read : reads) for (String value : read.values()) {
+            if (!values.contains(value)) ruling.anomaly("phantom", "#" + read.operation() + " read " + value + ", which nobody wrote.", value, List.of(read.operation()), List.of());
+        }
         if (reads.isEmpty()) ruling.doubt("no read was answered");
         return Quantity.of(reads.size(), "read") + " of " + Quantity.of(groups.size(), "group") + " of keys, each in one order";
     }

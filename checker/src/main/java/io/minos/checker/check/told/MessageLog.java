@@ -1,7 +1,9 @@
 package io.minos.checker.check.told;
 
 import io.minos.checker.check.Ruling;
+import io.minos.checker.interop.Recorded;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -10,18 +12,18 @@ import org.jspecify.annotations.Nullable;
 
 /** One log: which message is at which offset, as those who sent and polled were told, and what became of each. */
 final class MessageLog {
-    /** @param acknowledged false: nobody knows whether it was taken */
-    private record Sent(long operation, boolean acknowledged, boolean failed) {}
+    /** @param committed whether the message must be in the log: its send was acknowledged, or another of its transaction was polled */
+    record Sent(Recorded operation, String message, @Nullable Long offset, boolean committed) {}
 
     /** @param operation the first that told of it */
-    private record Placed(String message, long operation) {}
+    record Placed(String message, long offset, long operation) {}
 
     private final String key;
-    private final Map<String, Sent> sent = new HashMap<>();
+    private final Map<String, Sent> sent = new LinkedHashMap<>();
     private final NavigableMap<Long, Placed> placed = new TreeMap<>();
-    private final Map<String, Long> offsets = new HashMap<>();
-    /** Who polled a message first. */
-    private final Map<String, Long> polled = new HashMap<>();
+    private final Map<String, Placed> places = new HashMap<>();
+    /** The poll that returned a message first. */
+    private final Map<String, Recorded> polled = new LinkedHashMap<>();
     private long polledTo = -1;
     private long polledToBy;
 
@@ -29,52 +31,77 @@ final class MessageLog {
         this.key = key;
     }
 
-    void sent(long operation, String message, @Nullable Long offset, boolean acknowledged, boolean failed, Ruling ruling) {
-        sent.put(message, new Sent(operation, acknowledged, failed));
-        if (offset != null && !failed) place(operation, offset, message, ruling);
+    void sent(Sent send, Ruling ruling) {
+        Sent before = sent.get(send.message());
+        if (before == null || before.operation().failed() || send.committed() && !before.committed()) sent.put(send.message(), send);
+        if (send.offset() != null && send.committed()) place(send.operation().index(), send.offset(), send.message(), ruling);
     }
 
-    void polled(long operation, long offset, String message, Ruling ruling) {
-        polled.putIfAbsent(message, operation);
+    void polled(Recorded operation, long offset, String message, Ruling ruling) {
+        polled.merge(message, operation, (one, other) -> one.returned() <= other.returned() ? one : other);
         if (offset > polledTo) {
             polledTo = offset;
-            polledToBy = operation;
+            polledToBy = operation.index();
         }
-        place(operation, offset, message, ruling);
+        place(operation.index(), offset, message, ruling);
     }
 
     private void place(long operation, long offset, String message, Ruling ruling) {
-        Placed before = placed.putIfAbsent(offset, new Placed(message, operation));
+        Placed now = new Placed(message, offset, operation);
+        Placed before = placed.putIfAbsent(offset, now);
         if (before != null && !before.message().equals(message)) {
             tell(ruling, "inconsistent-offsets", "#" + before.operation() + " was told that offset " + offset + " of " + key + " has " + before.message()
                     + ", and #" + operation + " that it has " + message + ".", before.operation(), operation);
         }
-        Long other = offsets.putIfAbsent(message, offset);
-        if (other != null && other != offset) {
-            tell(ruling, "duplicate", message + " is in " + key + " twice, at offsets " + other + " and " + offset + ".", placed.get(other).operation(), operation);
+        Placed other = places.putIfAbsent(message, now);
+        if (other != null && other.offset() != offset) {
+            tell(ruling, "duplicate", message + " is in " + key + " twice, at offsets " + other.offset() + " and " + offset + ".", other.operation(), operation);
         }
     }
 
-    /** A message between two offsets that certainly is there; null: none is. */
-    @Nullable String between(long from, long to) {
-        Map.Entry<Long, Placed> next = placed.higherEntry(from);
-        return next != null && next.getKey() < to ? next.getValue().message() : null;
+    /** The first message after this offset that certainly is there; null: none is. */
+    @Nullable Placed after(long offset) {
+        Map.Entry<Long, Placed> next = placed.higherEntry(offset);
+        return next == null ? null : next.getValue();
+    }
+
+    /** The messages that must be in the log. */
+    List<Sent> committed() {
+        return sent.values().stream().filter(Sent::committed).toList();
+    }
+
+    /** Those of them that no poll returned, and none passed over. */
+    List<Sent> unseen() {
+        return committed().stream().filter(send -> !polled.containsKey(send.message()) && !passedOver(send)).toList();
+    }
+
+    private boolean passedOver(Sent send) {
+        return send.offset() != null && send.offset() <= polledTo && polledTo >= 0;
     }
 
     /** To be asked when all was told. */
     void judge(Ruling ruling) {
         polled.forEach((message, reader) -> {
-            Sent writer = sent.get(message);
-            if (writer == null) tell(ruling, "phantom", "#" + reader + " polled " + message + " from " + key + ", which nobody sent.", reader, reader);
-            else if (writer.failed()) tell(ruling, "aborted-read", "#" + reader + " polled " + message + " from " + key + ", though #" + writer.operation() + " failed to send it.",
-                    writer.operation(), reader);
+            Sent send = sent.get(message);
+            String polls = "#" + reader.index() + " polled " + message + " from " + key;
+            if (send == null) {
+                tell(ruling, "phantom", polls + ", which nobody sent.", reader.index(), reader.index());
+            } else if (send.operation().failed()) {
+                tell(ruling, "aborted-read", polls + ", though #" + send.operation().index() + " failed to send it.", send.operation().index(), reader.index());
+            } else if (send.operation().invoked() > reader.returned()) {
+                tell(ruling, "future-read", polls + " before #" + send.operation().index() + " sent it.", send.operation().index(), reader.index());
+            }
         });
-        placed.headMap(polledTo, true).forEach((offset, message) -> {
-            Sent writer = sent.get(message.message());
-            if (writer == null || !writer.acknowledged() || polled.containsKey(message.message())) return;
-            tell(ruling, "lost", "#" + writer.operation() + " sent " + message.message() + " to " + key + " at offset " + offset
-                    + ", and nobody polled it, though #" + polledToBy + " got as far as " + polledTo + ".", writer.operation(), polledToBy);
-        });
+        for (Sent send : committed()) {
+            if (polled.containsKey(send.message()) || !passedOver(send)) continue;
+            tell(ruling, "lost", describe(send) + ", and nobody polled it, though #" + polledToBy + " got as far as " + polledTo + ".", send.operation().index(), polledToBy);
+        }
+    }
+
+    /** {@code #4 sent 7 to k at offset 2}. */
+    String describe(Sent send) {
+        return "#" + send.operation().index() + " sent " + send.message() + " to " + key + (send.offset() == null ? "" : " at offset " + send.offset())
+                + (send.operation().ok() ? "" : " in a transaction that has committed, since another of its messages was polled");
     }
 
     long messages() {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Queues that deliver at least once keep it too: what comes out twice is counted, and no violation. */
 final class TotalQueue implements Promise {
-    private record Taken(long operation, List<Datum> values) {}
+    private record Taken(long operation, long returned, List<Datum> values) {}
 
     private static final class Value {
         private int asked;
@@ -21,10 +21,12 @@ final class TotalQueue implements Promise {
         private int in;
         private int out;
         private long operation;
+        private long firstInvoked = Long.MAX_VALUE;
     }
 
     private final Map<String, Value> values = new LinkedHashMap<>();
     private final List<Taken> taken;
+    private boolean drainIsIndeterminate;
 
     TotalQueue(Recording recording) {
         taken = recording.each(this::told);
@@ -34,11 +36,11 @@ final class TotalQueue implements Promise {
         switch (operation.f()) {
             case "enqueue" -> enqueued(operation);
             case "dequeue" -> {
-                if (operation.ok() && !operation.answered().equals(Datum.NIL)) return new Taken(operation.index(), List.of(operation.answered()));
+                if (operation.ok() && !operation.answered().equals(Datum.NIL)) return new Taken(operation.index(), operation.returned(), List.of(operation.answered()));
             }
             case "drain" -> {
-                if (!operation.ok() && !operation.failed()) throw new IllegalArgumentException("nobody knows what a drain of unknown outcome took");
-                if (operation.ok()) return new Taken(operation.index(), operation.answered().itemsOrNone());
+                drainIsIndeterminate |= !operation.ok() && !operation.failed();
+                if (operation.ok()) return new Taken(operation.index(), operation.returned(), operation.answered().itemsOrNone());
             }
             default -> throw new IllegalArgumentException(operation.f() + " is no operation of this promise");
         }
@@ -49,6 +51,7 @@ final class TotalQueue implements Promise {
         if (operation.failed()) return;
         Value value = values.computeIfAbsent(operation.argument().toString(), absent -> new Value());
         value.asked++;
+        value.firstInvoked = Math.min(value.firstInvoked, operation.invoked());
         if (operation.ok()) value.in++;
         value.operation = operation.index();
     }
@@ -58,19 +61,24 @@ final class TotalQueue implements Promise {
         Map<String, Long> phantoms = new HashMap<>();
         for (Taken each : taken) for (Datum datum : each.values()) {
             Value value = values.get(datum.toString());
+            if (value != null && value.firstInvoked > each.returned()) {
+                ruling.anomaly("future-read", "#" + each.operation() + " took " + datum + " before #" + value.operation + " put it in.", datum.toString(),
+                        List.of(each.operation(), value.operation), List.of());
+            }
             if (value != null) value.out++;
             else if (phantoms.putIfAbsent(datum.toString(), each.operation()) == null) {
                 ruling.anomaly("phantom", "#" + each.operation() + " took " + datum + ", which nobody put in.", datum.toString(), List.of(each.operation()), List.of());
             }
         }
         values.forEach((name, value) -> {
-            if (value.out >= value.in || taken.isEmpty()) return;
+            if (value.out >= value.in || taken.isEmpty() || drainIsIndeterminate) return;
             String times = value.in == 1 ? "" : " " + value.in + " times, and it came out " + value.out;
             ruling.anomaly("lost", "#" + value.operation + " put in " + name + (times.isEmpty() ? ", which never came out." : times + "."), name, List.of(value.operation), List.of());
         });
         long in = values.values().stream().mapToLong(value -> value.in).sum();
         ruling.fact("acknowledged", in);
         ruling.fact("doubled", values.values().stream().filter(value -> value.out > value.asked).count());
+        if (drainIsIndeterminate) ruling.doubt("a drain is indeterminate, so what it took is not known");
         if (taken.isEmpty()) ruling.doubt("nothing was taken out");
         return Quantity.of(in, "value") + " went in and came out";
     }

@@ -4,6 +4,7 @@ import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.interop.Recorded;
 import io.minos.checker.interop.Recording;
+import io.minos.checker.model.named.Datum;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** No two calls are answered with the same id. */
 final class UniqueIds implements Promise {
-    private record Given(long operation, String id) {}
+    private record Given(long operation, Datum id) {}
 
     private final List<Given> given;
 
@@ -21,12 +22,13 @@ final class UniqueIds implements Promise {
 
     private static @Nullable Given given(Recorded operation) {
         Words.only(operation, "generate");
-        return operation.ok() ? new Given(operation.index(), operation.answered().toString()) : null;
+        if (operation.ok() && operation.answered().equals(Datum.NIL)) throw new IllegalArgumentException("nil is no id");
+        return operation.ok() ? new Given(operation.index(), operation.answered()) : null;
     }
 
     @Override
     public String judge(Ruling ruling) {
-        Map<String, Long> first = new HashMap<>();
+        Map<Datum, Long> first = new HashMap<>();
         for (Given one : given) {
             Long before = first.putIfAbsent(one.id(), one.operation());
             if (before != null) ruling.anomaly("duplicate", "#" + before + " and #" + one.operation() + " were both given " + one.id() + ".", null, List.of(before, one.operation()), List.of());

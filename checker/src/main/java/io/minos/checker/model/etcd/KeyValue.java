@@ -22,6 +22,6 @@ public record KeyValue(String key, String value, long create, long mod, long ver
 
     @Override
     public String toString() {
-        return key + "=" + value + (mod == 0 ? "" : " (create " + create + ", mod " + mod + ", version " + version + (lease == 0 ? ")" : ", lease " + lease + ")"));
+        return key + "=" + value + (mod == 0 ? "" : (create == 0 ? " (" : " (create " + create + ", ") + "mod " + mod + ", version " + version + (lease == 0 ? ")" : ", lease " + lease + ")"));
     }
 }

@@ -1,5 +1,6 @@
 package io.minos.checker.model.named;
 
+import io.minos.checker.history.Action;
 import io.minos.checker.model.etcd.Answer;
 import io.minos.checker.model.etcd.Compare;
 import io.minos.checker.model.etcd.EtcdError;
@@ -11,12 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The vocabulary of etcd: maps with the fields of its JSON, texts where that has base64. An answer without a header is compared by
- * its values alone.
+ * its values alone, and one that says {@code partial true} by the fields that etcd's robustness reports have.
  */
 final class EtcdWords {
     static final NamedModel<?, ?> ETCD = new NamedModel<>("etcd", "etcd as a whole: keys, revisions, transactions, leases, compaction; it is empty and at revision 1 at first",
@@ -36,9 +39,17 @@ final class EtcdWords {
         if (chosen && !told.ok() && !told.refused()) return null;
         Request request = request(told.f(), chosen && told.ok() ? named(told.asked(), told.answered().field("ID")) : told.asked());
         if (told.refused()) return new EtcdModel.Action(request, new Answer.Refused(error(told.answered().someText())));
-        if (!told.ok()) return request.readsOnly() ? null : new EtcdModel.Action(request, null);
+        if (!told.ok()) return request.readsOnly() ? null : new EtcdModel.Action(request, null, false, false, candidates(told.answered()));
+        boolean partial = flag(told.answered(), "partial");
+        if (partial && !text(told.answered(), "error").isEmpty()) return new EtcdModel.Action(request, new Answer.Refused(error(text(told.answered(), "error"))));
         Answer answer = answer(request, told.answered());
-        return answer.revision() == 0 ? new EtcdModel.Action(request, answer.withoutRevisions(), true) : new EtcdModel.Action(request, answer);
+        return new EtcdModel.Action(request, answer.revision() == 0 ? answer.withoutRevisions() : answer, answer.revision() == 0, partial);
+    }
+
+    /** The completion of an indeterminate request may list the revisions that it can have made; null: it does not. */
+    private static @Nullable Set<Long> candidates(Datum answered) {
+        if (!(answered instanceof Datum.Fields && answered.field("revisions") instanceof Datum.Items revisions)) return null;
+        return revisions.items().stream().map(revision -> revision.number(0)).collect(Collectors.toUnmodifiableSet());
     }
 
     private static Datum named(Datum asked, Datum id) {

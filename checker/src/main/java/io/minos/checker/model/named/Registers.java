@@ -46,6 +46,7 @@ final class Registers {
     private static @Nullable Action withCas(Told told) {
         if (!told.f().equals("cas")) return plain(told);
         List<Datum> both = told.asked().items(2);
+        if (told.refused() && told.keyWasMissing()) return new Action.Read(Cell.MISSING);
         return new Action.Cas(both.get(0).text(), both.get(1).someText(), 0, told.ok() ? Boolean.TRUE : told.refused() ? Boolean.FALSE : null, null);
     }
 

@@ -1,5 +1,6 @@
 package io.minos.checker.model.named;
 
+import io.minos.checker.history.Action;
 import io.minos.checker.model.Cell;
 import io.minos.checker.model.FifoQueue;
 import io.minos.checker.model.FiniteSet;
@@ -44,7 +45,11 @@ final class SetAndQueue {
     }
 
     private static FiniteSet.Action whole(Datum answered) {
-        return new FiniteSet.Action.Read(new TreeSet<>(answered.itemsOrNone().stream().map(Datum::someText).toList()));
+        TreeSet<String> elements = new TreeSet<>();
+        for (Datum element : answered.itemsOrNone()) {
+            if (!elements.add(element.someText())) throw new IllegalArgumentException(element + " is in the set twice");
+        }
+        return new FiniteSet.Action.Read(elements);
     }
 
     private static FiniteSet.@Nullable Action reads(Told told) {

@@ -7,8 +7,13 @@ package io.minos.checker.model.named;
  * @param f what was asked for, in Jepsen's words: {@code read}, {@code write}, {@code cas} …
  * @param asked the invocation's value
  * @param answered the completion's value; nil where there is none. Of an operation of unknown outcome it is not looked at
+ * @param keyWasMissing whether it was refused because the object does not exist
  */
-public record Told(String process, String f, Datum asked, Datum answered, Ending ending) {
+public record Told(String process, String f, Datum asked, Datum answered, Ending ending, boolean keyWasMissing) {
+    public Told(String process, String f, Datum asked, Datum answered, Ending ending) {
+        this(process, f, asked, answered, ending, false);
+    }
+
     public enum Ending {
         OK,
         /**

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minos.checker.history.HarnessFailure;
-import io.minos.checker.interop.HistoryFile;
+import io.minos.checker.interop.EdnNotation;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.Anomaly;
@@ -23,27 +23,8 @@ class NamedChecksTest {
     @TempDir
     Path directory;
 
-    /**
-     * Operations in EDN, one after the other: {@code add 1 | read -> 1}. One with {@code ?} has an unknown outcome, one with {@code !} failed,
-     * and one with {@code ~} overlaps all that follow. Each is by a process of its own, or by the one in front of it: {@code 7: read -> 1}.
-     */
     private Recording recording(String operations) throws IOException {
-        StringBuilder events = new StringBuilder();
-        StringBuilder last = new StringBuilder();
-        int process = 100;
-        for (String operation : operations.split(" \\| ")) {
-            String[] named = operation.strip().split(": ", 2);
-            String who = named.length == 2 ? named[0] : "" + process++;
-            String words = named[named.length - 1];
-            String type = words.startsWith("?") ? "info" : words.startsWith("!") ? "fail" : "ok";
-            boolean overlaps = words.startsWith("~");
-            String[] parts = words.replaceFirst("^[?!~]", "").split(" -> ");
-            String[] call = parts[0].split(" ", 2);
-            String asked = call.length == 2 ? call[1] : "nil";
-            events.append("{:process %s :type :invoke :f :%s :value %s}%n".formatted(who, call[0], asked));
-            (overlaps ? last : events).append("{:process %s :type :%s :f :%s :value %s}%n".formatted(who, type, call[0], parts.length == 2 ? parts[1] : asked));
-        }
-        return HistoryFile.read(Files.writeString(directory.resolve("history.edn"), events.append(last)), null).by(Recording.Keys.NONE);
+        return EdnNotation.read(directory, operations).by(Recording.Keys.NONE);
     }
 
     private CheckResult judged(String name, String operations, NamedCheck.Terms terms) throws IOException {
@@ -57,12 +38,13 @@ class NamedChecksTest {
         "bank; wrong-total; read -> {0 50, 1 50} | read -> {0 30, 1 50} | read -> {0 30, 1 70}",
         "bank; overdrawn; read -> {0 110, 1 -10}",
         "bank; UNKNOWN; transfer {:from 0 :to 1 :amount 20}",
-        "counter; VALID; add 1 | ~add 2 | read -> 1 | read -> 3 | ?add 5 | read -> 8 | read -> 1 | !add 9 | add -1 | read -> 0",
+        "counter; UNKNOWN; add 1 | ~add 2 | read -> 1 | read -> 3",
+        "counter; VALID; add 1 | ?add 2 | read -> 1 | read -> 3 | ?add 5 | read -> 8 | read -> 1 | !add 9 | add -1 | read -> 0",
         "counter; out-of-bounds; add 1 | read -> 0",
         "counter; out-of-bounds; add 1 | !add 2 | read -> 3",
         "counter; out-of-bounds; ?add -2 | read -> -3",
         "counter; UNKNOWN; add 1",
-        "pn-counter; VALID; 1: read -> 99 | add 5 | ?add 3 | add -2 | 1: read -> 7 | 2: read -> 3 | 1: read -> 6",
+        "pn-counter; VALID; 1: read -> 0 | add 5 | ?add 3 | add -2 | 1: read -> 7 | 2: read -> 3 | 1: read -> 6",
         "pn-counter; wrong-sum; add 5 | ?add 3 | 1: read -> 5 | 2: read -> 7",
         "pn-counter; UNKNOWN; read -> 0 | add 5",
         "set-full; VALID; add 1 | add 2 | read -> [1] | ?add 3 | read -> #{1 2}",
@@ -77,6 +59,8 @@ class NamedChecksTest {
         "total-queue; lost; enqueue 1 | enqueue 1 | drain -> [1]",
         "total-queue; phantom; enqueue 1 | dequeue -> 1 | dequeue -> 5",
         "total-queue; UNKNOWN; enqueue 1 | !enqueue 2",
+        "total-queue; UNKNOWN; enqueue 1 | enqueue 2 | dequeue -> 1 | ?drain",
+        "total-queue; future-read; dequeue -> 1 | enqueue 1",
         "unique-ids; VALID; generate -> 1 | generate -> [1 a] | ?generate",
         "echo; VALID; echo a -> a | ?echo b",
         "echo; other; echo a -> b",
@@ -120,7 +104,6 @@ class NamedChecksTest {
     @CsvSource(delimiter = ';', value = {
         "counter; add x; x is not a whole number",
         "unique-ids; read -> 5; read is no operation of this promise",
-        "total-queue; ?drain; nobody knows what a drain of unknown outcome took",
         "kafka; poll [[:jump]]; [jump] is no part of an operation on logs: it is [send key value] or [poll]",
     })
     void what_a_promise_does_not_know_is_refused_with_its_line(String name, String operations, String message) {

@@ -1,0 +1,97 @@
+package io.minos.checker.check;
+
+import io.minos.checker.check.told.NamedCheck;
+import io.minos.checker.check.told.NamedChecks;
+import io.minos.checker.interop.Recording;
+import io.minos.checker.interop.Refusals;
+import io.minos.checker.interop.Transactions;
+import io.minos.checker.linear.Crew;
+import io.minos.checker.linear.Engine;
+import io.minos.checker.linear.justintime.JustInTime;
+import io.minos.checker.linear.zones.UniqueValues;
+import io.minos.checker.model.named.Models;
+import io.minos.checker.model.named.NamedModel;
+import io.minos.checker.txn.ConsistencyModel;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How to judge a recorded history: the model, and what the history does not say of itself. Every model that has a name
+ * is judged through {@link #check}, so the rules that they share hold for all of them.
+ *
+ * @param model one of {@link #names()}, or a Maelstrom workload
+ * @param initial what each object held at first, in EDN; null: nothing
+ * @param consistency what transactions must satisfy, all of it
+ * @param refused the operations whose failure is an answer; null: as the format has it
+ */
+public record ModelSpec(String model, @Nullable String initial, List<ConsistencyModel> consistency,
+        NamedCheck.Terms terms,
+        Recording.Keys keys, @Nullable Set<String> refused) {
+    private static final Map<String, Transactions.Kind> TRANSACTIONS =
+            Map.of("list-append", Transactions.Kind.LISTS, "rw-register", Transactions.Kind.REGISTERS);
+    private static final Map<String, String> MAELSTROM_WORKLOADS =
+            Map.of("broadcast", "g-set", "g-counter", "pn-counter",
+            "lin-kv", "cas-register", "txn-list-append", "list-append", "txn-rw-register", "rw-register");
+
+    public ModelSpec {
+        model = modelOf(model);
+        consistency = consistency.isEmpty() ? List.of(ConsistencyModel.STRICT_SERIALIZABLE) : List.copyOf(consistency);
+    }
+
+    /** Returns the model that judges a Maelstrom workload; any other name is its own. */
+    public static String modelOf(String name) {
+        return MAELSTROM_WORKLOADS.getOrDefault(name, name);
+    }
+
+    public static List<String> names() {
+        return Stream.of(Models.all().stream().map(NamedModel::name), TRANSACTIONS.keySet().stream().sorted(),
+                NamedChecks.all().stream().map(NamedCheck::name)).flatMap(Function.identity()).toList();
+    }
+
+    /** Returns whether transactions are judged by their dependencies, against {@link #consistency}. */
+    public boolean hasConsistencyModels() {
+        return TRANSACTIONS.containsKey(model);
+    }
+
+    /** Returns whether an engine searches for a linearization. */
+    public boolean isSearched() {
+        return !hasConsistencyModels() && NamedChecks.named(model).isEmpty();
+    }
+
+    /** Returns the operation that gives an object its initial value; empty: the model takes none. */
+    public Optional<String> initializer() {
+        if (model.equals("rw-register")) return Optional.of("txn");
+        return isSearched() ? Optional.ofNullable(Models.named(model).puts()) : Optional.empty();
+    }
+
+    /** Returns the operations that the model judges: with their keys, and after those that write the initial value. */
+    public Recording prepare(Recording whole) {
+        Recording part = whole.part(hasConsistencyModels() || model.equals("multi-register")).withFinalReads().by(keys);
+        return initial == null ? part : part.beginningWith(initial, initializer().orElseThrow());
+    }
+
+    /** The same as the other {@code check}, with the default engine on the caller's thread. */
+    public Check check(Recording prepared) {
+        return check(prepared, new UniqueValues(JustInTime.both()), Optional.empty(), Crew.ALONE);
+    }
+
+    /** @throws HarnessFailure one line with the place of a request that the model does not know */
+    public Check check(Recording prepared, Engine engine, Optional<Engine> second, Crew crew) {
+        return new RecordedCheck(prepared, model.equals("set"), recording -> {
+            if (isSearched()) return search(Models.named(model), recording, engine, second, crew);
+            if (!hasConsistencyModels()) return NamedChecks.named(model).orElseThrow().of(recording, terms);
+            return new TxnsCheck(model, recording, TRANSACTIONS.get(model), consistency);
+        });
+    }
+
+    private <S, A> Check search(NamedModel<S, A> named, Recording recording, Engine engine, Optional<Engine> second,
+            Crew crew) {
+        Refusals refusals = refused == null ? Refusals.byDefault(recording.format()) : Refusals.of(refused);
+        return new ModelCheck<>(named, recording.spans(named, refusals), engine, second, crew);
+    }
+}

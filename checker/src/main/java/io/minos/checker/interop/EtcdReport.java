@@ -1,0 +1,147 @@
+package io.minos.checker.interop;
+
+import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.model.named.Datum;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A report of etcd's robustness tests (tests/robustness/report/client.go): a directory with a {@code
+ * client-N/operations.json} for each client. Each holds Porcupine operations with the times of their call and their
+ * return.
+ */
+final class EtcdReport {
+    static final String OPERATIONS = "operations.json";
+    private static final Pattern BEGINNING = Pattern.compile("[\\s\\[]*\\{\\s*\"(ClientI[dD]|Input)\"\\s*:");
+
+    /**
+     * An invocation or a completion. At the same time invocations come first, so that the operations count as
+     * concurrent.
+     */
+    private record Timed(long nanos, Pairs.Line line, Datum request) {}
+
+    private final List<Timed> events = new ArrayList<>();
+    private final Map<String, Long> lastReturn = new HashMap<>();
+    private final Map<String, Integer> indeterminate = new HashMap<>();
+    private final RevisionCandidates candidates = new RevisionCandidates();
+
+    private EtcdReport() {}
+
+    static boolean begins(String head) {
+        return BEGINNING.matcher(head).lookingAt();
+    }
+
+    /** Returns the files of all clients of the report in this directory. */
+    static List<Path> files(Path report) {
+        return ofClients(report, OPERATIONS);
+    }
+
+    private static List<Path> ofClients(Path report, String name) {
+        try (Stream<Path> entries = Files.list(report)) {
+            return entries.filter(EtcdReport::isClient).map(client -> client.resolve(name)).filter(Files::isRegularFile)
+                    .sorted().toList();
+        } catch (IOException e) {
+            throw new HarnessFailure(report + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    private static boolean isClient(Path directory) {
+        return String.valueOf(directory.getFileName()).matches("client-\\d+");
+    }
+
+    /**
+     * Reads the whole report that the file belongs to: a client reads what the others wrote, so its file cannot be
+     * judged alone.
+     */
+    static Recording read(Path file) {
+        Path client = file.toAbsolutePath().normalize().getParent();
+        boolean inReport = isClient(client) && file.endsWith(OPERATIONS);
+        Path directory = !inReport ? file : file.getNameCount() > 2 ? file.resolve("../..").normalize()
+                : client.getParent();
+        List<Path> files = inReport ? files(client.getParent()) : List.of(file);
+        EtcdReport report = new EtcdReport();
+        Pairs all = new Pairs(directory.toString());
+        for (Path each : files) {
+            Pairs place = new Pairs(each.toString());
+            HistoryFile.readJson(each, place, (line, operation) -> report.add(line, operation, place));
+            place.remarks().forEach(remark -> all.remark(inReport ? each + ": " + remark : remark));
+        }
+        List<Path> watches = inReport ? ofClients(client.getParent(), "watch.json") : List.of();
+        for (Path each : watches) {
+            Pairs place = new Pairs(each.toString());
+            HistoryFile.readJson(each, place, (line, watch) -> report.addWatch(line, watch, place));
+        }
+        report.events.sort(
+                Comparator.comparingLong(Timed::nanos).thenComparing(event -> !event.line().type().equals("invoke")));
+        report.events.forEach(event -> all.accept(report.withCandidates(event)));
+        if (files.size() > 1) {
+            all.remark("the operations of all " + files.size() + " clients of the report are judged together");
+        }
+        if (!watches.isEmpty()) all.remark("its watches (watch.json) place indeterminate writes, and are not judged");
+        return all.recording(Format.JSON);
+    }
+
+    private void add(long line, Datum operation, Pairs place) {
+        place.skipEvent();
+        try {
+            Datum input = operation.field("Input");
+            if (input.field("Type").equals(Datum.of("defragment"))) return;
+            EtcdReportOperation converted = EtcdReportOperation.of(input, operation.field("Output"));
+            String client = (operation.field("ClientId").equals(Datum.NIL) ? operation.field("ClientID")
+                    : operation.field("ClientId")).toString();
+            int retired = indeterminate.getOrDefault(client, 0);
+            String process = retired == 0 ? client : client + "." + retired;
+            long call = operation.field("Call").number(-1);
+            long returned = operation.field("Return").number(-1);
+            if (call < 0 || returned < call) {
+                throw new IllegalArgumentException("an operation needs a Call, and a Return that is not before it");
+            }
+            // A client's call follows its own return, even at the same nanosecond.
+            if (call == lastReturn.getOrDefault(process, -1L)) call++;
+            returned = Math.max(call, returned);
+            lastReturn.put(process, returned);
+            if (converted.type().equals("info")) indeterminate.put(client, retired + 1);
+            candidates.add(converted);
+            Datum request = converted.request();
+            events.add(new Timed(call, new Pairs.Line(
+                    line, -1, process, "invoke", converted.f(), null, request, Datum.NIL, call, null, false), request));
+            events.add(new Timed(returned, new Pairs.Line(line, -1, process, converted.type(), converted.f(), null,
+                    converted.response(), converted.error(), returned, null, false), request));
+        } catch (IllegalArgumentException e) {
+            throw place.wrong(line, "this is no operation of an etcd report: " + e.getMessage());
+        }
+    }
+
+    private void addWatch(long line, Datum watch, Pairs place) {
+        place.skipEvent();
+        try {
+            for (Datum response : watch.field("Responses").itemsOrNone()) {
+                for (Datum event : response.field("Events").itemsOrNone()) {
+                    boolean put = event.field("Type").equals(Datum.of("put-operation"));
+                    candidates.addChange(event.field("Revision").number(0), event.field("Key").someText(),
+                            put ? EtcdReportOperation.value(event).toString() : null);
+                }
+            }
+        } catch (IllegalArgumentException e) {
+            throw place.wrong(line, "this is no watch of an etcd report: " + e.getMessage());
+        }
+    }
+
+    /** The completion of an indeterminate transaction lists the revisions that it can have made. */
+    private Pairs.Line withCandidates(Timed event) {
+        Pairs.Line line = event.line();
+        if (!line.type().equals("info") || !line.f().equals("txn")) return line;
+        List<Datum> revisions = candidates.of(event.request()).stream().map(each -> Datum.of("" + each)).toList();
+        return new Pairs.Line(line.line(), -1, line.process(), line.type(), line.f(), null,
+                EtcdReportOperation.map("revisions", new Datum.Items(revisions)), line.error(), line.nanos(), null,
+                        false);
+    }
+}

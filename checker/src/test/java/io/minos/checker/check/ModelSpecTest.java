@@ -1,0 +1,251 @@
+package io.minos.checker.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.minos.checker.check.told.NamedCheck;
+import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.interop.EdnNotation;
+import io.minos.checker.interop.HistoryFile;
+import io.minos.checker.interop.Recording;
+import io.minos.checker.linear.Budget;
+import io.minos.checker.txn.ConsistencyModel;
+import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Verdict;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * The rules that all named models share, and what each asks of final reads and responses. Histories are in {@link
+ * EdnNotation}.
+ */
+class ModelSpecTest {
+    @TempDir
+    Path directory;
+
+    /** @param model its name, and after a space the consistency models or {@code =} and the initial value */
+    private CheckResult judged(String model, Recording recording) {
+        String[] words = model.split(" ", 2);
+        String initial = words.length == 2 && words[1].startsWith("=") ? words[1].substring(1) : null;
+        List<ConsistencyModel> consistency = words.length == 2 && initial == null ? ConsistencyModel.allNamed(words[1])
+                : List.of();
+        ModelSpec spec = new ModelSpec(words[0], initial, consistency, NamedCheck.Terms.NONE,
+                Recording.Keys.AUTO, null);
+        Recording prepared = spec.prepare(recording);
+        return spec.check(prepared).check(prepared.history(), Budget.unlimited());
+    }
+
+    private CheckResult judged(String model, String operations) throws IOException {
+        return judged(model, EdnNotation.read(directory, operations));
+    }
+
+    /** For each model a write that may succeed or fail, and a read of the empty object. */
+    private static final Map<String, String> WRITE_AND_READ = Map.ofEntries(
+            Map.entry("register", "write 1 | read -> nil"),
+            Map.entry("cas-register", "cas [nil 1] | read -> nil"),
+            Map.entry("versioned-register", "write [nil 1] | read -> [0 nil]"),
+            Map.entry("multi-register", "txn [[:w x 1]] | txn [[:r x nil]]"),
+            Map.entry("kv", "append a | get -> nil"),
+            Map.entry("set", "add 1 | read -> []"),
+            Map.entry("fifo-queue", "enqueue 1 | dequeue -> nil"),
+            Map.entry("unordered-queue", "enqueue 1 | dequeue -> nil"),
+            Map.entry("mutex", "acquire"),
+            Map.entry("reentrant-mutex", "acquire"),
+            Map.entry("fenced-mutex", "acquire"),
+            Map.entry("reentrant-fenced-mutex", "acquire"),
+            Map.entry("ownerless-mutex", "acquire"),
+            Map.entry("etcd", "put {key a, value b} | range {key a} -> {header {revision 1}}"),
+            Map.entry("list-append", "txn [[:append x 1]] | txn [[:r x nil]]"),
+            Map.entry("rw-register", "txn [[:w x 1]] | txn [[:r x nil]]"),
+            Map.entry("bank", "transfer {from 0, to 1, amount 1} | read -> {0 5, 1 5}"),
+            Map.entry("counter", "add 1 | read -> 0"),
+            Map.entry("pn-counter", "add 0 | read -> 0"),
+            Map.entry("set-full", "add 1 | read -> []"),
+            Map.entry("g-set", "add 1 | read -> []"),
+            Map.entry("total-queue", "enqueue 1 | drain -> []"),
+            Map.entry("unique-ids", "generate"),
+            Map.entry("echo", "echo a"),
+            Map.entry("long-fork", "write [[:w 1 1]] | read [[:r 1 nil]]"),
+            Map.entry("kafka", "send [[:send k 1]] | poll [[:poll]] -> [[:poll {}]]"));
+
+    static List<String> models() {
+        return ModelSpec.names();
+    }
+
+    @ParameterizedTest
+    @MethodSource("models")
+    void a_history_in_which_no_write_succeeded_is_unknown_in_every_model(String model) throws IOException {
+        for (String outcome : List.of("!", "?")) {
+            CheckResult result = judged(model, outcome + WRITE_AND_READ.get(model));
+
+            assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.UNKNOWN);
+            assertThat(result.reason()).matches("no (write|operation) succeeded, of 1.*");
+        }
+    }
+
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(delimiter = ';', value = {
+        "register; read -> nil; the history has no write",
+        "register; write 1 | !read because :timeout; no read succeeded, of 1 (most often timeout)",
+        "register =0; ?write 0 | read -> 0; no write succeeded",
+        "cas-register; write 1 | read -> 1 | ?cas [7 8] | ?cas [7 8] | ?cas [7 8] | ?cas [7 8] | ?cas [7 8] | ?cas [7 8] | ?cas [7 8] | ?cas [7 8] | ?cas [7 8] | ?cas [7 8]; no cas succeeded, of 10",
+        "set; add 1 | read -> [1] | add 2; there is no final read",
+        "set-full; add 1 | read -> [1] | add 2; there is no final read",
+        "g-set; add 1 | read -> [1] | add 2 | read -> [1] | add 3; there is no final read",
+        "g-set; add 1 | read -> [1] | !$read; there is no final read",
+        "g-set; 0: add 1 | 1: read -> [1] | 0: $read -> [1] | 1: !$read; the final read of process 1 (#6) did not succeed",
+        "g-set; 0@n0: add 1 | 1@n1: add 2 | 0@n0: read -> [1 2]; there is no final read of n1",
+        "counter; add 1 | read -> 1 | add 1; there is no final read",
+        "pn-counter; 0@n0: add 1 | 1@n1: read -> 1; there is no final read of n0",
+        "kafka; send [[:send k 1]] -> [[:send k [0 1]]] | poll [[:poll]] -> [[:poll {k [[0 1]]}]] | send [[:send k 2]] -> [[:send k [1 2]]]; no final poll reached the end of log k",
+        "kafka; send [[:send k 1]] -> [[:send k [0 1]]] | send [[:send k 2]] -> [[:send k [1 2]]] | poll [[:poll]] -> [[:poll {k [[0 1]]}]]; no final poll reached the end of log k",
+        "kafka; 0@n0: send [[:send k 1]] -> [[:send k [0 1]]] | 1@n1: poll [[:poll]] -> [[:poll {k [[0 1]]}]]; there is no final read of n0",
+    })
+    void a_history_without_evidence_is_unknown_and_says_what_is_missing(String model, String operations, String reason)
+            throws IOException {
+        CheckResult result = judged(model, operations);
+
+        assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(result.reason()).contains(reason);
+    }
+
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(delimiter = ';', value = {
+        "register; ?write 4 | read -> 4",
+        "register =3; read -> 3",
+        "register; write 4 -> OK | read -> 4",
+        "lin-kv; write [a 1] | cas [a 1 2] | read [a nil] -> [a 2]",
+        "broadcast; 0: broadcast 5 | 1: read -> [] | 0: $read -> [5] | 1: $read -> [5]",
+        "g-set; 0: add 5 | 0: ?$read | 3: $read -> [5]",
+        "set-full; add 5 | read -> [] | final-read -> [5]",
+        "set-full; add [a 5] | read [a nil] -> [5]",
+        "g-counter; add 2 | add 3 | read -> 2 | $read -> 5",
+        "echo; echo hi -> {:type echo_ok, :echo hi, :in_reply_to 1}",
+        "unique-ids; generate -> [\"a b\" c] | generate -> [a \"b c\"]",
+        "rw-register read-uncommitted; ~txn [[:w x 2]] | txn [[:w x 1] [:r x nil]] -> [[:w x 1] [:r x 2]] | txn [[:r x nil]] -> [[:r x 2]]",
+        "kafka; ?txn [[:send a 1] [:send b 2]] -> [[:send a [0 1]] [:send b [0 2]]] | send [[:send b 3]] -> [[:send b [1 3]]] | poll [[:poll]] -> [[:poll {b [[1 3]]}]]",
+        "kafka; send [[:send k 1]] -> [[:send k [4 1]]] | assign [k] -> {k 0} | poll [[:poll {k 0}]] -> [[:poll {k [[4 1]]}]] | commit {k 4} | assign [k] -> {k 5}",
+    })
+    void these_are_valid(String model, String operations) throws IOException {
+        CheckResult result = judged(model, operations);
+
+        assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.VALID);
+    }
+
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(delimiter = ';', value = {
+        "register; write 1 | read -> [1 2 3]; malformed-response; 2",
+        "register; write 1 -> 2 | read -> 1; malformed-response; 0",
+        "cas-register; write [a 1] | write [b 1] | read [a nil] -> [b 1]; malformed-response; 4",
+        "cas-register; write 1 | cas [1 2] -> [1 3]; malformed-response; 2",
+        "versioned-register; write [nil 1] -> [1 1] | read -> [one 1]; malformed-response; 2",
+        "set; add 1 | read -> [1 1]; malformed-response; 2",
+        "set; add 1 | contains 1 -> perhaps; malformed-response; 2",
+        "fenced-mutex; acquire -> -4; malformed-response; 0",
+        "counter; add 1 | read -> 1.5; malformed-response; 2",
+        "pn-counter; add 1 | read -> nil; malformed-response; 2",
+        "g-set; add 1 | read -> 1; malformed-response; 2",
+        "bank; transfer {from a, to b, amount 1} | read -> {a 9, b nil}; malformed-response; 2",
+        "unique-ids; generate -> 1 | generate -> nil; malformed-response; 2",
+        "etcd; put {key a, value b} -> {header {revision two}}; malformed-response; 0",
+        "list-append; txn [[:append x 1]] | txn [[:r x nil]] -> [[:r x 1]]; malformed-response; 2",
+        "rw-register; txn [[:w x 1] [:r y nil]] -> [[:r y nil]]; malformed-response; 0",
+        "rw-register; txn [[:w x 1]] -> [[:w x 2]]; malformed-response; 0",
+        "multi-register; txn [[:w x 1]] | txn [[:r x nil]] -> [[:r y nil]]; malformed-response; 2",
+        "kafka; send [[:send k 1]] -> [[:send k [0 2]]]; malformed-response; 0",
+        "kafka; send [[:send k 1]] -> [[:send k [0 1]]] | poll [[:poll]] -> [[:poll {k [[nil 1]]}]]; malformed-response; 2",
+        "echo; echo hi -> nil; other; 0",
+        "echo; echo hi -> {:type echo_ok, :echo ho}; other; 0",
+        "bank; read -> {a 9, b 1} | read -> {a 9, b 1} | read -> {a 9, b 1, z 0}; unexpected-account; 4",
+        "long-fork; write [[:w 1 1]] | read [[:r 1 nil]] -> [[:r 1 7]]; phantom; 2",
+        "broadcast; broadcast 1 | broadcast 2 | $read -> [2] | $read -> [1 2]; lost; 0 4",
+        "g-set; 0: add 1 | 0: read -> [] | 1: read -> [1]; lost; 0 2",
+        "set-full; 0@n0: add 1 | 1@n1: read -> [] | 0@n0: read -> [1]; lost; 0 2",
+        "set-full; add 1 | final-read -> [] | final-read -> [1]; lost; 0 2",
+        "g-set; read -> [1] | add 1 | read -> [1]; future-read; 0 2",
+        "pn-counter; add 1 | read -> 3 | add 2 | read -> 3; out-of-bounds; 2",
+        "pn-counter; add 1 | $read -> 0 | $read -> 1; wrong-sum; 2",
+        "rw-register read-uncommitted; txn [[:w x 1]] | txn [[:r x nil]] -> [[:r x 9]]; garbage-read; 2",
+        "rw-register read-committed; txn [[:w x 1] [:r x nil]]; internal; 0",
+        "rw-register read-committed; !txn [[:w x 2]] | txn [[:w x 1] [:r x nil]] -> [[:w x 1] [:r x 2]]; G1a; 0 2",
+        "rw-register read-committed,serializable; txn [[:r x nil] [:w x 1]] | txn [[:r x nil] [:w x 2]]; lost-update; 0 2",
+        "kafka; ?txn [[:send a 1] [:send b 2]] | send [[:send b 3]] -> [[:send b [1 3]]] | 1: poll [[:poll]] -> [[:poll {a [[0 1]], b [[1 3]]}]] | 1: poll [[:poll]] -> [[:poll {}]]; lost; 0 6",
+        "kafka; send [[:send k 1]] -> [[:send k [0 1]]] | send [[:send k 2]] -> [[:send k [1 2]]] | 1: $assign [k] | 1: poll [[:poll]] -> [[:poll {k [[0 1]]}]] | 1: poll [[:poll]] -> [[:poll {k []}]]; lost; 2 8",
+        "kafka; poll [[:poll]] -> [[:poll {k [[0 1]]}]] | send [[:send k 1]] -> [[:send k [0 1]]]; future-read; 0 2",
+        "kafka; send [[:send k 1]] -> [[:send k [0 1]]] | poll [[:poll {k 1}]] -> [[:poll {k [[0 1]]}]]; nonmonotonic-poll; 2",
+        "kafka; send [[:send k 1]] -> [[:send k [0 1]]] | poll [[:poll {j 0}]] -> [[:poll {k [[0 1]]}]]; unrequested-key; 2",
+        "kafka; send [[:send k 1]] -> [[:send k [0 1]]] | assign [k] -> {k 1}; uncommitted-offset; 2",
+    })
+    void these_are_invalid_and_name_their_operations(String model, String operations, String kind, String indices)
+            throws IOException {
+        Anomaly first = judged(model, operations).anomalies().get(0);
+
+        assertThat(first.kind()).as(first.summary()).isEqualTo(kind);
+        assertThat(first.operations().stream().map(String::valueOf)).containsExactly(indices.split(" "));
+    }
+
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(delimiter = ';', value = {
+        "register; !write 6 because :no-quorum | write 5 | read -> 6",
+        "cas-register; !cas [k [nil 6]] | write [j 6] | read [k nil] -> [k 6]",
+        "cas-register; !write 6 | write 5 | cas [6 7]",
+        "multi-register; !txn [[:w x 6]] | txn [[:w y 6]] | txn [[:r x nil]] -> [[:r x 6]]",
+        "kv; !append b | append a | get -> ab",
+        "set; !add 6 | add 5 | read -> [5 6]",
+        "fifo-queue; !enqueue 6 | enqueue 5 | dequeue -> 6",
+        "etcd; !put {key a, value b} | put {key z, value b} -> {} | range {key a} -> {count 1, kvs [{key a, value b, version 1}]}",
+        "g-set; !add 6 | add 5 | read -> [5 6]",
+        "total-queue; !enqueue 6 | enqueue 5 | drain -> [5 6]",
+        "long-fork; !write [[:w 1 1]] | write [[:w 2 1]] | read [[:r 1 nil]] -> [[:r 1 1]]",
+        "counter; !add 6 | add 5 | read -> 11",
+        "rw-register; !txn [[:w x 6]] | txn [[:w y 6]] | txn [[:r x nil]] -> [[:r x 6]]",
+    })
+    void a_read_of_a_failed_write_shows_that_write(String model, String operations) throws IOException {
+        CheckResult result = judged(model, operations);
+
+        assertThat(result.anomalies().get(0).operations()).as(result.reason()).containsExactlyInAnyOrder(0L, 4L);
+        assertThat(result.reason()).contains("failed");
+    }
+
+    @Test
+    void a_stale_read_is_not_blamed_on_a_failed_write_of_the_same_value() throws IOException {
+        assertThat(judged("register", "write 1 | !write 1 | write 2 | read -> 1").reason()).startsWith("No order");
+    }
+
+    @ParameterizedTest(name = "{0} is {1}")
+    @CsvSource(delimiter = ';', value = {
+        "''; INVALID",
+        "[:precondition-failed \"timeout was 3\"]; INVALID",
+        ":not-found; INVALID",
+        "[:temporarily-unavailable \"precondition unknown\"]; VALID",
+        "[:node-not-found nil]; VALID",
+        "indeterminate: Connection refused (a; VALID",
+    })
+    void in_a_log_the_error_of_a_failed_cas_says_whether_it_compared(String error, Verdict verdict) throws IOException {
+        String log = "0\t:invoke\t:write\t1\n0\t:ok\t:write\t1\n0\t:invoke\t:cas\t[1 2]\n0\t:fail\t:cas\t[1 2]\t"
+                + error + "\n";
+        Recording recording = HistoryFile.read(Files.writeString(directory.resolve("history.txt"), log), null);
+
+        assertThat(judged("cas-register", recording).verdict()).isEqualTo(verdict);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', value = {
+        "counter; add 1 | add many; line 3: many is not a whole number.",
+        "register; write 1 | jump -> 2; line 3: jump is no operation of this model (register).",
+        "cas-register; write [a 1] | read [a nil] -> [a 1] | cas [a 1 2 3]; line 5: a pair of a key and a value is needed: [a 1 2 3] are not 2 values.",
+    })
+    void a_request_that_the_model_cannot_read_is_an_error_in_the_file(String model, String operations, String message) {
+        assertThatThrownBy(() -> judged(model, operations)).isInstanceOf(HarnessFailure.class)
+                .hasMessageEndingWith(message);
+    }
+}
