@@ -100,7 +100,7 @@ public record RunFacts(Map<String, Object> run, String directory) {
 
     /** The command that judges the recorded history again. */
     String recheck() {
-        return again().filter(command -> run.containsKey(Recording.RECORDED_AS)).orElseGet(() -> launcher() + " recheck " + quoted(directory));
+        return again().filter(command -> run.containsKey(Recording.RECORDED_AS) && !run.containsKey("workload")).orElseGet(() -> launcher() + " recheck " + quoted(directory));
     }
 
     /** As a shell takes it for one word, on one line, and with no character that a report would have to replace. */

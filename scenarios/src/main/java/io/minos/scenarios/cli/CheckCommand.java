@@ -1,19 +1,26 @@
 package io.minos.scenarios.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.check.Check;
+import io.minos.checker.check.ModelSpec;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
+import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.HistoryWriter;
+import io.minos.checker.interop.DeclaredModel;
 import io.minos.checker.interop.Export;
 import io.minos.checker.interop.Format;
 import io.minos.checker.interop.HistoryFile;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.judge.Judge;
+import io.minos.checker.linear.Engine;
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.Reports;
 import io.minos.reports.RunFacts;
 import io.minos.scenarios.cluster.Launcher;
 import io.minos.scenarios.cluster.RunLogs;
+import io.minos.scenarios.maelstrom.run.MaelstromHistory;
+import io.minos.scenarios.maelstrom.run.MaelstromJudge;
 import io.minos.scenarios.runner.ProgressPrinter;
 import io.minos.scenarios.runner.Run;
 import io.minos.scenarios.runner.Workers;
@@ -24,11 +31,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -45,6 +54,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  minos check history.edn --model cas-register",
             "  minos check history.jsonl                         our own format: everything that applies",
+            "  minos check store/latest                          a run's directory of Minos, Maelstrom or etcd's robustness tests",
             "  minos check store/*/history.edn.gz --model list-append",
             "  minos check history.edn --model register --out report    with report.html, junit.xml, …",
             "  minos check jepsen.log --model cas-register --cross-check knossos --knossos-classpath 'knossos/*'",
@@ -56,7 +66,7 @@ import picocli.CommandLine.Parameters;
 final class CheckCommand extends Subcommand {
     private static final Map<String, Format> WRITTEN = Map.of("edn", Format.EDN, "json", Format.JSON);
 
-    @Parameters(arity = "0..*", paramLabel = "FILE", description = "Histories.")
+    @Parameters(arity = "0..*", paramLabel = "FILE", description = "Histories, or the directories of runs.")
     private List<Path> files = List.of();
 
     @Option(names = "--models", description = "List the models with their operations.")
@@ -90,13 +100,18 @@ final class CheckCommand extends Subcommand {
             return rewritten(to);
         }
         boolean whole = areWhole();
-        String name = whole ? "" : subject.name();
+        Map<Path, ModelSpec> specs = new LinkedHashMap<>();
+        if (!whole) {
+            files.forEach(file -> specs.put(file, subject.spec(declared(file), options)));
+        }
+        Set<String> models = specs.values().stream().map(ModelSpec::model).collect(Collectors.toSet());
+        String name = models.size() == 1 ? models.iterator().next() : "";
         if (files.isEmpty()) {
             throw new ScenarioException("which history? give one FILE or more");
         }
         List<CheckedFile> checked = new ArrayList<>();
         try (var workers = new Workers(options.jobs())) {
-            Function<Path, CheckedFile> judging = whole ? byAll() : byModel(workers);
+            Function<Path, CheckedFile> judging = whole ? byAll() : byModel(specs, workers);
             try (var printer = new ProgressPrinter(() -> progress(checked.size(), workers), spec.commandLine().getErr(), false, false)) {
                 for (Path file : files) {
                     checked.add(judging.apply(file));
@@ -121,6 +136,31 @@ final class CheckCommand extends Subcommand {
         }
     }
 
+    /** What the run that recorded a history says about its model. */
+    private Optional<DeclaredModel> declared(Path path) {
+        try {
+            Path file = HistoryFile.in(path);
+            return maelstromRun(file).map(run -> new DeclaredModel(run.path(MaelstromHistory.WORKLOAD).asText(), run.path(MaelstromJudge.CONSISTENCY_MODELS).textValue()))
+                    .or(() -> DeclaredModel.of(file));
+        } catch (HarnessFailure e) {
+            if (!subject.namesModel()) {
+                throw new ScenarioException(e.getMessage());
+            }
+            return Optional.empty(); // it is told when the file is judged
+        }
+    }
+
+    private static Optional<JsonNode> maelstromRun(Path file) {
+        return HistoryFile.format(file) == Format.MINOS ? HistoryReader.run(file).filter(MaelstromHistory::isDescribedBy) : Optional.empty();
+    }
+
+    private Recording read(Path path) {
+        Path file = HistoryFile.in(path);
+        Format given = given();
+        boolean maelstrom = (given == null || given == Format.MINOS) && maelstromRun(file).isPresent();
+        return maelstrom ? MaelstromHistory.of(file.toString(), HistoryReader.read(file).events()).recording() : HistoryFile.read(file, given);
+    }
+
     private @Nullable Format given() {
         try {
             return format == null ? null : Format.named(format);
@@ -137,7 +177,7 @@ final class CheckCommand extends Subcommand {
             throw new ScenarioException("--to writes one history: give one FILE");
         }
         try {
-            Recording recording = HistoryFile.read(files.get(0), given());
+            Recording recording = read(files.get(0));
             recording.remarks().forEach(remark -> spec.commandLine().getErr().println("minos: " + recording.file() + ": " + remark));
             Export.write(recording, WRITTEN.get(format), terminal());
             terminal().flush();
@@ -153,9 +193,10 @@ final class CheckCommand extends Subcommand {
     }
 
     /** By every check that it gives something to judge, as a run is. */
-    private CheckedFile whole(Path file, Judge judge) {
+    private CheckedFile whole(Path path, Judge judge) {
         PrintWriter terminal = terminal();
         try {
+            Path file = HistoryFile.in(path);
             Path directory = file.toAbsolutePath().getParent();
             Map<String, Supplier<Stream<String>>> logs = RunLogs.in(directory);
             Judgement judgement = Run.judge(directory, file, logs, judge);
@@ -166,13 +207,13 @@ final class CheckCommand extends Subcommand {
                 Conclusion.print(terminal, judgement);
             }
             if (out != null) {
-                Path report = destination(file);
+                Path report = destination(path);
                 Files.copy(file, report.resolve(Reports.HISTORY));
                 report(report, judgement, logs);
             }
             return CheckedFile.whole(file, judgement);
         } catch (HarnessFailure e) {
-            return CheckedFile.wrong(file.toString(), FailureLog.line(e));
+            return CheckedFile.wrong(path.toString(), FailureLog.line(e));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -183,16 +224,17 @@ final class CheckCommand extends Subcommand {
         return files.size() == 1 ? Destination.empty(directory) : Destination.fresh(directory, String.valueOf(file.getFileName()));
     }
 
-    private Function<Path, CheckedFile> byModel(Workers workers) {
-        Format given = given();
+    private Function<Path, CheckedFile> byModel(Map<Path, ModelSpec> specs, Workers workers) {
+        given(); // a wrong name is refused before any file is read
         Judge judge = options.judge();
-        Function<Recording, Check> checker = subject.checker(options, workers);
-        return file -> judged(file, given, judge, checker);
+        Engine engine = options.engine();
+        Optional<Engine> second = options.second();
+        return file -> judged(file, specs.get(file), judge, recording -> specs.get(file).check(recording, engine, second, workers));
     }
 
-    private CheckedFile judged(Path file, @Nullable Format given, Judge judge, Function<Recording, Check> checker) {
+    private CheckedFile judged(Path file, ModelSpec model, Judge judge, Function<Recording, Check> checker) {
         try {
-            Recording recording = subject.told(HistoryFile.read(file, given));
+            Recording recording = model.prepare(read(file));
             History history = recording.history(Map.of("file", file.toString(), "command", again()));
             Judgement judgement = judge.judge(history, List.of(checker.apply(recording)));
             if (out != null) {
@@ -200,7 +242,7 @@ final class CheckCommand extends Subcommand {
                 HistoryWriter.write(report.resolve(Reports.HISTORY), history.events());
                 report(report, judgement, Map.of());
             }
-            return CheckedFile.of(recording, judgement, files.size() == 1 ? subject.hint(judgement) : Optional.empty());
+            return CheckedFile.of(recording, judgement, files.size() == 1 ? SubjectOptions.hint(model, judgement) : Optional.empty());
         } catch (HarnessFailure e) {
             return CheckedFile.wrong(file.toString(), FailureLog.line(e));
         } catch (IOException e) {

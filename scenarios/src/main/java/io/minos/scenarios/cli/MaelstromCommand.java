@@ -1,38 +1,16 @@
 package io.minos.scenarios.cli;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.minos.checker.check.Check;
-import io.minos.checker.check.FaultsEffective;
-import io.minos.checker.history.HistoryWriter;
-import io.minos.checker.interop.Recording;
-import io.minos.checker.verdict.Anomaly;
-import io.minos.checker.verdict.Judgement;
-import io.minos.reports.Reports;
-import io.minos.reports.RunFacts;
-import io.minos.scenarios.cluster.Launcher;
-import io.minos.scenarios.cluster.Version;
 import io.minos.scenarios.maelstrom.network.Weather;
-import io.minos.scenarios.maelstrom.run.MaelstromRun;
-import io.minos.scenarios.maelstrom.run.MessagePicture;
 import io.minos.scenarios.maelstrom.run.Plan;
 import io.minos.scenarios.maelstrom.workload.Topology;
 import io.minos.scenarios.maelstrom.workload.Workload;
+import io.minos.scenarios.maelstrom.workload.WorkloadOptions;
 import io.minos.scenarios.maelstrom.workload.Workloads;
-import io.minos.scenarios.runner.Workers;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;
-import io.minos.scenarios.scenario.Spelling;
 import io.minos.scenarios.scenario.Template;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDateTime;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -40,8 +18,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "maelstrom",
+        subcommands = MaelstromTestCommand.class,
         description = "Judges a cluster of small programs that speak Maelstrom's protocol, in a network in memory.",
         footer = {
+            "  minos maelstrom test -w echo --bin ./echo --node-count 1 --time-limit 10     Maelstrom's own command line",
             "  minos maelstrom echo 'python3 echo.py'",
             "  minos maelstrom lin-kv 'python3 raft.py' --partitions 3s --time-limit 30s",
             "  minos maelstrom broadcast ./broadcast --nodes 25 --latency 100ms --loss 0.1",
@@ -51,14 +31,12 @@ import picocli.CommandLine.Parameters;
 final class MaelstromCommand extends Subcommand {
     /** What {@code run --target} begins with for the same. */
     static final String TARGET = "maelstrom:";
-    private static final double TENTHS = 10;
-    private static final String MESSAGES = "messages.svg";
 
-    @Parameters(index = "0", paramLabel = "WORKLOAD", description = "echo, unique-ids, broadcast, g-set, g-counter, pn-counter, lin-kv, txn-list-append, txn-rw-register or kafka.")
-    private String name;
+    @Parameters(index = "0", arity = "0..1", paramLabel = "WORKLOAD", description = "echo, unique-ids, broadcast, g-set, g-counter, pn-counter, lin-kv, txn-list-append, txn-rw-register or kafka.")
+    private @Nullable String name;
 
-    @Parameters(index = "1", paramLabel = "COMMAND", description = "Starts a node; its words in one argument.")
-    private String command;
+    @Parameters(index = "1", arity = "0..1", paramLabel = "COMMAND", description = "Starts a node; its words in one argument.")
+    private @Nullable String command;
 
     @Option(names = "--nodes", paramLabel = "N", defaultValue = "3", description = "Size of the cluster (default: ${DEFAULT-VALUE}).")
     private int nodes;
@@ -93,96 +71,55 @@ final class MaelstromCommand extends Subcommand {
     @Option(names = "--consistency-model", paramLabel = "C", description = "What transactions promise, such as serializable (default: strict-serializable).")
     private @Nullable String consistency;
 
+    @Option(names = "--recovery-time", paramLabel = "TIME", defaultValue = "10s", description = "How long the cluster has after the load, before its final reads count (default: ${DEFAULT-VALUE}).")
+    private String recovery;
+
     @Option(names = "--seed", paramLabel = "N", description = "Decides what clients ask, and the network; a new one each run.")
     private @Nullable Long seed;
 
     @Option(names = "--out", paramLabel = "DIR", description = "The run's directory; new or empty (default: runs/<time>-<workload>-<seed>).")
     private @Nullable Path out;
 
-    /** As {@code check} judges without options. */
-    private final JudgeOptions judging = CommandLine.populateCommand(new JudgeOptions());
-
     @Override
     public Integer call() throws Exception {
-        Workload workload = workload();
-        SubjectOptions subject = SubjectOptions.of(workload.model(), consistency);
-        long used = seed == null ? RunCommand.freshSeed() : seed;
-        Plan plan = plan(used);
-        Path directory = out != null ? Destination.empty(out) : Destination.fresh(Path.of("runs"), LocalDateTime.now().format(RunCommand.STAMP) + "-" + name + "-" + used);
-        PrintWriter terminal = terminal();
-        terminal.printf(Locale.ROOT, "seed %d, workload %s, %d nodes of %s, load %d s%n", used, name, nodes, command, plan.load().toSeconds());
-        terminal.flush();
-        RunLog.in(directory);
-        try (var interruption = new Interruption(terminal, () -> "the nodes are stopped")) {
-            ObjectNode facts = facts(plan);
-            MaelstromRun.Result result = new MaelstromRun(plan.in(directory.resolve("nodes")), workload, facts).perform();
-            double perRequest = (double) result.messages() / Math.max(1, result.recording().operations().size());
-            facts.put("messagesBetweenNodes", result.messages()).put("messagesForEachRequest", Math.round(perRequest * TENTHS) / TENTHS);
-            Judgement judgement = judged(result, subject);
-            HistoryWriter.write(directory.resolve(Reports.HISTORY), result.history().events());
-            Reports.write(directory, judgement);
-            Conclusion.print(terminal, judgement, directory);
-            terminal.printf(Locale.ROOT, "messages between nodes: %,d, %.1f for each request%n", result.messages(), perRequest);
-            Optional<Anomaly> anomaly = judgement.checks().stream().flatMap(check -> check.anomalies().stream()).findFirst();
-            if (anomaly.isPresent()) {
-                Reports.replace(directory.resolve(MESSAGES), MessagePicture.of(anomaly.get(), result.letters()));
-                terminal.println("messages " + directory.resolve(MESSAGES));
-            }
-            terminal.println("seed " + used);
-            return judgement.verdict().exitCode();
+        if (name == null || command == null) {
+            throw new ScenarioException("serve".equals(name) ? "minos serve shows the runs in a browser"
+                    : "give a WORKLOAD and the COMMAND that starts a node, or Maelstrom's own command line: minos maelstrom test -w WORKLOAD --bin FILE");
         }
-    }
-
-    private Workload workload() {
-        if (topology == null) {
-            return Workloads.named(name).orElseThrow(() ->
-                    new ScenarioException("there is no workload " + name + "; there are " + String.join(", ", Workloads.names()) + Spelling.hint(name, Workloads.names())));
-        } else if (!name.equals(Workloads.BROADCAST)) {
+        Workload workload = MaelstromSession.workload(name, topology == null ? WorkloadOptions.DEFAULT : WorkloadOptions.DEFAULT.with(topology));
+        if (topology != null && !name.equals(Workloads.BROADCAST)) {
             throw new ScenarioException("--topology is for " + Workloads.BROADCAST + ", not for " + name);
         }
-        return Workloads.broadcast(topology);
+        if (consistency != null && !name.startsWith("txn-")) {
+            throw new ScenarioException("--consistency-model is for txn-list-append and txn-rw-register, not for " + name);
+        }
+        var session = new MaelstromSession(name, workload, command, plan(command), SubjectOptions.consistencyModels("--consistency-model", consistency), 0, MaelstromSession.Logging.NONE);
+        printAssumedUnits();
+        return session.perform(spec.commandLine(), out);
     }
 
-    private Plan plan(long used) {
+    private Plan plan(String program) {
         try {
+            if (rate == 0) {
+                throw new ScenarioException("nodes, concurrency and rate must be positive");
+            }
             var weather = new Weather(latency == null ? Duration.ZERO : Overrides.duration(latency), loss, duplication);
-            return new Plan(Template.words(command), nodes, concurrency == null ? 2 * nodes : concurrency, rate, Overrides.duration(timeLimit), Overrides.duration(timeout),
-                    partitions == null ? Duration.ZERO : Overrides.duration(partitions), weather, used, Path.of(""));
+            return new Plan(Template.words(program), nodes, concurrency == null ? 2 * nodes : concurrency, rate, Overrides.duration(timeLimit), Overrides.duration(timeout),
+                    partitions == null ? Duration.ZERO : Overrides.duration(partitions), weather, seed == null ? RunCommand.freshSeed() : seed, Path.of(""),
+                    Plan.numbered(nodes), false, Overrides.duration(recovery));
         } catch (IllegalArgumentException e) {
             throw new ScenarioException(e.getMessage());
         }
     }
 
-    private ObjectNode facts(Plan plan) {
-        ObjectNode facts = JsonNodeFactory.instance.objectNode().put("seed", plan.seed()).put("scenario", name).put("command", again(plan.seed())).put("target", command);
-        for (int i = 0; i < nodes; i++) {
-            facts.withArray("nodes").add("n" + i);
-        }
-        return facts.put("version", Version.MINOS).put("started", Instant.now().toString()).put("rate", rate).put("concurrency", plan.concurrency())
-                .put("durationMillis", plan.load().toMillis()).put(Recording.RECORDED_AS, "maelstrom");
-    }
-
-    private String again(long used) {
-        List<String> words = new ArrayList<>(spec.commandLine().getParseResult().originalArgs());
-        int at = words.indexOf("--out");
-        if (at >= 0) {
-            words.subList(at, at + 2).clear();
-        }
-        words.removeIf(word -> word.startsWith("--out="));
-        if (seed == null) {
-            words.addAll(List.of("--seed", Long.toString(used)));
-        }
-        return Launcher.command("maelstrom ") + String.join(" ", words.stream().map(RunFacts::quoted).toList());
-    }
-
-    private Judgement judged(MaelstromRun.Result result, SubjectOptions subject) {
-        List<Check> checks = new ArrayList<>();
-        try (var workers = new Workers(judging.jobs())) {
-            checks.add(subject.checker(judging, workers).apply(subject.told(result.recording())));
-            if (partitions != null) {
-                checks.add(new FaultsEffective());
+    /** A time without a unit is in seconds here, and Maelstrom's latency is in milliseconds. */
+    private void printAssumedUnits() {
+        for (CommandLine.Model.OptionSpec option : spec.commandLine().getParseResult().matchedOptionsSet()) {
+            String value = String.valueOf((Object) option.getValue());
+            if (option.paramLabel().equals("TIME") && value.matches("[\\d.]+")) {
+                String hint = option.longestName().equals("--latency") ? "; write " + value + "ms for milliseconds, the unit of Maelstrom and of 'maelstrom test'" : "";
+                terminal().println("note: " + option.longestName() + " " + value + " has no unit and is read as " + value + " s" + hint);
             }
-            return judging.judge().judge(result.history(), checks);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.minos.scenarios.maelstrom;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.client.CallError;
 import java.util.Arrays;
@@ -49,8 +50,13 @@ public enum ErrorCode {
 
     /** What an answer of type {@code error} says. */
     public static CallError of(Message answer) {
-        String detail = answer.body().path("text").asText();
-        int code = answer.body().path("code").asInt(CRASH.code);
+        return of(answer.body());
+    }
+
+    /** The same, of its body. */
+    public static CallError of(JsonNode body) {
+        String detail = body.path("text").asText();
+        int code = body.path("code").asInt(CRASH.code);
         return Arrays.stream(values()).filter(known -> known.code == code).findFirst()
                 .map(known -> new CallError(known.text(), known.definite, detail)).orElseGet(() -> new CallError("error-" + code, false, detail));
     }

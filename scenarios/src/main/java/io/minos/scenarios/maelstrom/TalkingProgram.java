@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /** A program whose input and output are messages, one a line, and whose errors go to a log. Thread-safe. */
@@ -27,9 +28,13 @@ public final class TalkingProgram implements Closeable {
     private static final int SHOWN_MAX = 120;
     /** No line is empty. */
     private static final String END = "";
+    /** No line is blank either. Nothing is read after it. */
+    private static final String TOO_LONG = " ";
 
     private final TiedProcess process;
     private final BlockingQueue<String> lines = new ArrayBlockingQueue<>(UNREAD_MAX);
+    /** One for each character that may wait in {@code lines}. */
+    private final Semaphore room = new Semaphore(LINE_BYTES_MAX);
     private final Thread reader = new Thread(this::read, "maelstrom-reader");
 
     private TalkingProgram(TiedProcess process) {
@@ -76,7 +81,10 @@ public final class TalkingProgram implements Closeable {
         } else if (line.equals(END)) {
             lines.offer(END); // whoever asks again is told the same
             throw new EOFException("ended" + status());
+        } else if (line.equals(TOO_LONG)) {
+            throw new IllegalArgumentException("printed a line of more than " + (LINE_BYTES_MAX >> 20) + " MiB, the limit of a message");
         }
+        room.release(line.length());
         try {
             return Optional.of(Message.parse(line));
         } catch (IllegalArgumentException e) {
@@ -102,11 +110,14 @@ public final class TalkingProgram implements Closeable {
         try (InputStream output = new BufferedInputStream(process.root().getInputStream())) {
             var line = new ByteArrayOutputStream();
             for (int next = output.read(); next >= 0; next = output.read()) {
-                if (next != '\n') {
-                    line.write(next);
-                }
-                if (next == '\n' || line.size() == LINE_BYTES_MAX) {
+                if (next == '\n' || next == '\r') {
                     take(line);
+                } else if (line.size() < LINE_BYTES_MAX) {
+                    line.write(next);
+                } else {
+                    line.reset();
+                    lines.put(TOO_LONG);
+                    break;
                 }
             }
             take(line);
@@ -122,6 +133,7 @@ public final class TalkingProgram implements Closeable {
         String text = line.toString(StandardCharsets.UTF_8).strip();
         line.reset();
         if (!text.isEmpty()) {
+            room.acquire(text.length());
             lines.put(text);
         }
     }

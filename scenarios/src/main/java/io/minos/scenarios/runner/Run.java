@@ -19,6 +19,8 @@ import io.minos.reports.Reports;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.cluster.Version;
+import io.minos.scenarios.maelstrom.run.MaelstromHistory;
+import io.minos.scenarios.maelstrom.run.MaelstromJudge;
 import io.minos.scenarios.scenario.Fitted;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Upgrades;
@@ -126,6 +128,9 @@ public final class Run {
      * @param directory where it is, with the nodes' logs, if there are any
      */
     public static Judgement judge(Path directory, Path file, Map<String, Supplier<Stream<String>>> logs, Judge judge) {
+        if (HistoryReader.run(file).filter(MaelstromHistory::isDescribedBy).isPresent()) {
+            return MaelstromJudge.judge(HistoryReader.read(file).events(), judge);
+        }
         HistoryReader.run(file).filter(run -> run.has(Recording.RECORDED_AS)).ifPresent(run -> {
             throw new HarnessFailure(directory + " has a history that others recorded: judge it again with " + run.path("command").asText());
         });

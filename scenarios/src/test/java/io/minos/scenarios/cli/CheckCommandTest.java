@@ -175,6 +175,24 @@ class CheckCommandTest {
     }
 
     @Test
+    void the_directory_of_a_run_stands_for_its_history_and_maelstroms_says_the_model() throws IOException {
+        assertThat(check(directory.toString(), "--model", "register")).isEqualTo(Main.USAGE);
+        assertThat(err.toString()).contains("is a directory without a history");
+
+        file("history.edn", """
+                {:process 0, :type :invoke, :f :txn, :value [[:w :x 1]]}
+                {:process 0, :type :ok, :f :txn, :value [[:w :x 1]]}
+                {:process 1, :type :invoke, :f :txn, :value [[:r :x nil]]}
+                {:process 1, :type :ok, :f :txn, :value [[:r :x nil]]}
+                """);
+        assertThat(check(directory.toString(), "--model", "rw-register")).isEqualTo(1);
+
+        file("jepsen.log", "INFO jepsen.core: Command line:\nlein run test -w txn-rw-register --bin node --consistency-models read-committed\n");
+        assertThat(check(directory.toString())).isZero();
+        assertThat(out.toString()).contains("2 transactions, read-committed");
+    }
+
+    @Test
     void models_are_listed_with_their_operations() {
         assertThat(check("--models")).isZero();
         assertThat(out.toString()).contains("cas-register", "cas [old new]", "list-append");

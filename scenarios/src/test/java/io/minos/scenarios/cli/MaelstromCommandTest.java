@@ -91,8 +91,14 @@ class MaelstromCommandTest {
     }
 
     @Test
-    void an_answer_to_another_question_is_told_in_one_line() throws Exception {
-        assertThat(told(NODE + DATA.replace("read_ok", "red"))).containsPattern("minos: node n\\d answered read with \"red\", not with read_ok or error").doesNotContain("\tat ");
+    void a_response_of_another_type_is_a_violation() throws Exception {
+        assertThat(judged(NODE + DATA.replace("read_ok", "red")).reason()).contains("is malformed: its type is \"red\", not read_ok or error");
+    }
+
+    @Test
+    void a_time_without_a_unit_is_in_seconds_and_the_console_says_so() throws Exception {
+        assertThat(told("print('x' * (17 << 20), flush=True)", "--latency", "3"))
+                .contains("note: --latency 3 has no unit and is read as 3 s; write 3ms").containsPattern("minos: node n\\d printed a line of more than 16 MiB");
     }
 
     @Test

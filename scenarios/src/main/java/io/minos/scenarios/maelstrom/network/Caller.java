@@ -7,6 +7,7 @@ import io.minos.client.Outcome;
 import io.minos.scenarios.maelstrom.ErrorCode;
 import io.minos.scenarios.maelstrom.Message;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -49,6 +50,21 @@ public final class Caller implements Party {
      * @throws HarnessFailure it is the answer to something else
      */
     public Outcome<ObjectNode> ask(String node, ObjectNode body, Duration within) throws InterruptedException {
+        Optional<Message> answer = call(node, body, within);
+        if (answer.isEmpty()) {
+            return Outcome.of(new CallError("timeout", false, "no answer within " + within.toMillis() + " ms"));
+        } else if (ErrorCode.isError(answer.get())) {
+            return Outcome.of(ErrorCode.of(answer.get()));
+        }
+        String type = body.path("type").asText();
+        if (!answer.get().type().equals(type + "_ok")) {
+            throw new HarnessFailure("node " + node + " answered " + type + " with \"" + answer.get().type() + "\", not with " + type + "_ok or error");
+        }
+        return Outcome.ok(answer.get().body());
+    }
+
+    /** The response, whatever it says; empty: none came in time. */
+    public Optional<Message> call(String node, ObjectNode body, Duration within) throws InterruptedException {
         var waiting = new Pending(++asked, new CompletableFuture<>());
         pending = waiting;
         if (givenUp) {
@@ -56,17 +72,9 @@ public final class Caller implements Party {
         }
         network.send(name, new Message(name, node, body).asking(waiting.id()));
         try {
-            Message answer = waiting.answer().get(within.toNanos(), TimeUnit.NANOSECONDS);
-            if (ErrorCode.isError(answer)) {
-                return Outcome.of(ErrorCode.of(answer));
-            }
-            String type = body.path("type").asText();
-            if (!answer.type().equals(type + "_ok")) {
-                throw new HarnessFailure("node " + node + " answered " + type + " with \"" + answer.type() + "\", not with " + type + "_ok or error");
-            }
-            return Outcome.ok(answer.body());
+            return Optional.of(waiting.answer().get(within.toNanos(), TimeUnit.NANOSECONDS));
         } catch (TimeoutException | CancellationException e) {
-            return Outcome.of(new CallError("timeout", false, "no answer within " + within.toMillis() + " ms"));
+            return Optional.empty();
         } catch (ExecutionException e) {
             throw new IllegalStateException(e); // nobody completes it so
         }

@@ -1,6 +1,7 @@
 package io.minos.scenarios.maelstrom.network;
 
 import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.interop.HeapLimit;
 import io.minos.scenarios.cluster.LastWords;
 import io.minos.scenarios.maelstrom.Message;
 import io.minos.scenarios.maelstrom.TalkingProgram;
@@ -65,6 +66,10 @@ public final class NodeProgram implements Party, Closeable {
         try {
             while (!closed) {
                 program.next(SILENCE).ifPresent(message -> network.send(name, message));
+                if (HeapLimit.isReached()) {
+                    onFailure.accept(new HarnessFailure("the messages and the history of this run take " + HeapLimit.advice()));
+                    return;
+                }
             }
         } catch (IOException | IllegalArgumentException e) {
             if (!closed) {

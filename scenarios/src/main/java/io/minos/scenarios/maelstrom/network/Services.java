@@ -3,11 +3,14 @@ package io.minos.scenarios.maelstrom.network;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.scenarios.maelstrom.ErrorCode;
 import io.minos.scenarios.maelstrom.Message;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** What nodes may ask besides each other, as Maelstrom's {@code doc/services.md} has it. */
 public final class Services {
+    public static final Set<String> NAMES = Set.of("lin-kv", "seq-kv", "lww-kv", "lin-tso");
+
     private Services() {}
 
     /** Joins them all to the network. */

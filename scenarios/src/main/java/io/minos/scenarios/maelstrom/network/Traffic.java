@@ -5,6 +5,7 @@ import io.minos.scenarios.maelstrom.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /** Who sent what to whom, and when it came, for pictures of how something came about. Thread-safe. */
@@ -18,10 +19,18 @@ public final class Traffic {
 
     private final LongSupplier clock;
     private final List<Letter> letters = new ArrayList<>();
+    private volatile Consumer<Message> onSend = message -> { };
+    private volatile Consumer<Message> onReceive = message -> { };
 
     /** @param clock nanoseconds since the run began */
     public Traffic(LongSupplier clock) {
         this.clock = clock;
+    }
+
+    /** From now on, gives each message to these when it is sent and when it arrives, on any thread. */
+    public void watch(Consumer<Message> sent, Consumer<Message> received) {
+        onSend = sent;
+        onReceive = received;
     }
 
     /** One message on its way, and where it ended. */
@@ -63,6 +72,7 @@ public final class Traffic {
     }
 
     Letter sends(String from, Message message) {
+        onSend.accept(message);
         var letter = new Letter(from, message.dest(), words(message), clock.getAsLong());
         synchronized (letters) {
             if (letters.size() < LETTERS_MAX) {
@@ -73,7 +83,8 @@ public final class Traffic {
     }
 
     /** Of one that arrives twice, the first time counts. */
-    void arrives(Letter letter) {
+    void arrives(Letter letter, Message message) {
+        onReceive.accept(message);
         letter.arrivedNanos = Math.min(letter.arrivedNanos, clock.getAsLong());
     }
 

@@ -5,12 +5,18 @@ import java.time.Duration;
 /**
  * What may happen to any message between two nodes.
  *
- * @param latency its mean; each message takes its own time, up to twice as long
+ * @param latency its mean
  * @param loss the share that never arrives, from 0 to 1
  * @param duplication the share that arrives twice
+ * @param delaysServices whether messages between nodes and services have the latency too, as in Maelstrom
  */
-public record Weather(Duration latency, double loss, double duplication) {
+public record Weather(Duration latency, double loss, double duplication, LatencyDistribution distribution, boolean delaysServices) {
     public static final Weather FAIR = new Weather(Duration.ZERO, 0, 0);
+
+    /** Each message between nodes takes its own time, up to twice the mean. */
+    public Weather(Duration latency, double loss, double duplication) {
+        this(latency, loss, duplication, LatencyDistribution.UNIFORM, false);
+    }
 
     public Weather {
         if (latency.isNegative()) {

@@ -1,32 +1,22 @@
 package io.minos.scenarios.maelstrom.run;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
-import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
-import io.minos.checker.history.History;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.history.Value;
-import io.minos.checker.interop.Format;
-import io.minos.checker.interop.Recorded;
-import io.minos.checker.interop.Recording;
-import io.minos.checker.model.named.Datum;
 import io.minos.client.CallError;
-import io.minos.client.Outcome;
+import io.minos.scenarios.maelstrom.ErrorCode;
 import io.minos.scenarios.maelstrom.workload.Request;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** All that happened, in one order: for the judge as operations of a model, for people as a history. Thread-safe. */
+/** All that happened, in one order, with the body of each request and response: see {@link MaelstromHistory}. Thread-safe. */
 final class Journal implements Recorder {
-    private static final String CAS = "cas";
-
     private final long startedNanos = System.nanoTime();
     private final List<Event> events = new ArrayList<>();
-    private final List<Recorded> operations = new ArrayList<>();
 
     /** @param run what the history says of itself */
     Journal(ObjectNode run) {
@@ -47,38 +37,32 @@ final class Journal implements Recorder {
 
     /** To be called before anything is sent. */
     Event asks(String process, String node, Request request) {
-        return record(process, node, Event.Type.INVOKE, request.f(), words(request, Datum.NIL), null, null);
+        return record(process, node, Event.Type.INVOKE, request.f(), field(MaelstromHistory.REQUEST, request.body()), null, null);
     }
 
-    /** To be called when the answer has come, and before the client goes on. */
-    void told(Event asked, Request request, Outcome<ObjectNode> outcome) {
-        CallError error = outcome.problem().orElse(null);
-        boolean refused = error != null && request.refusals().contains(error.name());
-        boolean missing = refused && !request.f().equals(CAS);
-        Event.Type type = error == null || missing ? Event.Type.OK : error.definite() ? Event.Type.FAIL : Event.Type.INFO;
-        Datum answered = outcome.success().map(request.answered()).orElse(Datum.NIL);
-        Event completion = record(asked.process(), asked.node(), type, request.f(), words(request, answered), error == null || missing ? null : error.name(), null);
-        if (request.f().equals(CAS) && type == Event.Type.FAIL && !refused) {
-            return; // a failed compare is an answer, and this one failed for another reason: nothing was done
+    /**
+     * To be called when the answer has come, and before the client goes on.
+     *
+     * @param response null: none came in time
+     * @return the outcome
+     */
+    Event.Type told(Event asked, Request request, @Nullable ObjectNode response) {
+        if (response == null) {
+            return record(asked.process(), asked.node(), Event.Type.INFO, request.f(), (Value) null, ErrorCode.TIMEOUT.text(), null).type();
         }
-        boolean never = type == Event.Type.INFO;
-        synchronized (this) {
-            operations.add(new Recorded(asked.index(), 0, asked.process(), request.f(), request.key(), request.asked(), answered, type, error == null ? Datum.NIL : Datum.of(error.name()),
-                    asked.index(), never ? Recorded.NEVER : completion.index(), asked.timeNanos(), completion.timeNanos()));
-        }
+        CallError error = response.path("type").asText().equals("error") && !request.findsNothing(response) ? ErrorCode.of(response) : null;
+        Event.Type type = error == null ? Event.Type.OK : error.definite() ? Event.Type.FAIL : Event.Type.INFO;
+        // The ids have paired it with its request, and say nothing else.
+        ObjectNode content = JsonNodeFactory.instance.objectNode().setAll(response);
+        content.remove(List.of("msg_id", "in_reply_to"));
+        return record(asked.process(), asked.node(), type, request.f(), field(MaelstromHistory.RESPONSE, content), error == null ? null : error.name(), null).type();
     }
 
-    private static Value words(Request request, Datum answered) {
-        String object = request.key() == null ? "" : " " + request.key();
-        String arguments = request.asked().equals(Datum.NIL) ? "" : " " + request.asked();
-        return new Action.Other(TextNode.valueOf(request.f() + object + arguments + (answered.equals(Datum.NIL) || answered.equals(request.asked()) ? "" : " → " + answered)));
+    private static Value field(String name, ObjectNode body) {
+        return new Value.Json(JsonNodeFactory.instance.objectNode().set(name, body));
     }
 
-    synchronized History history() {
-        return History.of(List.copyOf(events));
-    }
-
-    synchronized Recording recording() {
-        return new Recording("history", Format.JEPSEN_LOG, operations.stream().sorted(Comparator.comparingLong(Recorded::index)).toList());
+    synchronized List<Event> events() {
+        return List.copyOf(events);
     }
 }

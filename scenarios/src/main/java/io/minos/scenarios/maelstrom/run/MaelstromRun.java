@@ -7,14 +7,13 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.interop.Recording;
-import io.minos.client.Outcome;
 import io.minos.scenarios.maelstrom.Message;
 import io.minos.scenarios.maelstrom.network.Caller;
 import io.minos.scenarios.maelstrom.network.Network;
 import io.minos.scenarios.maelstrom.network.NodeProgram;
 import io.minos.scenarios.maelstrom.network.Services;
 import io.minos.scenarios.maelstrom.network.Traffic;
-import io.minos.scenarios.maelstrom.workload.Request;
+import io.minos.scenarios.maelstrom.workload.FinalReader;
 import io.minos.scenarios.maelstrom.workload.Workload;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,13 +28,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** Starts the nodes, lets clients ask them while the network is cut, and reads what is left in the end. */
 public final class MaelstromRun {
     private static final Duration BEGINS_WITHIN = Duration.ofSeconds(20);
-    /** What eventually holds has this long to do so. */
-    private static final Duration SETTLING = Duration.ofSeconds(10);
-    private static final Duration READ_WITHIN = Duration.ofSeconds(10);
 
     /**
      * What came of it.
@@ -43,8 +41,17 @@ public final class MaelstromRun {
      * @param recording for the judge, {@code history} for people
      * @param messages that nodes sent to nodes
      * @param letters all messages, those of clients and services too
+     * @param events the history as it is stored, for {@link MaelstromJudge}
      */
-    public record Result(Recording recording, History history, long messages, List<Traffic.Letter> letters) {}
+    public record Result(Recording recording, History history, long messages, List<Traffic.Letter> letters, List<Event> events) {
+        public Result(Recording recording, History history, long messages, List<Traffic.Letter> letters) {
+            this(recording, history, messages, letters, history.events());
+        }
+    }
+
+    private interface Task {
+        void run() throws InterruptedException;
+    }
 
     private final Plan plan;
     private final Workload workload;
@@ -53,7 +60,6 @@ public final class MaelstromRun {
     private final Traffic traffic;
     private final Network network;
     private final SplittableRandom random;
-    private final List<Client> clients = new ArrayList<>();
     private final AtomicInteger processes = new AtomicInteger();
     private final AtomicInteger callers = new AtomicInteger();
     private final CompletableFuture<Void> failure = new CompletableFuture<>();
@@ -69,6 +75,11 @@ public final class MaelstromRun {
         network = new Network(nodes, plan.weather(), random.nextLong(), traffic);
     }
 
+    /** The messages of this run, to be watched before it is performed. */
+    public Traffic traffic() {
+        return traffic;
+    }
+
     /** @throws HarnessFailure a node ended, or does not speak the protocol; one line */
     public Result perform() throws IOException, InterruptedException {
         Files.createDirectories(plan.directory());
@@ -80,12 +91,12 @@ public final class MaelstromRun {
             }
             phase("setup");
             begin();
-            phase("load");
             load();
-            phase("final");
+            phase(MaelstromHistory.FINAL_PHASE);
             end();
             phase("done");
-            return new Result(journal.recording(), journal.history(), network.betweenNodes(), traffic.letters());
+            MaelstromHistory decoded = MaelstromHistory.of("history", journal.events(), workload);
+            return new Result(decoded.recording(), decoded.history(), network.betweenNodes(), traffic.letters(), journal.events());
         } finally {
             for (NodeProgram program : programs) {
                 program.close();
@@ -103,29 +114,51 @@ public final class MaelstromRun {
         return caller;
     }
 
+    /** All nodes at once, so that none hears from another before its own {@code init}. */
     private void begin() throws InterruptedException {
-        Caller caller = caller();
-        for (String node : nodes) {
+        inParallel(nodes, node -> {
             ObjectNode init = Message.body("init").put("node_id", node);
             nodes.forEach(init.putArray("node_ids")::add);
-            greet(caller, node, init);
-        }
-        for (String node : nodes) {
-            workload.first(nodes).ifPresent(body -> greet(caller, node, body));
+            return greeting(node, init);
+        });
+        Optional<ObjectNode> first = workload.first(nodes);
+        if (first.isPresent()) {
+            inParallel(nodes, node -> greeting(node, first.get()));
         }
     }
 
-    private void greet(Caller caller, String node, ObjectNode body) {
+    private Task greeting(String node, ObjectNode body) {
+        Caller caller = caller();
+        return () -> caller.ask(node, body, BEGINS_WITHIN).problem().ifPresent(error -> {
+            throw new HarnessFailure("node " + node + " does not answer " + body.path("type").asText() + " as it should: " + error + "; does it flush what it prints?");
+        });
+    }
+
+    /** Runs a task for each of these nodes, until all are done or a node has failed. */
+    private void inParallel(List<String> targets, Function<String, Task> task) throws InterruptedException {
+        List<Thread> threads = targets.stream().map(node -> thread(node, task.apply(node))).toList();
+        threads.forEach(Thread::start);
+        failure.whenComplete((nothing, why) -> threads.forEach(Thread::interrupt));
         try {
-            Outcome<ObjectNode> answer = caller.ask(node, body, BEGINS_WITHIN);
+            for (Thread thread : threads) {
+                thread.join();
+            }
             healthy();
-            answer.problem().ifPresent(error -> {
-                throw new HarnessFailure("node " + node + " does not answer " + body.path("type").asText() + " as it should: " + error + "; does it flush what it prints?");
-            });
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new HarnessFailure("interrupted", e);
+        } finally {
+            threads.forEach(Thread::interrupt);
         }
+    }
+
+    private Thread thread(String node, Task task) {
+        return new Thread(() -> {
+            try {
+                task.run();
+            } catch (InterruptedException e) {
+                // the run is over
+            } catch (RuntimeException e) {
+                failure.completeExceptionally(e instanceof HarnessFailure ? e : new HarnessFailure("the client of node " + node + " failed: " + e, e));
+            }
+        }, "client-of-" + node);
     }
 
     /** Throws what a node did wrong, if any did. */
@@ -150,25 +183,19 @@ public final class MaelstromRun {
     }
 
     private void load() throws InterruptedException {
+        boolean partitioned = !plan.partitions().isZero() && nodes.size() > 1;
+        Thread partitions = new Thread(partitioned ? new Partitions(network, plan, journal, new Random(random.nextLong())) : () -> { }, "partitions");
+        phase("load");
         long endNanos = System.nanoTime() + plan.load().toNanos();
-        double pauseNanos = TimeUnit.SECONDS.toNanos(1) * plan.concurrency() / plan.rate();
-        for (int i = 0; i < plan.concurrency(); i++) {
-            clients.add(client(nodes.get(i % nodes.size())));
-        }
-        List<Thread> threads = clients.stream().map(client -> new Thread(() -> converse(client, pauseNanos, endNanos), "client-of-" + client.node())).toList();
-        Thread partitions = new Thread(new Partitions(network, nodes, plan.partitions(), journal, new Random(random.nextLong())), "partitions");
-        if (!plan.partitions().isZero() && nodes.size() > 1) {
-            partitions.start();
-        }
-        threads.forEach(Thread::start);
+        RequestPace pace = new RequestPace(plan.rate(), plan.load(), random.split());
+        partitions.start();
         try {
+            inParallel(IntStream.range(0, plan.concurrency()).mapToObj(i -> nodes.get(i % nodes.size())).toList(), node -> {
+                Client client = client(node);
+                return () -> client.converse(pace);
+            });
             awaitFailure(Duration.ofNanos(endNanos - System.nanoTime()));
-            for (Thread thread : threads) {
-                thread.join();
-            }
-            healthy();
         } finally {
-            threads.forEach(Thread::interrupt);
             partitions.interrupt();
             partitions.join();
         }
@@ -178,29 +205,20 @@ public final class MaelstromRun {
         return new Client(node, caller(), workload, plan.timeout(), journal, () -> Integer.toString(processes.getAndIncrement()), random.split());
     }
 
-    private void converse(Client client, double pauseNanos, long endNanos) {
-        try {
-            client.converse(pauseNanos, endNanos);
-        } catch (InterruptedException e) {
-            // the run is over
-        } catch (HarnessFailure e) {
-            failure.completeExceptionally(e);
-        } catch (RuntimeException e) {
-            failure.completeExceptionally(new HarnessFailure("node " + client.node() + " answered what nobody can use: " + e.getMessage(), e));
-        }
-    }
-
-    /** Every client looks once more, and at every node there is one. */
+    /** Reads every node, also those that had no client. */
     private void end() throws InterruptedException {
-        Optional<Request> last = workload.last();
-        if (last.isEmpty()) {
+        Optional<FinalReader> any = workload.finalReader();
+        if (any.isEmpty()) {
             return;
         }
-        awaitFailure(SETTLING.plus(network.latencyMax()));
-        nodes.stream().skip(clients.size()).map(this::client).toList().forEach(clients::add);
-        for (Client client : clients) {
-            client.insist(last.get(), READ_WITHIN);
-            healthy();
+        Duration recovery = plan.recovery().plus(network.latencyMax());
+        if (any.get().needsRecovery()) {
+            awaitFailure(recovery);
         }
+        inParallel(nodes, node -> {
+            Client client = client(node);
+            FinalReader reader = workload.finalReader().orElseThrow();
+            return () -> client.read(reader, recovery.multipliedBy(2));
+        });
     }
 }

@@ -1,37 +1,45 @@
 package io.minos.scenarios.maelstrom.workload;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.model.named.Datum;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * A counter: {@code g-counter} and {@code pn-counter}.
  *
  * @param least the smallest number that is added
  */
-record Additions(int least) implements Workload {
+record Additions(int least, AtomicBoolean begun) implements Workload {
     private static final int MOST = 5;
+
+    Additions(int least) {
+        this(least, new AtomicBoolean());
+    }
 
     @Override
     public String model() {
         return "pn-counter";
     }
 
+    /** The first request is an addition, so that the shortest run has one. */
     @Override
     public Talk talk(SplittableRandom random) {
-        return () -> random.nextBoolean() ? read() : add(random.nextInt(least, MOST + 1));
+        return () -> request(begun.getAndSet(true) && random.nextBoolean() ? Workload.body("read") : Workload.body("add").put("delta", random.nextInt(least, MOST + 1)));
     }
 
-    private static Request add(int delta) {
-        return new Request(Workload.body("add").put("delta", delta), "add", Datum.of(Integer.toString(delta)), body -> Datum.NIL);
-    }
-
-    private static Request read() {
-        return new Request(Workload.body("read"), "read", Datum.NIL, body -> Data.of(body.path("value")));
+    @Override
+    public Request request(ObjectNode body) {
+        return switch (body.path("type").asText()) {
+            case "add" -> new Request(body, "add", Data.of(body.path("delta")), response -> Datum.NIL);
+            case "read" -> new Request(body, "read", Datum.NIL, response -> Data.integer(Data.field(response, "value"), "value"));
+            default -> Workload.super.request(body);
+        };
     }
 
     @Override
     public Optional<Request> last() {
-        return Optional.of(read());
+        return Optional.of(request(Workload.body("read")));
     }
 }

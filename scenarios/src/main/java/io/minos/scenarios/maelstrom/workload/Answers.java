@@ -1,5 +1,7 @@
 package io.minos.scenarios.maelstrom.workload;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.model.named.Datum;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -17,7 +19,12 @@ final class Answers {
 
         @Override
         public Talk talk(SplittableRandom random) {
-            return () -> new Request(Workload.body("generate"), "generate", Datum.NIL, body -> Data.of(body.path("id")));
+            return () -> request(Workload.body("generate"));
+        }
+
+        @Override
+        public Request request(ObjectNode body) {
+            return new Request(body, "generate", Datum.NIL, response -> Data.of(Data.field(response, "id")));
         }
     }
 
@@ -30,10 +37,15 @@ final class Answers {
 
         @Override
         public Talk talk(SplittableRandom random) {
-            return () -> {
-                String words = "please echo " + said.getAndIncrement();
-                return new Request(Workload.body("echo").put("echo", words), "echo", Datum.of(words), body -> Data.of(body.path("echo")));
-            };
+            return () -> request(Workload.body("echo").put("echo", "please echo " + said.getAndIncrement()));
+        }
+
+        @Override
+        public Request request(ObjectNode body) {
+            return new Request(body, "echo", Data.of(body.path("echo")), response -> {
+                JsonNode echo = Data.field(response, "echo");
+                return echo.isObject() ? Datum.of(echo.toString()) : Data.of(echo); // the model takes a map for a whole body
+            });
         }
     }
 }

@@ -28,22 +28,24 @@ record Elements(String adds, String element, String elements, Optional<Topology>
         return "g-set";
     }
 
+    /** The first request adds an element, so that the shortest run has one. */
     @Override
     public Talk talk(SplittableRandom random) {
-        return () -> random.nextBoolean() ? read() : add(next.getAndIncrement());
+        return () -> request(next.get() > 0 && random.nextBoolean() ? Workload.body("read") : Workload.body(adds).put(element, next.getAndIncrement()));
     }
 
-    private Request add(int number) {
-        return new Request(Workload.body(adds).put(element, number), "add", Datum.of(Integer.toString(number)), body -> Datum.NIL);
-    }
-
-    private Request read() {
-        return new Request(Workload.body("read"), "read", Datum.NIL, body -> Data.of(body.path(elements)));
+    @Override
+    public Request request(ObjectNode body) {
+        String type = body.path("type").asText();
+        if (type.equals(adds)) {
+            return new Request(body, "add", Data.of(body.path(element)), response -> Datum.NIL);
+        }
+        return type.equals("read") ? new Request(body, "read", Datum.NIL, response -> Data.list(Data.field(response, elements), elements)) : Workload.super.request(body);
     }
 
     @Override
     public Optional<Request> last() {
-        return Optional.of(read());
+        return Optional.of(request(Workload.body("read")));
     }
 
     @Override

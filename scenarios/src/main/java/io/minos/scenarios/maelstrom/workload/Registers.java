@@ -14,11 +14,14 @@ final class Registers implements Workload {
     private static final int KEYS = 4;
     /** A key is left alone after a while: long histories of one key take long to judge. */
     private static final int OPERATIONS_PER_KEY = 200;
+    /** So often a compare-and-set expects what was never written, and must fail. */
+    private static final int WRONG_ONE_IN = 8;
+    private static final String MISSING = ErrorCode.KEY_DOES_NOT_EXIST.text();
 
     private final AtomicInteger asked = new AtomicInteger();
     private final AtomicInteger written = new AtomicInteger();
     /** What was last seen of a key, which a compare-and-set may expect. */
-    private final Map<Integer, Datum> seen = new ConcurrentHashMap<>();
+    private final Map<String, Integer> seen = new ConcurrentHashMap<>();
 
     @Override
     public String model() {
@@ -27,38 +30,43 @@ final class Registers implements Workload {
 
     @Override
     public Talk talk(SplittableRandom random) {
-        return () -> {
-            int key = asked.getAndIncrement() / (KEYS * OPERATIONS_PER_KEY) * KEYS + random.nextInt(KEYS);
-            int choice = random.nextInt(4);
-            return choice < 2 ? read(key) : choice == 2 || !seen.containsKey(key) ? write(key) : cas(key, seen.get(key));
+        return new Talk() {
+            @Override
+            public Request next() {
+                return request(body(random));
+            }
+
+            @Override
+            public void completed(Request request, Datum value) {
+                String held = request.f().equals("read") ? value.toString() : request.body().path(request.f().equals("cas") ? "to" : "value").asText();
+                if (held.matches("\\d{1,9}")) {
+                    seen.put(request.key(), Integer.valueOf(held));
+                }
+            }
         };
     }
 
-    private Request read(int key) {
-        return new Request(Workload.body("read").put("key", key), "read", Integer.toString(key), Datum.NIL, body -> saw(key, Data.of(body.path("value"))),
-                Set.of(ErrorCode.KEY_DOES_NOT_EXIST.text()));
-    }
-
-    private Datum saw(int key, Datum value) {
-        if (!value.equals(Datum.NIL)) {
-            seen.put(key, value);
+    private ObjectNode body(SplittableRandom random) {
+        int key = asked.getAndIncrement() / (KEYS * OPERATIONS_PER_KEY) * KEYS + random.nextInt(KEYS);
+        int choice = written.get() == 0 ? 2 : random.nextInt(4);
+        Integer expected = random.nextInt(WRONG_ONE_IN) == 0 && written.get() > 0 ? Integer.valueOf(Integer.MAX_VALUE) : seen.get(Integer.toString(key));
+        if (choice < 2) {
+            return Workload.body("read").put("key", key);
+        } else if (choice == 2 || expected == null) {
+            return Workload.body("write").put("key", key).put("value", written.getAndIncrement());
         }
-        return value;
+        return Workload.body("cas").put("key", key).put("from", expected).put("to", written.getAndIncrement());
     }
 
-    private Request write(int key) {
-        int value = written.getAndIncrement();
-        Datum asDatum = Datum.of(Integer.toString(value));
-        return new Request(Workload.body("write").put("key", key).put("value", value), "write", Integer.toString(key), asDatum, body -> saw(key, asDatum), Set.of());
-    }
-
-    private Request cas(int key, Datum expected) {
-        int value = written.getAndIncrement();
-        Datum to = Datum.of(Integer.toString(value));
-        ObjectNode body = Workload.body("cas").put("key", key).put("from", Integer.parseInt(expected.toString())).put("to", value);
-        return new Request(body, "cas", Integer.toString(key), Datum.of(expected, to), answer -> {
-            saw(key, to);
-            return Datum.of(expected, to);
-        }, Set.of(ErrorCode.KEY_DOES_NOT_EXIST.text(), ErrorCode.PRECONDITION_FAILED.text()));
+    @Override
+    public Request request(ObjectNode body) {
+        String key = body.path("key").asText();
+        return switch (body.path("type").asText()) {
+            case "read" -> new Request(body, "read", key, Datum.NIL, response -> Data.of(Data.field(response, "value")), Set.of(MISSING));
+            case "write" -> new Request(body, "write", key, Data.of(body.path("value")), response -> Datum.NIL, Set.of());
+            case "cas" -> new Request(body, "cas", key, Datum.of(Data.of(body.path("from")), Data.of(body.path("to"))), response -> Datum.NIL,
+                    Set.of(MISSING, ErrorCode.PRECONDITION_FAILED.text()));
+            default -> Workload.super.request(body);
+        };
     }
 }

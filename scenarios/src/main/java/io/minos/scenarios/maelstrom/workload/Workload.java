@@ -1,6 +1,7 @@
 package io.minos.scenarios.maelstrom.workload;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.model.named.Datum;
 import io.minos.scenarios.maelstrom.Message;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,20 @@ public interface Workload {
         return Optional.empty();
     }
 
+    /**
+     * The request with this body. It depends on nothing but the body, so that a stored history can be judged again.
+     *
+     * @throws IllegalArgumentException if the workload sends no such request
+     */
+    default Request request(ObjectNode body) {
+        throw new IllegalArgumentException(body + " is no request of this workload");
+    }
+
+    /** What reads one node in the end, once the load is over; empty: the workload has no final reads. */
+    default Optional<FinalReader> finalReader() {
+        return last().map(FinalReader::of);
+    }
+
     /** What each node is told before all else; empty: nothing. */
     default Optional<ObjectNode> first(List<String> nodes) {
         return Optional.empty();
@@ -28,6 +43,9 @@ public interface Workload {
     @FunctionalInterface
     interface Talk {
         Request next();
+
+        /** Takes the value of a successful completion. */
+        default void completed(Request request, Datum value) {}
     }
 
     /** A request without arguments. */

@@ -5,23 +5,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /** All workloads, by Maelstrom's names. */
 public final class Workloads {
     /** The one that takes a {@link Topology}. */
     public static final String BROADCAST = "broadcast";
 
-    private static final Map<String, Supplier<Workload>> ALL = new TreeMap<>(Map.of(
-            "echo", () -> new Answers.Echoes(new AtomicInteger()),
-            "unique-ids", Answers.Ids::new,
-            BROADCAST, () -> Elements.ofBroadcast(Topology.GRID),
-            "g-set", Elements::ofSet,
-            "g-counter", () -> new Additions(0),
-            "pn-counter", () -> new Additions(-5),
-            "lin-kv", Registers::new,
-            "txn-list-append", Transactions::ofLists,
-            "txn-rw-register", Transactions::ofRegisters,
+    private static final Map<String, Function<WorkloadOptions, Workload>> ALL = new TreeMap<>(Map.of(
+            "echo", options -> new Answers.Echoes(new AtomicInteger()),
+            "unique-ids", options -> new Answers.Ids(),
+            BROADCAST, options -> Elements.ofBroadcast(options.topology()),
+            "g-set", options -> Elements.ofSet(),
+            "g-counter", options -> new Additions(0),
+            "pn-counter", options -> new Additions(-5),
+            "lin-kv", options -> new Registers(),
+            "txn-list-append", options -> Transactions.of("list-append", "append", options),
+            "txn-rw-register", options -> Transactions.of("rw-register", "w", options),
             "kafka", Logs::new));
 
     private Workloads() {}
@@ -36,6 +36,10 @@ public final class Workloads {
 
     /** A new one; empty: none is called so. */
     public static Optional<Workload> named(String name) {
-        return Optional.ofNullable(ALL.get(name)).map(Supplier::get);
+        return named(name, WorkloadOptions.DEFAULT);
+    }
+
+    public static Optional<Workload> named(String name, WorkloadOptions options) {
+        return Optional.ofNullable(ALL.get(name)).map(workload -> workload.apply(options));
     }
 }

@@ -1,0 +1,240 @@
+package io.minos.scenarios.cli;
+
+import io.minos.checker.txn.ConsistencyModel;
+import io.minos.scenarios.maelstrom.network.LatencyDistribution;
+import io.minos.scenarios.maelstrom.network.Weather;
+import io.minos.scenarios.maelstrom.run.Plan;
+import io.minos.scenarios.maelstrom.workload.Topology;
+import io.minos.scenarios.maelstrom.workload.Workload;
+import io.minos.scenarios.maelstrom.workload.WorkloadOptions;
+import io.minos.scenarios.scenario.ScenarioException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Maelstrom's {@code test} command, with the options, units and defaults of its core.clj and of Jepsen's cli.clj. */
+@Command(name = "test",
+        sortOptions = false,
+        description = "Takes Maelstrom's own command line, with its units and defaults.",
+        footer = {
+            "  minos maelstrom test -w echo --bin ./echo --node-count 1 --time-limit 10",
+            "  minos maelstrom test -w broadcast --bin ./broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100",
+            "  minos maelstrom test -w txn-rw-register --bin ./txn --node-count 2 --concurrency 2n --rate 1000 \\",
+            "      --consistency-models read-committed --availability total --nemesis partition",
+            "",
+            "Exit codes: 0 valid, 1 invalid, 2 unknown, 254 usage, 255 the harness failed."
+        })
+final class MaelstromTestCommand extends Subcommand {
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final int COUNT_MAX = 100_000;
+    /** Thirty days, in seconds. */
+    private static final double TIME_MAX = 2_592_000;
+
+    @Option(names = {"-w", "--workload"}, paramLabel = "NAME", defaultValue = "lin-kv",
+            description = "echo, unique-ids, broadcast, g-set, g-counter, pn-counter, lin-kv, txn-list-append, txn-rw-register or kafka (default: ${DEFAULT-VALUE}).")
+    private String name;
+
+    @Option(names = "--bin", paramLabel = "FILE", required = true,
+            description = "The executable file that runs a node.")
+    private Path bin;
+
+    @Parameters(paramLabel = "ARGUMENT", description = "Arguments for the file.")
+    private List<String> arguments = List.of();
+
+    @Mixin
+    private MaelstromNodeOptions nodes;
+
+    @Option(names = "--concurrency", paramLabel = "N", defaultValue = "1n",
+            description = "Clients; 2n is two for each node (default: ${DEFAULT-VALUE}).")
+    private String concurrency;
+
+    @Option(names = "--time-limit", paramLabel = "SECONDS", defaultValue = "60",
+            description = "Duration of the load (default: ${DEFAULT-VALUE}).")
+    private double timeLimit;
+
+    @Option(names = "--rate", paramLabel = "N", defaultValue = "5",
+            description = "Requests a second of all clients (default: ${DEFAULT-VALUE}).")
+    private double rate;
+
+    @Option(names = "--latency", paramLabel = "MILLIS", defaultValue = "0",
+            description = "Mean latency of messages that are not from or to a client (default: ${DEFAULT-VALUE}).")
+    private double latency;
+
+    @Option(names = "--latency-dist", paramLabel = "TYPE", defaultValue = "CONSTANT",
+            description = "constant, uniform or exponential (default: constant).")
+    private LatencyDistribution distribution;
+
+    @Option(names = "--nemesis", paramLabel = "FAULTS", description = "partition, the only fault that Maelstrom has.")
+    private @Nullable String nemesis;
+
+    @Option(names = "--nemesis-interval", paramLabel = "SECONDS", defaultValue = "10",
+            description = "Mean time between the nemesis's operations (default: ${DEFAULT-VALUE}).")
+    private double nemesisInterval;
+
+    @Option(names = "--availability", paramLabel = "EXPECTED", defaultValue = "0",
+            description = "The fraction of requests that must succeed: from 0 to 1, or total.")
+    private String availability;
+
+    @Option(names = "--consistency-models", paramLabel = "MODELS",
+            description = "What transactions must satisfy, with commas (default: strict-serializable).")
+    private @Nullable String consistency;
+
+    @Option(names = "--topology", paramLabel = "SPEC", defaultValue = "grid",
+            description = "For broadcast: grid, line, tree, tree2, tree3, tree4 or total (default: ${DEFAULT-VALUE}).")
+    private String topology;
+
+    @Option(names = "--key-count", paramLabel = "N",
+            description = "Keys that transactions use at a time (default: 3), or kafka's logs (default: 4).")
+    private @Nullable Integer keyCount;
+
+    @Option(names = "--max-txn-length", paramLabel = "N", defaultValue = "4",
+            description = "Operations in a transaction, at most (default: ${DEFAULT-VALUE}).")
+    private int txnLengthMax;
+
+    @Option(names = "--max-writes-per-key", paramLabel = "N", defaultValue = "16",
+            description = "After so many writes, a key or a log is replaced (default: ${DEFAULT-VALUE}).")
+    private int writesPerKeyMax;
+
+    @Option(names = "--test-count", paramLabel = "N", defaultValue = "1",
+            description = "Repeat the test, until one is not valid (default: ${DEFAULT-VALUE}).")
+    private int testCount;
+
+    @Option(names = "--log-stderr", description = "Print what the nodes write to their standard error.")
+    private boolean logStderr;
+
+    @Option(names = "--log-net-send", description = "Print each message when it is sent.")
+    private boolean logSent;
+
+    @Option(names = "--log-net-recv", description = "Print each message when it is received.")
+    private boolean logReceived;
+
+    @Option(names = "--recovery-time", paramLabel = "SECONDS", defaultValue = "10",
+            description = "Minos only: how long the cluster has after the load, before its final reads count (default: ${DEFAULT-VALUE}).")
+    private double recovery;
+
+    @Option(names = "--seed", paramLabel = "N",
+            description = "Minos only: decides what clients ask, and the network; a new one each run.")
+    private @Nullable Long seed;
+
+    @Option(names = "--out", paramLabel = "DIR",
+            description = "Minos only: the run's directory; new or empty (default: runs/<time>-<workload>-<seed>).")
+    private @Nullable Path out;
+
+    /** Maelstrom takes the last of an option that is given twice. */
+    @CommandLine.Spec
+    void allowRepeatedOptions(CommandLine.Model.CommandSpec command) {
+        command.parser().overwrittenOptionsAllowed(true);
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        long first = seed == null ? RunCommand.freshSeed() : seed;
+        int code = 0;
+        for (int test = 0; test < count("--test-count", testCount) && code == 0; test++) {
+            Path directory = out == null || testCount == 1 ? out : out.resolve("test-" + (test + 1));
+            code = session(first + test).perform(spec.commandLine(), directory);
+        }
+        return code;
+    }
+
+    /** @throws ScenarioException if an option is wrong */
+    MaelstromSession session(long used) {
+        if (writesPerKeyMax < 1) {
+            throw new ScenarioException("--max-writes-per-key must be positive, not " + writesPerKeyMax);
+        }
+        var options = new WorkloadOptions(topology(), keyCount == null ? null
+                : (Integer) count("--key-count", keyCount),
+                writesPerKeyMax, count("--max-txn-length", txnLengthMax));
+        Workload workload = MaelstromSession.workload(name, options);
+        String program = Stream.concat(Stream.of(bin.toString()), arguments.stream()).collect(Collectors.joining(" "));
+        List<ConsistencyModel> models = SubjectOptions.consistencyModels("--consistency-models", consistency);
+        return new MaelstromSession(name, workload, program, plan(used), name.startsWith("txn-") ? models : List.of(),
+                requiredAvailability(), new MaelstromSession.Logging(logSent, logReceived, logStderr));
+    }
+
+    private Plan plan(long used) {
+        List<String> names = nodes.names();
+        if (!(latency >= 0 && latency <= TIME_MAX)) {
+            throw new ScenarioException("--latency must be 0 or more milliseconds, not " + latency);
+        }
+        if (!(rate >= 0)) throw new ScenarioException("--rate must be 0 or more, not " + rate);
+        Duration mean = Duration.ofNanos((long) (latency * 1e6));
+        // workload/lin_kv.clj has a timeout of its own.
+        Duration timeout = name.equals("lin-kv")
+                ? Collections.max(List.of(mean.multipliedBy(10), Duration.ofSeconds(1))) : TIMEOUT;
+        try {
+            return new Plan(command(), names.size(), clients(names.size()), rate, seconds("--time-limit", timeLimit),
+                    timeout,
+                    partitions(), new Weather(mean, 0, 0, distribution, true), used, Path.of(""), names, true,
+                    seconds("--recovery-time", recovery));
+        } catch (IllegalArgumentException e) {
+            throw new ScenarioException(e.getMessage());
+        }
+    }
+
+    private List<String> command() {
+        if (!Files.isRegularFile(bin)) {
+            throw new ScenarioException("--bin " + bin + " is no file; give the path of the program that runs a node");
+        } else if (!Files.isExecutable(bin)) {
+            throw new ScenarioException("--bin " + bin + " is not executable; run chmod +x on it");
+        }
+        return Stream.concat(Stream.of(bin.toAbsolutePath().toString()), arguments.stream()).toList();
+    }
+
+    private int clients(int nodeCount) {
+        if (!concurrency.matches("\\d{1,6}n?")) {
+            throw new ScenarioException("--concurrency must be a number, or one with n such as 2n, not \"" + concurrency
+                    + "\"");
+        }
+        return Integer.parseInt(concurrency.replace("n", "")) * (concurrency.endsWith("n") ? nodeCount : 1);
+    }
+
+    private Duration partitions() {
+        if (nemesis == null) return Duration.ZERO;
+        if (!nemesis.matches("\\s*partition\\s*(,\\s*partition\\s*)?")) {
+            throw new ScenarioException("--nemesis cannot be \"" + nemesis + "\"; the only fault is partition");
+        }
+        return seconds("--nemesis-interval", nemesisInterval);
+    }
+
+    private double requiredAvailability() {
+        if (availability.equals("total")) return 1;
+        if (availability.matches("\\d*\\.?\\d+") && Double.parseDouble(availability) <= 1) {
+            return Double.parseDouble(availability);
+        }
+        throw new ScenarioException("--availability must be total or a number from 0 to 1, not \"" + availability
+                + "\"");
+    }
+
+    private Topology topology() {
+        return Stream.of(Topology.values())
+                .filter(each -> each.name().equalsIgnoreCase(topology.equals("tree") ? "tree2" : topology))
+                .findFirst().orElseThrow(() -> new ScenarioException(
+                        "--topology cannot be \"" + topology
+                                + "\"; allowed are grid, line, tree, tree2, tree3, tree4 and total"));
+    }
+
+    private static Duration seconds(String option, double value) {
+        if (!(value >= 0.001 && value <= TIME_MAX)) {
+            throw new ScenarioException(option + " must be a positive number of seconds, up to 30 days, not " + value);
+        }
+        return Duration.ofNanos((long) (value * 1e9));
+    }
+
+    private static int count(String option, int value) {
+        if (value < 1 || value > COUNT_MAX) {
+            throw new ScenarioException(option + " must be from 1 to " + COUNT_MAX + ", not " + value);
+        }
+        return value;
+    }
+}

@@ -1,0 +1,80 @@
+package io.minos.scenarios.maelstrom.run;
+
+import io.minos.checker.check.Check;
+import io.minos.checker.check.Ruling;
+import io.minos.checker.history.History;
+import io.minos.checker.history.Quantity;
+import io.minos.checker.interop.Recorded;
+import io.minos.checker.interop.Recording;
+import io.minos.checker.linear.Budget;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.scenarios.maelstrom.ErrorCode;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Maelstrom's checkers {@code stats} and {@code availability}: each type of request succeeds at least once, and a
+ * required fraction of all requests does. A cas whose compare failed has been served, and counts as a success.
+ *
+ * @param required from 0 to 1
+ */
+record SuccessfulRequests(Recording recording, double required) implements Check {
+    private static final int SHOWN_MAX = 3;
+    private static final Set<String> COMPARE_FAILED =
+            Set.of(ErrorCode.PRECONDITION_FAILED.text(), ErrorCode.KEY_DOES_NOT_EXIST.text());
+
+    @Override
+    public String name() {
+        return "availability";
+    }
+
+    @Override
+    public CheckResult check(History history, Budget budget) {
+        String guarantee = required == 0 ? "Each type of request succeeds at least once."
+                : required == 1 ? "Every request succeeds."
+                : "At least " + percent(required) + " of the requests succeed.";
+        Ruling ruling = new Ruling(name(), guarantee, history);
+        List<Recorded> all = recording.operations();
+        List<Recorded> unsuccessful = all.stream().filter(operation -> !succeeded(operation)).toList();
+        int successes = all.size() - unsuccessful.size();
+        double fraction = all.isEmpty() ? 0 : (double) successes / all.size();
+        String figure = successes + " of " + Quantity.of(all.size(), "request") + " succeeded ("
+                + percent(fraction) + ")";
+        ruling.fact("okFraction", fraction);
+        if (all.isEmpty()) {
+            ruling.doubt("no request was sent");
+        } else if (fraction < required) {
+            List<Recorded> shown = unsuccessful.subList(0, Math.min(SHOWN_MAX, unsuccessful.size()));
+            ruling.anomaly("unavailable", "Only " + figure + "; --availability asks for " + percent(required)
+                    + ".", null,
+                    shown.stream().map(Recorded::index).toList(),
+                            shown.stream().map(SuccessfulRequests::describe).toList());
+        }
+        Set<String> served = all.stream().filter(SuccessfulRequests::succeeded).map(Recorded::f)
+                .collect(Collectors.toSet());
+        for (Recorded operation : unsuccessful) {
+            if (served.add(operation.f())) {
+                ruling.doubt("no " + operation.f() + " succeeded; the first ended with " + operation.error());
+            }
+        }
+        return ruling.result(figure + (required == 0 ? "" : ", and " + percent(required) + " had to"));
+    }
+
+    private static boolean succeeded(Recorded operation) {
+        return operation.ok() || operation.f().equals("cas") && COMPARE_FAILED.contains(operation.error().toString());
+    }
+
+    private static String describe(Recorded operation) {
+        return "#" + operation.index() + " on " + operation.node() + ": " + operation.words() + " ended with "
+                + operation.error() + ".";
+    }
+
+    /** Rounds down, so that only all of them are 100%. */
+    private static String percent(double fraction) {
+        return BigDecimal.valueOf(fraction).movePointRight(2).setScale(2, RoundingMode.DOWN).stripTrailingZeros()
+                .toPlainString() + "%";
+    }
+}
