@@ -12,14 +12,15 @@ import io.minos.node.sim.Observer;
 import io.minos.node.sim.SimulatedCluster;
 import io.minos.node.sim.SimulatedMember;
 import io.minos.node.sim.promise.Promises;
-import io.minos.node.wal.Recovered;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -58,14 +59,17 @@ public final class SimulatedRun {
 
     /** Deaths are noted in the history as those of processes are: no client's connection outlasts one. */
     private final class Lives implements Observer {
+        private final Set<Long> dead = new TreeSet<>();
+
         @Override
         public void died(SimulatedMember member) {
+            dead.add(member.id());
             system.note(F.NODE_STATE, JsonNodeFactory.instance.objectNode().put("node", SimulatedSystem.name(member.id())).put("state", "exited").put("detail", "life " + member.life()));
         }
 
         @Override
-        public void started(SimulatedMember member, Recovered recovered) {
-            if (member.life() > 1) {
+        public void stepped(SimulatedMember member, Effects effects) {
+            if (!dead.isEmpty() && dead.remove(member.id())) {
                 event(member, "restarted");
             }
         }

@@ -90,6 +90,13 @@ class SimulatedRunTest {
     }
 
     @Test
+    void the_history_notes_that_a_killed_member_restarted() {
+        History history = History.of(limited("{withoutSuccess: 20s}").history());
+
+        assertThat(history.notes(F.NODE_EVENT)).extracting(event -> event.value().path("state").asText()).containsOnlyOnce("restarted");
+    }
+
+    @Test
     void limits_on_how_long_the_service_is_away_are_those_of_real_runs() {
         Played generous = limited("{withoutSuccess: 20s, newLeader: 20s, elsewhere: 20s, everywhereAfterHeal: 20s}");
         assertThat(generous.violation()).isEmpty();
