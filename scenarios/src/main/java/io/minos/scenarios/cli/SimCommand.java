@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -128,7 +129,8 @@ final class SimCommand extends Subcommand {
         try (var interruption = new Interruption(terminal, () -> SimulationText.total(campaign.tally(), System.nanoTime() - start))) {
             terminal.println("SEEDS=" + range);
             try (var printer = ProgressLine.printer(() -> SimulationText.progress(campaign.tally(), System.nanoTime() - start), terminal)) {
-                tally = campaign.run(() -> System.nanoTime() - start > limit);
+                var begun = new AtomicBoolean(); // the first seed is played however short the limit, so that something is checked
+                tally = campaign.run(() -> begun.getAndSet(true) && System.nanoTime() - start > limit);
             }
         }
         terminal.println();

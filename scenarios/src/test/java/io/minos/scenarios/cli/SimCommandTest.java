@@ -79,7 +79,7 @@ class SimCommandTest {
 
     @Test
     void a_search_ends_with_its_time_when_nothing_fails() {
-        assertThat(execute("sim", "smoke", "--until-failure", "--seed", "1", "--time-limit", "100ms", "--seconds-simulated", "2", "--nodes", "1")).isBetween(0, 2);
+        assertThat(execute("sim", "smoke", "--until-failure", "--seed", "1", "--time-limit", "1ms", "--seconds-simulated", "2", "--nodes", "1")).isBetween(0, 2);
 
         assertThat(out.toString()).startsWith("SEEDS=1..").contains("no promise was broken");
     }
