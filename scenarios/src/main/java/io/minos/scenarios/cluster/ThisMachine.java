@@ -102,7 +102,8 @@ final class ThisMachine implements Site {
     public Map<String, String> facts() {
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put("network", fabric.describe());
-        facts.put("disk", disks.describe());
+        long bytesMax = places.get(0).bytesMax().orElse(disks.bytesEach());
+        facts.put("disk", disks.describe() + (bytesMax < disks.bytesEach() ? "; the quota is lowered, since a fault fills it" : ""));
         return facts;
     }
 
