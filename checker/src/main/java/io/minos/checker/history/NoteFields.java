@@ -11,6 +11,8 @@ final class NoteFields {
     private enum Type {
         STRING("a string", node -> node.isTextual() || node.isNumber()),
         INTEGER("an integer", node -> node.canConvertToExactIntegral() || node.asText().matches("-?\\d{1,18}")),
+        /** The facts of a cluster are written as strings. */
+        BOOLEAN_FACT("true or false", value -> value.asText().matches("true|false")),
         BOOLEAN("true or false", JsonNode::isBoolean),
         LIST("a list", JsonNode::isArray),
         OBJECT("an object", JsonNode::isObject);
@@ -34,7 +36,7 @@ final class NoteFields {
             F.RUN, List.of(optional(HistoryFormat.VERSION_FIELD, Type.INTEGER), optional("nodes", Type.LIST),
                     optional("checks", Type.LIST), optional("notJudged", Type.LIST),
                     optional("plannedFaults", Type.LIST), optional("limitsMillis", Type.OBJECT),
-                    optional("strictLocks", Type.BOOLEAN), optional("sharedWithOthers", Type.BOOLEAN)),
+                    optional("strictLocks", Type.BOOLEAN), optional("sharedWithOthers", Type.BOOLEAN_FACT)),
             F.FAULT_INJECT, List.of(ID, required("kind", Type.STRING), optional("target", Type.LIST),
                     optional("parameters", Type.OBJECT)),
             F.FAULT_ACTIVE, List.of(ID, EVIDENCE),
