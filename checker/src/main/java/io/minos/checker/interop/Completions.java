@@ -22,6 +22,10 @@ final class Completions {
         completions.add(new Completion(line.process() == null ? "line " + line.line() : line.process(), line, outcome));
     }
 
+    int size() {
+        return completions.size();
+    }
+
     /** The first that must have begun somewhere; what is of type info may be a note. */
     Optional<Line> first() {
         return completions.stream().filter(completion -> completion.outcome() != Event.Type.INFO).findFirst().map(Completion::line);

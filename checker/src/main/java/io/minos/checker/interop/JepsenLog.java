@@ -65,6 +65,7 @@ public final class JepsenLog {
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
             text.eventEnded();
             boolean cutOff = text.isCutOffIn(++number);
+            if (!cutOff && line.indexOf(':') < 0) continue;
             Optional<Matcher> event = event(line);
             if (event.isPresent()) accept(number, event.get(), cutOff, pairs);
             else if (cutOff && !line.isBlank()) pairs.remark("its last line has no line end and is no event; what came before is judged");

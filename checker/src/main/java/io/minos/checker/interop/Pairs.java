@@ -27,7 +27,11 @@ final class Pairs {
     /** Of whoever is not named: events without a process are those of one that does one thing after the other. */
     private static final String UNNAMED = "0";
 
+    /** An operation is held, told in words and searched, which takes several times the memory of reading it. */
+    private static final int HEAP_BYTES_PER_OPERATION = 1_500;
+
     private final String file;
+    private final long operationsMax;
     private final Map<String, Open> open = new HashMap<>();
     /** Processes that may not come back, with the line that says so. */
     private final Map<String, Long> retired = new HashMap<>();
@@ -38,7 +42,12 @@ final class Pairs {
     private long nanos;
 
     Pairs(String file) {
+        this(file, Runtime.getRuntime().maxMemory());
+    }
+
+    Pairs(String file, long heapBytes) {
         this.file = file;
+        this.operationsMax = heapBytes / HEAP_BYTES_PER_OPERATION;
     }
 
     HarnessFailure wrong(long line, String what) {
@@ -67,6 +76,9 @@ final class Pairs {
     /** @throws HarnessFailure if it does not fit to what came before */
     void accept(Line line) {
         if (line.index() >= 0 && line.index() <= index) throw wrong(line.line(), "the index " + line.index() + " is not greater than " + index + ", the one before");
+        if (operations.size() + open.size() + completions.size() > operationsMax) {
+            throw wrong(line.line(), "the heap is too small to judge more than " + operationsMax + " operations; MINOS_JAVA_OPTS=-Xmx… makes it larger");
+        }
         index = line.index() >= 0 ? line.index() : index + 1;
         nanos = Math.max(nanos, line.nanos());
         String process = line.process() == null ? UNNAMED : line.process();

@@ -7,6 +7,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.HarnessFailure;
 import java.io.IOException;
 import java.io.Reader;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -124,6 +125,14 @@ class HistoryLimitsTest {
 
         assertThatThrownBy(() -> EdnHistory.read(text, text, 0, pairs))
                 .hasMessage("endless line 1: an event or a line is longer than 64 MiB.");
+    }
+
+    @Test
+    void more_operations_than_the_heap_can_judge_are_refused() {
+        Pairs pairs = new Pairs("long", 15_000);
+        BoundedText text = new BoundedText(new StringReader("0\t:invoke\t:read\tnil\n0\t:ok\t:read\t1\n".repeat(20)), pairs);
+
+        assertThatThrownBy(() -> JepsenLog.read(text, pairs)).hasMessageContaining("too small to judge more than 10 operations");
     }
 
     @Test
