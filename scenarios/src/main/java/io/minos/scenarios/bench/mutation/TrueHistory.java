@@ -1,0 +1,83 @@
+package io.minos.scenarios.bench.mutation;
+
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
+import io.minos.checker.history.History;
+import io.minos.checker.history.HistoryReader;
+import io.minos.checker.judge.Judge;
+import io.minos.checker.verdict.Judgement;
+import io.minos.reports.Reports;
+import io.minos.scenarios.maelstrom.run.MaelstromHistory;
+import io.minos.scenarios.maelstrom.run.MaelstromJudge;
+import io.minos.scenarios.runner.Run;
+import io.minos.scenarios.sim.SimulatedRun;
+import io.minos.scenarios.sim.SimulatedScenario;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Function;
+
+/**
+ * A history that a correct store produced, with the rules that mutate it and the judge that decides about the copies as
+ * {@code minos recheck} would.
+ */
+public final class TrueHistory {
+    private static final Duration TIME_PER_CHECK = Duration.ofSeconds(20);
+    private static final Judge JUDGE = new Judge(Runnable::run, TIME_PER_CHECK);
+
+    private final String name;
+    private final History history;
+    private final MutationRules rules;
+    private final Function<List<Event>, Judgement> judge;
+
+    private TrueHistory(String name, History history, MutationRules rules, Function<List<Event>, Judgement> judge) {
+        this.name = name;
+        this.history = history;
+        this.rules = rules;
+        this.judge = judge;
+    }
+
+    /** Takes a history in Minos's own format. */
+    public static TrueHistory of(String name, History history) {
+        return new TrueHistory(name, history, new KeyValueRules(history), events -> Run.judge(History.of(events), JUDGE));
+    }
+
+    /** Plays a seed of the simulator. */
+    public static TrueHistory simulated(SimulatedScenario scenario, long seed) {
+        return of("simulator, seed " + seed, History.of(SimulatedRun.play(scenario, seed).history()));
+    }
+
+    /** Reads the directory of a run. */
+    public static TrueHistory recorded(String name, Path directory) {
+        History history = HistoryReader.read(directory.resolve(Reports.HISTORY));
+        return MaelstromHistory.isDescribedBy(history.run())
+                ? new TrueHistory(name, history, new MaelstromRules(history), events -> MaelstromJudge.judge(events, JUDGE))
+                : of(name, history);
+    }
+
+    public String name() {
+        return name;
+    }
+
+    /** Returns the number of operations whose outcome is indeterminate. */
+    public long timeouts() {
+        return history.operations().stream().filter(operation -> operation.indefinite() && !operation.f().equals(F.WATCH)).count();
+    }
+
+    /** Returns the judgement on the history as it is. A history that is INVALID by itself says nothing about its mutations. */
+    public Judgement judgement() {
+        return judge.apply(history.events());
+    }
+
+    /** @param each how many mutations of each field and edit are drawn from each half of the history */
+    public List<HistoryMutation> mutations(int each, long seed) {
+        return Mutator.draw(history, rules, each, new SplittableRandom(seed));
+    }
+
+    /** Judges a copy of the history for each mutation, on all processors. */
+    public MutationScore score(List<HistoryMutation> mutations) {
+        return mutations.parallelStream().map(mutation -> MutationScore.of(mutation, judge.apply(mutation.applyTo(history.events()))))
+                .reduce(MutationScore.NONE, MutationScore::and);
+    }
+}

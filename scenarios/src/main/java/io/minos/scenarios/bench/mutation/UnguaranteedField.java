@@ -1,0 +1,25 @@
+package io.minos.scenarios.bench.mutation;
+
+import java.util.List;
+
+/**
+ * A part of a response that no store guarantees, so that no check judges it and no mutation changes it. The manual shows this
+ * table, and a test compares the two.
+ *
+ * @param field as {@link FieldSite#field()} names it
+ */
+record UnguaranteedField(String field, String what, String source) {
+    static final List<UnguaranteedField> ALL = List.of(
+            new UnguaranteedField("Message.cancelReason", "`cancelReason` of a watch response",
+                    "It is free text (etcd's `rpc.proto`, `WatchResponse`)."),
+            new UnguaranteedField("MemberList.members", "the order of members, alarms and leases in their lists",
+                    "etcd's `rpc.proto` gives these lists no order."),
+            new UnguaranteedField("Leases.ids", "that a member's list of leases is current, before the final comparison of all members",
+                    "A member answers from its own state (etcd's `v3_server.go`, `LeaseLeases`)."),
+            new UnguaranteedField("Facts.raftTerm", "`raftTerm` compared between members, or across a restart",
+                    "It is the term of the last entry that the member applied (etcd's `server.go`, `apply`)."),
+            new UnguaranteedField("response.text", "the text of an error, and the order of a set, in Maelstrom's protocol",
+                    "Only an error's code has a meaning, and a set has no order (Maelstrom's `doc/protocol.md` and `doc/workloads.md`)."),
+            new UnguaranteedField("Range.kvs", "the order of keys in a range of a store without revisions",
+                    "Redis's `KEYS` returns them in no order."));
+}

@@ -1,0 +1,94 @@
+package io.minos.scenarios.cli;
+
+import io.minos.checker.history.HarnessFailure;
+import io.minos.reports.Reports;
+import io.minos.scenarios.bench.mutation.MutationBench;
+import io.minos.scenarios.bench.mutation.TrueHistory;
+import io.minos.scenarios.bench.mutation.TrueRuns;
+import io.minos.scenarios.cluster.Trees;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.sim.Swarm;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "mutations",
+        description = "Tests the checks: changes one field or element of true histories so that they are impossible, and expects INVALID for each copy. "
+                + "Without RUN it records histories of the simulator, of each store that is installed, of an adapter and of each Maelstrom workload.",
+        footer = {"  minos bench mutations", "  minos bench mutations --etcd /opt/etcd-3.6/etcd", "  minos bench mutations runs/mine --each 3"})
+final class BenchMutationsCommand extends Subcommand {
+    @Parameters(arity = "0..*", paramLabel = "RUN", description = "Directories of runs to take the true histories from.")
+    private List<Path> runs = List.of();
+
+    @Option(names = "--each", defaultValue = "1", paramLabel = "N",
+            description = "Mutations of each field and kind of edit, in each half of a history (default: ${DEFAULT-VALUE}).")
+    private int each;
+
+    @Option(names = "--simulations", defaultValue = "4", paramLabel = "N", description = "Seeds of the simulator (default: ${DEFAULT-VALUE}).")
+    private int simulations;
+
+    @Option(names = "--etcd", paramLabel = "PATH", description = "The etcd to record (default: the one on the PATH).")
+    private Optional<Path> etcd = Optional.empty();
+
+    @Option(names = "--out", defaultValue = "runs", paramLabel = "DIR", description = "Where the runs are, while they are needed (default: ${DEFAULT-VALUE}).")
+    private Path out;
+
+    @Option(names = "--seed", defaultValue = "1", paramLabel = "N", description = "Decides the runs and the mutations (default: ${DEFAULT-VALUE}).")
+    private long seed;
+
+    @Override
+    public Integer call() throws IOException {
+        if (each < 1 || simulations < 0) {
+            throw new ScenarioException("--each must be positive, and --simulations not negative");
+        }
+        for (Path run : runs) {
+            if (!Files.isRegularFile(run.resolve(Reports.HISTORY))) {
+                throw new ScenarioException("there is no run in " + run + ": it has no " + Reports.HISTORY);
+            }
+        }
+        PrintWriter terminal = terminal();
+        MutationBench bench = new MutationBench(each, seed, line -> {
+            terminal.println(line);
+            terminal.flush();
+        });
+        try {
+            runs.forEach(run -> bench.add(TrueHistory.recorded(run.toString(), run)));
+        } catch (HarnessFailure damaged) {
+            throw new ScenarioException(damaged.getMessage());
+        }
+        if (runs.isEmpty()) {
+            LongStream.range(seed, seed + simulations).forEach(one -> bench.add(TrueHistory.simulated(Swarm.draw(one), one)));
+            record(bench);
+        }
+        return bench.conclude() ? 0 : Main.HARNESS_FAILED;
+    }
+
+    private void record(MutationBench bench) throws IOException {
+        Path directory = Destination.temporary(out);
+        try {
+            int number = 0;
+            for (TrueRuns.Command command : TrueRuns.all(etcd.map(path -> "etcd:" + path).orElse("etcd"), directory)) {
+                Path run = directory.resolve("run-" + number++);
+                StringWriter errors = new StringWriter();
+                String[] arguments = Stream.concat(command.arguments().stream(), Stream.of("--seed", Long.toString(seed), "--out", run.toString())).toArray(String[]::new);
+                if (Main.execute(arguments, new PrintWriter(Writer.nullWriter()), new PrintWriter(errors, true)) < Main.USAGE) {
+                    bench.add(TrueHistory.recorded(command.name(), run));
+                } else {
+                    bench.leaveOut(command.name(), errors.toString().strip().replaceFirst("^minos: ", ""));
+                }
+            }
+        } finally {
+            Trees.delete(directory);
+        }
+    }
+}

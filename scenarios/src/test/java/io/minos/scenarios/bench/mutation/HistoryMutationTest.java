@@ -1,0 +1,97 @@
+package io.minos.scenarios.bench.mutation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minos.checker.history.Action;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.WatchStream;
+import io.minos.checker.verdict.Verdict;
+import io.minos.scenarios.sim.SimulatedScenarioFile;
+import java.io.IOException;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The small, seeded form of {@code minos bench mutations}. */
+class HistoryMutationTest {
+    private static final String LOAD = """
+            name: mutated
+            workloads:
+              - {kind: register, keys: 2, operationsPerKey: 20}
+              - {kind: readers, rate: 2}
+              - {kind: set, elementsPerSet: 8}
+              - {kind: txn, groups: 1, transactionsPerGroup: 15}
+              - {kind: sessions, clients: 1, rate: 5}
+              - {kind: lease}
+              - {kind: lock}
+              - {kind: watch, streams: 4, old: 1, restartEvery: 2s}
+            rate: 50
+            timeout: 1s
+            duration: 8s
+            """;
+    private static final TrueHistory CALM = simulated(LOAD + "faults: [{kind: member-add-learner, at: 1s, for: 5s}]");
+    private static final TrueHistory WITH_TIMEOUTS = simulated(LOAD + "faults: [{kind: partition, target: leader, at: 1s, for: 2s}, {kind: disk-full, target: all, at: 5s, for: 2s}]");
+
+    private static TrueHistory simulated(String yaml) {
+        return TrueHistory.simulated(SimulatedScenarioFile.parse("test", yaml), 1);
+    }
+
+    @Test
+    void every_impossible_copy_is_invalid_and_nearly_all_name_the_changed_operation() {
+        assertThat(WITH_TIMEOUTS.timeouts()).isPositive();
+        for (TrueHistory history : List.of(CALM, WITH_TIMEOUTS)) {
+            assertThat(history.judgement().verdict()).isNotEqualTo(Verdict.INVALID);
+
+            MutationScore score = history.score(history.mutations(1, 1));
+
+            assertThat(score.mutations()).isGreaterThan(500);
+            assertThat(score.survivors()).isEmpty();
+            assertThat(score.passes()).as("not named: %s", score.unnamed()).isTrue();
+        }
+    }
+
+    @Test
+    void a_copy_that_is_not_invalid_survives_and_fails_the_score() {
+        HistoryMutation some = CALM.mutations(1, 1).get(0);
+
+        MutationScore score = MutationScore.of(some, CALM.judgement());
+
+        assertThat(score.survivors()).singleElement().asString().startsWith(some.describe());
+        assertThat(score.passes()).isFalse();
+    }
+
+    /** A new component of a record fails here until the histories above contain it, or the table lists it. */
+    @Test
+    void every_field_of_the_history_format_is_mutated_or_listed_as_not_guaranteed() {
+        Set<String> fields = new TreeSet<>();
+        Stream.of(Action.class, WatchStream.Message.class, Event.Facts.class).forEach(type -> collect(type, fields));
+        Stream.of(CALM, WITH_TIMEOUTS).flatMap(history -> history.mutations(1, 1).stream()).map(HistoryMutation::field).forEach(fields::remove);
+        UnguaranteedField.ALL.forEach(unguaranteed -> fields.remove(unguaranteed.field()));
+
+        assertThat(fields).isEmpty();
+    }
+
+    private static void collect(Class<?> type, Set<String> fields) {
+        if (type.isSealed()) {
+            Stream.of(type.getPermittedSubclasses()).forEach(permitted -> collect(permitted, fields));
+        }
+        for (RecordComponent component : type.isRecord() && type != Action.Other.class ? type.getRecordComponents() : new RecordComponent[0]) {
+            Class<?> inner = component.getGenericType() instanceof ParameterizedType list ? (Class<?>) list.getActualTypeArguments()[0] : component.getType();
+            if (inner.isRecord() || inner.isSealed() && inner != String.class) collect(inner, fields);
+            else fields.add(FieldWalk.name(component));
+        }
+    }
+
+    @Test
+    void the_manual_has_the_table_of_fields_that_no_store_guarantees() throws IOException {
+        String manual = Files.readString(Path.of("..", "docs", "verdicts.md"));
+
+        UnguaranteedField.ALL.forEach(field -> assertThat(manual).contains("| " + field.what() + " | " + field.source() + " |"));
+    }
+}
