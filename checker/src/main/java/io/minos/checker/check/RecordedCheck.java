@@ -13,7 +13,7 @@ import java.util.function.Function;
  * The check of a named model, with the rules that hold for every model. A response that no store could give is a
  * violation, a read of a failed write names that write, and a history without evidence is UNKNOWN.
  */
-final class RecordedCheck implements Check {
+public final class RecordedCheck implements Check {
     private final Recording recording;
     private final boolean isSet;
     private final MalformedResponses malformed;
@@ -23,7 +23,7 @@ final class RecordedCheck implements Check {
      * @param model makes the model's own check, and throws a {@link HarnessFailure} for an operation that it cannot
      *     read
      */
-    RecordedCheck(Recording recording, boolean isSet, Function<Recording, Check> model) {
+    public RecordedCheck(Recording recording, boolean isSet, Function<Recording, Check> model) {
         this.recording = recording;
         this.isSet = isSet;
         this.malformed = MalformedResponses.in(recording, model);

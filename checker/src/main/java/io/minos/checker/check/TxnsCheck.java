@@ -39,7 +39,7 @@ public final class TxnsCheck implements Check {
     }
 
     /** Against all of these models. @throws HarnessFailure one line with the place of an operation that is no such transaction */
-    TxnsCheck(String name, Recording recording, Transactions.Kind kind, List<ConsistencyModel> promised) {
+    public TxnsCheck(String name, Recording recording, Transactions.Kind kind, List<ConsistencyModel> promised) {
         this(name, Transactions.of(recording, kind), promised, recording);
     }
 

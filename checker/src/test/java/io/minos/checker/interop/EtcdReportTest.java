@@ -3,9 +3,9 @@ package io.minos.checker.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.minos.checker.check.ModelSpec;
 import io.minos.checker.check.told.NamedCheck;
 import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.judge.ModelSpec;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;

@@ -2,7 +2,6 @@ package io.minos.scenarios.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.check.Check;
-import io.minos.checker.check.ModelSpec;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
@@ -13,6 +12,7 @@ import io.minos.checker.interop.Format;
 import io.minos.checker.interop.HistoryFile;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.judge.Judge;
+import io.minos.checker.judge.ModelSpec;
 import io.minos.checker.linear.Engine;
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.Reports;

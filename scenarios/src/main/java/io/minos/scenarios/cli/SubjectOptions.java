@@ -1,10 +1,10 @@
 package io.minos.scenarios.cli;
 
-import io.minos.checker.check.ModelSpec;
 import io.minos.checker.check.told.NamedCheck;
 import io.minos.checker.check.told.NamedChecks;
 import io.minos.checker.interop.DeclaredModel;
 import io.minos.checker.interop.Recording;
+import io.minos.checker.judge.ModelSpec;
 import io.minos.checker.model.named.Models;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.verdict.Judgement;

@@ -1,4 +1,4 @@
-package io.minos.checker.check;
+package io.minos.checker.judge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

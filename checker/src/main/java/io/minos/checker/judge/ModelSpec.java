@@ -1,5 +1,9 @@
-package io.minos.checker.check;
+package io.minos.checker.judge;
 
+import io.minos.checker.check.Check;
+import io.minos.checker.check.ModelCheck;
+import io.minos.checker.check.RecordedCheck;
+import io.minos.checker.check.TxnsCheck;
 import io.minos.checker.check.told.NamedCheck;
 import io.minos.checker.check.told.NamedChecks;
 import io.minos.checker.interop.Recording;
