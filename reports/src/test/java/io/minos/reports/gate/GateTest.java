@@ -8,6 +8,7 @@ import static io.minos.reports.gate.GatedRuns.unknown;
 import static io.minos.reports.gate.GatedRuns.writing;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Measure;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.gate.Policy.Bugs;
@@ -53,6 +54,19 @@ class GateTest {
                 Arguments.of("performance", slower(Speed.P50, 20), slower(Speed.P50, 19), Verdict.INVALID),
                 Arguments.of("performance", slower(Speed.THROUGHPUT, 0), slower(Speed.P99, 10), Verdict.INVALID),
                 Arguments.of("bugs", bugs(2, 0.75), bugs(2, 0.76), Verdict.UNKNOWN));
+    }
+
+    @Test
+    void an_old_result_that_calls_raft_log_valid_without_having_read_a_log_does_not_count_for_it() {
+        Policy policy = covering(Map.of(), Map.of(), Map.of("raft-log", 1));
+
+        assertThat(decide(policy, withRaftLogs(3)).verdict()).isEqualTo(Verdict.VALID);
+        assertThat(decide(policy, withRaftLogs(0)).verdict()).isEqualTo(Verdict.UNKNOWN);
+    }
+
+    private static RecordedRun withRaftLogs(int logs) {
+        var check = new CheckResult("raft-log", "Logs match.", Verdict.VALID, "one leader a term", List.of(), 0, Map.of("logs", logs), 1);
+        return GatedRuns.run("old", "smoke", "3.5.36", Verdict.VALID, List.of(check), 5);
     }
 
     private static Policy covering(Map<String, Integer> scenarios, Map<String, Integer> targets, Map<String, Integer> checks) {

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.Kv;
+import io.minos.checker.history.Recorder;
 import io.minos.checker.history.Seen;
 import io.minos.checker.history.WatchStream;
-import io.minos.checker.history.Recorder;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.WatchEnd;
@@ -20,6 +20,7 @@ import io.minos.client.operation.WatchSpec;
 import io.minos.client.operation.WatchedStream;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -115,7 +116,7 @@ class MemoryCluster implements SystemUnderTest {
     }
 
     @Override
-    public void start(Recorder recorder, ProcessIds ids) {}
+    public void start(Recorder recorder, ProcessIds ids) throws IOException {}
 
     @Override
     public Store connect(String node, Duration timeout) {

@@ -14,10 +14,12 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.reports.Reports;
+import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.RunLogs;
 import io.minos.scenarios.runner.MemoryCluster.Lie;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,12 +30,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whole runs against a store in memory, which keeps its promises or does not. */
 @Timeout(120)
@@ -95,15 +100,49 @@ class RunTest {
     @ParameterizedTest
     @CsvSource({
         "STALE_READ,linearizable-register", "LOST_WRITE,linearizable-register", "LOST_ELEMENT,set", "STALE_TXN,linearizable-txn",
-        "STALE_READ,session", "SERVED_COMPACTED,compaction", "REUSED_ID,membership", "DIVERGED_NODE,serializable-reads",
-        "DROPPED_EVENT,watch", "DOUBLED_EVENT,watch", "DIVERGED_NODE,convergence",
+        "STALE_READ,session", "SERVED_COMPACTED,compaction", "REUSED_ID,membership",
+        "DROPPED_EVENT,watch", "DOUBLED_EVENT,watch", "DIVERGED_NODE,convergence serializable-reads versions",
         "TIMEOUT_AS_FAILURE,linearizable-register", "RETRY,linearizable-register"
     })
     void a_lie_is_found_out_by_the_check_it_is_for(Lie lie, String check) throws Exception {
         Judgement judgement = run(new MemoryCluster(lie));
 
         assertThat(judgement.verdict()).isEqualTo(Verdict.INVALID);
-        assertThat(judgement.checks().stream().filter(c -> c.verdict() == Verdict.INVALID).map(CheckResult::check)).contains(check);
+        assertThat(judgement.checks().stream().filter(c -> c.verdict() == Verdict.INVALID).map(CheckResult::check)).contains(check.split(" "));
+    }
+
+    @Test
+    void a_node_that_panics_at_its_start_is_invalid_in_the_run_and_when_it_is_judged_again() throws Exception {
+        MemoryCluster cluster = failingToStart("panic: runtime error: index out of range");
+
+        Judgement first = run(cluster);
+        Judgement again = Run.judge(directory.resolve("run"), cluster.logs(), Duration.ofSeconds(60));
+
+        assertThat(first.verdict()).isEqualTo(Verdict.INVALID).isEqualTo(again.verdict());
+        assertThat(first.reason()).contains("A node panicked while the cluster started").isEqualTo(again.reason());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"level\":\"fatal\",\"msg\":\"invalid flag\"}", "panic: listen tcp: bind: address already in use"})
+    void a_node_that_refuses_to_start_is_no_verdict_on_the_store(String line) throws Exception {
+        MemoryCluster cluster = failingToStart(line);
+
+        assertThatThrownBy(() -> run(cluster)).isInstanceOf(IOException.class).hasMessage("n1 ended instead of serving");
+        assertThat(Run.judge(directory.resolve("run"), cluster.logs(), Duration.ofSeconds(60)).verdict()).isEqualTo(Verdict.UNKNOWN);
+    }
+
+    private static MemoryCluster failingToStart(String lastLine) {
+        return new MemoryCluster() {
+            @Override
+            public void start(Recorder recorder, ProcessIds ids) throws IOException {
+                throw new IOException("n1 ended instead of serving");
+            }
+
+            @Override
+            public Map<String, Supplier<Stream<String>>> logs() {
+                return Map.of("n1", () -> Stream.of(lastLine));
+            }
+        };
     }
 
     @ParameterizedTest
