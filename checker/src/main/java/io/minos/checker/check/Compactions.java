@@ -26,7 +26,19 @@ public final class Compactions implements Check {
 
     @Override
     public boolean concerns(History history) {
-        return !history.operations(Action.ReadAt.class).isEmpty() && !history.operations(Action.Compact.class).isEmpty();
+        List<Operation> reads = history.operations(Action.ReadAt.class);
+        return !reads.isEmpty() && !history.operations(Action.Compact.class).isEmpty() || reads.stream().anyMatch(read -> refusedWithoutCause(read, history));
+    }
+
+    /** Returns whether the refusal is wrong in a history without compactions. Another program need not record them. */
+    private static boolean refusedWithoutCause(Operation read, History history) {
+        return refusedAsFuture(read, Told.of(history))
+                || COMPACTED.equals(read.error()) && RunOrigin.of(history).recordsEveryField() && !CompactionRequests.of(history).areUnrecorded();
+    }
+
+    private static boolean refusedAsFuture(Operation read, Told told) {
+        Action.ReadAt at = (Action.ReadAt) read.action();
+        return FUTURE.equals(read.error()) && !at.serializable() && at.revision() <= told.newestBefore(read.index());
     }
 
     @Override
@@ -46,7 +58,7 @@ public final class Compactions implements Check {
             } else if (COMPACTED.equals(read.error())) {
                 refused++;
                 if (!compactsItself) refused(read, at, compactions, ruling);
-            } else if (FUTURE.equals(read.error()) && !at.serializable() && at.revision() <= told.newestBefore(read.index())) {
+            } else if (refusedAsFuture(read, told)) {
                 ruling.anomaly("future", read.describe() + ": refused as of the future, although others had been told revision " + told.newestBefore(read.index()) + " before.", at.key(), List.of(read.index()), List.of());
             }
         }

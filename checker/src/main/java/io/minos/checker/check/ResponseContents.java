@@ -62,6 +62,8 @@ final class ResponseContents {
             txn(operation, txn);
         } else if (action instanceof Action.Range range && range.kvs() != null) {
             range(operation, range, range.kvs());
+        } else if (action instanceof Action.Compact compact && operation.revision() > 0 && compact.revision() > operation.revision()) {
+            malformed(operation, "future-read", "acknowledges the compaction of a revision that the store has not reached");
         } else if (action instanceof LockAction lock) {
             lock(operation, lock);
         } else if (action instanceof Action.Administration.MemberList list && list.members() != null) {

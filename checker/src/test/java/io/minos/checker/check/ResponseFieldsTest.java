@@ -68,6 +68,7 @@ class ResponseFieldsTest {
             internal;         0 txn w,x,1 r,x,2
             wrong-comparison; 0 w x 1 | 0 cas x 1 !2 1
             future-read;      0 w x 1 @2 | 0 rat x 5 1~2 @2
+            future-read;      0 w x 1 @2 | 0 compact 5 @2
             watch-flags;      0 w x 1 @2 | w1 watch x from 1 | w1 compacted 2 | w1 > x=1~2 | w1.
             wrong-member;     0 member-list a b c | 0:n2 member-list a b d
             valid;            0 member-list a b | 1? member-add learner c | 0 member-list a b c*
@@ -115,6 +116,13 @@ class ResponseFieldsTest {
             """)
     void a_response_about_a_lease_agrees_with_its_grant(String expected, String line) {
         expect(new LeaseCheck(), expected, line);
+    }
+
+    @Test
+    void a_refusal_of_an_old_revision_is_checked_in_a_history_without_compactions_too() {
+        assertThat(new Compactions().concerns(Notation.history("0 w x 1 @2 | 0! rat x 2 #future-revision"))).isTrue();
+        assertThat(new Compactions().concerns(Notation.history("0 w x 1 @2 | 0! rat x 3 #future-revision"))).isFalse();
+        expect(new Compactions(), "future", "0 w x 1 @2 | 0! rat x 2 #future-revision");
     }
 
     @Test
