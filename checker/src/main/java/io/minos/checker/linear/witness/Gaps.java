@@ -73,13 +73,15 @@ final class Gaps {
             if (choice.gaps.length == 0) return true;
             choice.mend();
             // The other gaps are given partners too, so that each has one left.
-            choice.coverGaps();
+            if (!columns.others) choice.coverGaps();
             if (!choice.take(false)) break;
         }
+        // Others may have made the rest, and a guess that nothing asks for can only be wrong.
+        if (columns.others) return true;
         Choice choice = new Choice(gaps(notAdopted), free(), budget);
         boolean all = choice.coverGaps();
         choice.take(true);
-        return all || columns.others;
+        return all;
     }
 
     /** One matching of gaps and operations. */
@@ -124,7 +126,7 @@ final class Gaps {
         /** Up to the first that nobody can have made. */
         boolean coverGaps() {
             boolean all = true;
-            for (int gap = 0; gap < gaps.length && (all || columns.others); gap++) all &= matching.coverLeft(gap);
+            for (int gap = 0; gap < gaps.length && all; gap++) all = matching.coverLeft(gap);
             return all;
         }
 

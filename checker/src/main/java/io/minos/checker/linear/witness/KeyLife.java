@@ -134,12 +134,15 @@ final class KeyLife {
         State before = before(next);
         State state = before;
         boolean alone = !othersUpTo(at, op);
+        boolean changesOthers = false;
         for (int which = columns.firstPart[op]; which < columns.firstPart[op + 1]; which++) {
+            changesOthers |= Part.changes(columns.kind[which]) && columns.key[which] != key;
             if (columns.kind[which] == Part.COUNT || columns.key[which] != key) continue;
             if (alone && !holds(state, which)) return false;
             state = changed(state, which, at);
         }
-        if (alone && state.equals(before)) return false;
+        // A transaction may find nothing to delete here, and make its revision by another key.
+        if (alone && state.equals(before)) return changesOthers;
         int mends = missed >= 0 && !othersUpTo(revision[missed], op) ? missed : -1;
         if (mends >= 0 && next > mends) return false;
         int end = Math.min(size, Math.max(mends, next) + LOOK_AHEAD_MAX);

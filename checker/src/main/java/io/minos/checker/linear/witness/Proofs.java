@@ -2,9 +2,11 @@ package io.minos.checker.linear.witness;
 
 import io.minos.checker.linear.witness.Testimony.Contradicted;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,15 +92,38 @@ final class Proofs {
 
     /** What a watcher was told places an operation too, but if it does not fit it is the watch that is wrong. */
     void hints() {
+        Map<Integer, Map<Integer, Integer>> byRevision = new TreeMap<>();
         for (int i = 0; i < columns.told.length; i += 3) {
             int revision = columns.told[i + 2];
             if (revision < 2 || revision > slots.last || slots.owner[revision] != Slots.NOBODY) continue;
-            for (int unknown : unknowns.leaving(columns.told[i], columns.told[i + 1])) {
-                if (unknowns.placed(unknown) || !slots.inTime(columns.invoked[unknowns.op(unknown)], revision)) continue;
-                unknowns.place(unknown, revision, Slots.NOBODY, slots);
-                break;
-            }
+            byRevision.computeIfAbsent(revision, absent -> new TreeMap<>()).put(columns.told[i], columns.told[i + 1]);
         }
+        byRevision.forEach(this::hint);
+    }
+
+    /** Of the operations that leave all these values, takes the one with the fewest changes that no watcher saw. */
+    private void hint(int revision, Map<Integer, Integer> events) {
+        for (int i = slots.firstReader[revision]; i < slots.firstReader[revision + 1]; i++) {
+            if (slots.mayBeAdopted(columns, slots.readers[i]) && leaves(slots.readers[i], events)) return;
+        }
+        Map.Entry<Integer, Integer> any = events.entrySet().iterator().next();
+        unknowns.leaving(any.getKey(), any.getValue()).stream()
+                .filter(unknown -> !unknowns.placed(unknown) && slots.inTime(columns.invoked[unknowns.op(unknown)], revision) && leaves(unknowns.op(unknown), events))
+                .min(Comparator.comparingInt(unknown -> unseenChanges(unknowns.op(unknown), events)))
+                .ifPresent(unknown -> unknowns.place(unknown, revision, Slots.NOBODY, slots));
+    }
+
+    private boolean leaves(int op, Map<Integer, Integer> events) {
+        return events.entrySet().stream().allMatch(event -> Operations.mayLeave(columns, op, event.getKey(), event.getValue()));
+    }
+
+    /** A deletion that found nothing has no event, so it counts for less than a put. */
+    private int unseenChanges(int op, Map<Integer, Integer> events) {
+        int unseen = 0;
+        for (int part = columns.firstPart[op]; part < columns.firstPart[op + 1]; part++) {
+            if (Part.changes(columns.kind[part]) && !events.containsKey(columns.key[part])) unseen += columns.kind[part] == Part.PUT ? columns.parts : 1;
+        }
+        return unseen;
     }
 
     /** Whether the operation leaves all that was seen of the revision. */

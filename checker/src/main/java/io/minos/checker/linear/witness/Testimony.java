@@ -28,6 +28,8 @@ public sealed interface Testimony {
     record Contradicted(String kind, String summary, @Nullable String key, List<Long> operations, List<String> steps, @Nullable Impossible impossible) implements Testimony {
         /** A revision that nobody can have made: about no operation in particular. */
         public static final String GAP = "gap";
+        /** Enough indeterminate operations exist for the revisions without a known maker, but no choice among them fits. */
+        public static final String UNEXPLAINED = "unexplained-revisions";
 
         public Contradicted {
             operations = operations.stream().distinct().sorted().toList();

@@ -7,6 +7,7 @@ import io.minos.checker.linear.witness.Testimony.Undecided;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * if it follows from what is certain; where a guess may be to blame, the sweep resumes behind it.
  */
 public final class Witness {
+    /** How the reason begins if no guess fitted and no contradiction is certain. */
+    public static final String TOO_MANY_CHOICES = "indeterminate operations leave too much to choose";
     private static final int TRIES_MAX = 64;
 
     private final Columns columns;
@@ -101,7 +104,8 @@ public final class Witness {
             return told == null && budget.spend(0, slots.last);
         });
         if (!found.isEmpty()) return found.get(0);
-        return undecided("indeterminate operations leave too much to choose at " + passed.size() + " of " + slots.last + " revisions");
+        Optional<Testimony> exact = columns.others || budget.exhausted() ? Optional.empty() : new ExhaustiveAssignment(columns, slots.last).search();
+        return exact.orElseGet(() -> undecided(TOO_MANY_CHOICES + " at " + passed.size() + " of " + slots.last + " revisions"));
     }
 
     private @Nullable Contradicted tell(Sweep sweep, Certainty certainty, Stories stories) {

@@ -35,7 +35,7 @@ class WitnessAgainstSearchTest {
         }
         assertThat(all[0]).isGreaterThan(HISTORIES / 10);
         assertThat(decided[1]).as("valid ones decided, of %d", all[1]).isGreaterThan(all[1] * 97 / 100);
-        assertThat(decided[0]).as("invalid ones decided, of %d", all[0]).isGreaterThan(all[0] * 7 / 10);
+        assertThat(decided[0]).as("invalid ones decided, of %d", all[0]).isGreaterThan(all[0] * 97 / 100);
     }
 
     /** Too long to be searched: right ones, so that nothing may be said against them. */

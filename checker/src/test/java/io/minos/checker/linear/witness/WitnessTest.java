@@ -88,7 +88,7 @@ class WitnessTest {
     void the_sweep_resumes_behind_revisions_that_no_guess_explains() {
         String gap = "0 w x 1 @2 | 1? w x 2 | 2? w x 3 | 0 r x 1~2 @4 | 0 w y 1 @5 | ";
 
-        assertThat(testify(gap + "0 r y 1~5.5.1 @5")).isInstanceOf(Undecided.class);
+        assertThat(testify(gap + "0 r y 1~5.5.1 @5")).isInstanceOfSatisfying(Contradicted.class, found -> assertThat(found.kind()).isEqualTo(Contradicted.UNEXPLAINED));
         assertThat(testify(gap + "0 r y 1~5.5.4 @5")).isInstanceOfSatisfying(Contradicted.class, found -> assertThat(found.kind()).isEqualTo("wrong-version"));
     }
 
@@ -98,7 +98,7 @@ class WitnessTest {
             0 w x 1;                                                                            not every answer tells a revision
             0? w x 1;                                                                           nothing was answered
             0 w x 1 @900000;                                                                    revisions go up to 900000
-            0 w x 1 @2 | 1? w x 2 | 2? w x 3 | 0 r x 1~2 @4;                                    too much to choose
+            fault f1 disk-full n1 | 0 w x 1 @2 | 1? del x | 0 w x 3 @4 | 0 r x 3~4.2.9 @4;      too much to choose
             """)
     void where_revisions_do_not_tell_nothing_is_told(String line, String why) {
         Testimony testimony = testify(line);
