@@ -132,12 +132,12 @@ public final class Convergence implements Check {
     }
 
     private static void differ(Operation one, Operation other, String key, @Nullable Kv left, @Nullable Kv right, Ruling ruling) {
-        ruling.anomaly("diverged", "At revision " + one.revision() + " " + one.node() + " and " + other.node() + " differ on " + key + ": " + words(left) + " and " + words(right) + ".", key,
+        ruling.anomaly("diverged", (one.revision() == 0 ? "In the end " : "At revision " + one.revision() + " ") + one.node() + " and " + other.node() + " differ on " + key + ": " + words(left) + " and " + words(right) + ".", key,
                 List.of(one.index(), other.index()), List.of(one.describe() + ": " + words(left) + ".", other.describe() + ": " + words(right) + "."));
     }
 
     private static String words(@Nullable Kv kv) {
-        return kv == null ? "missing" : kv + " created at " + kv.create() + ", version " + kv.version();
+        return kv == null ? "missing" : kv.version() == 0 ? kv.toString() : kv + " created at " + kv.create() + ", version " + kv.version();
     }
 
     /** Behind is lawful for a while; what both hold of the same revision must be equal at any time. */

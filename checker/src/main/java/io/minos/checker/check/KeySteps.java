@@ -36,6 +36,8 @@ final class KeySteps {
      */
     record OfKey(List<KeyStep> steps, List<Changes.Change> indeterminate) {}
 
+    private record ByKey(NavigableMap<String, OfKey> keys) {}
+
     private final RevisionOwners owners;
     private final Map<String, OfKey> keys = new HashMap<>();
 
@@ -45,6 +47,10 @@ final class KeySteps {
 
     /** Returns the steps of each key, in the order of revisions, with changes before observations. */
     static NavigableMap<String, OfKey> of(History history) {
+        return history.derived(ByKey.class, whole -> new ByKey(translate(whole))).keys();
+    }
+
+    private static NavigableMap<String, OfKey> translate(History history) {
         KeySteps steps = new KeySteps(history);
         RangeObservations ranges = new RangeObservations();
         for (Operation operation : history.operations()) {

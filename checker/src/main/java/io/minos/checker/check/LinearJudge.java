@@ -109,7 +109,7 @@ final class LinearJudge {
 
     /** A contradiction is told once; one about no operation in particular is another check's. */
     private <S, A> boolean isAbout(Testimony.Contradicted contradicted, Named<S, A> group) {
-        if (contradictionTold) return false;
+        if (contradictionTold || contradicted.kind().equals(Testimony.Contradicted.UNEXPLAINED)) return false;
         String key = contradicted.key();
         return group.spans.stream().anyMatch(span -> contradicted.operations().contains(span.id()) && (key == null || group.model.footprint(span.action()).keys().contains(key)));
     }
@@ -165,6 +165,8 @@ final class LinearJudge {
         ruling.fact("decidedBy", witnessed == 0 ? "search" : witnessed == groups ? "revision witness" : "revision witness and search");
         if (testimony instanceof Testimony.Explained explained) ruling.fact("unknownOutcomesPlaced", explained.placed());
         if (testimony instanceof Testimony.Undecided undecided) ruling.fact("witnessSilent", undecided.reason());
-        return Quantity.of(spansJudged, "operation") + " in " + Quantity.of(groups, "group") + ", each linearizable";
+        boolean unplaced = testimony instanceof Testimony.Undecided undecided && undecided.reason().contains(Witness.TOO_MANY_CHOICES);
+        return Quantity.of(spansJudged, "operation") + " in " + Quantity.of(groups, "group") + ", each linearizable"
+                + (unplaced ? "; indeterminate writes were placed group by group, not for all keys at once" : "");
     }
 }

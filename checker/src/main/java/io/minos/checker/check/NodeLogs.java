@@ -8,11 +8,13 @@ import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Prelude;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -87,6 +89,7 @@ public final class NodeLogs implements Check {
         Ruling ruling = new Ruling(name(), "No node panics, dies of a fatal error or prints a stack trace.", history);
         long lines = 0;
         List<String> excused = new ArrayList<>();
+        Set<String> crashed = new HashSet<>();
         for (Map.Entry<String, Supplier<Stream<String>>> log : logs.entrySet()) {
             Reader reader = new Reader(log.getKey(), history, excused, ruling);
             try (Stream<String> all = log.getValue().get()) {
@@ -94,7 +97,9 @@ public final class NodeLogs implements Check {
                 for (; rest.hasNext() && budget.spend(0); lines++) reader.judge(rest.next());
                 if (rest.hasNext()) ruling.doubt("the time for this check ran out before the end of " + log.getKey() + "'s log");
             }
+            if (reader.foundCrash) crashed.add(log.getKey());
         }
+        UnloggedExits.check(history, crashed, ruling);
         ruling.fact("lines", lines);
         if (!excused.isEmpty()) ruling.fact(EXCUSED, excused);
         if (lines == 0) ruling.doubt("no node's log was given, or all are empty");
@@ -113,6 +118,7 @@ public final class NodeLogs implements Check {
         private final List<String> excused;
         private final Ruling ruling;
         private OptionalLong previous = OptionalLong.empty();
+        private boolean foundCrash;
         /** The crash whose output goes on; null if there is none, or if it is an anomaly. */
         private @Nullable Crash crash;
         /** Of the last panic that was excused, until Go has printed it. */
@@ -156,6 +162,7 @@ public final class NodeLogs implements Check {
             String shown = line.length() > LINE_SHOWN_MAX ? line.substring(0, LINE_SHOWN_MAX) + "…" : line;
             if (decision.outcome() == CrashExcuses.Outcome.NOT_EXCUSED) {
                 crash = null;
+                foundCrash = true;
                 Anomaly anomaly = new Anomaly(sign.kind(), node + " logged: " + shown.strip(), null, List.of(),
                         decision.why().isEmpty() ? List.of(shown) : List.of(shown, "This is not excused: " + decision.why() + "."));
                 ruling.anomaly(decision.nanos().isEmpty() ? anomaly : anomaly.after(new Prelude(decision.nanos().getAsLong(), List.of())));

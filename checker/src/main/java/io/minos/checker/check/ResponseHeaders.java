@@ -80,6 +80,7 @@ final class ResponseHeaders {
         }
         Map<String, List<Header>> byNode = byNode(headers);
         byNode.forEach(this::check);
+        if (recordsEveryField && !RevisionMonotonic.isShared(history.run())) distinctIds(headers);
         boolean namesMembers = byNode.values().stream().anyMatch(ofNode -> ofNode.get(0).facts().memberId() != null);
         if (withoutHeader != null && namesMembers && recordsEveryField) {
             ruling.doubt("the response to #" + withoutHeader.index() + " has no header, so its revisions were not checked");
@@ -106,6 +107,18 @@ final class ResponseHeaders {
             byNode.computeIfAbsent(node, absent -> new ArrayList<>()).add(header);
         }
         return byNode;
+    }
+
+    private void distinctIds(List<Header> headers) {
+        Map<String, Header> first = new HashMap<>();
+        for (Header header : headers) {
+            String id = header.facts().memberId();
+            Header other = id == null || id.equals(NO_MEMBER) || header.mayBeRelayed() ? header : first.computeIfAbsent(id, absent -> header);
+            if (Objects.equals(other.operation().node(), header.operation().node())) continue;
+            ruling.anomaly("member-id", other.operation().node() + " and " + header.operation().node() + " both answered as member " + id + ".", null,
+                    List.of(other.operation().index(), header.operation().index()), List.of(other.describe(), header.describe()));
+            return;
+        }
     }
 
     /** A watch's response repeats the watch's id and its header's revision. */

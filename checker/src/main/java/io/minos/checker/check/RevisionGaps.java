@@ -4,6 +4,8 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.linear.Budget;
+import io.minos.checker.linear.witness.Testimony;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Impossible;
 import java.util.ArrayList;
@@ -18,7 +20,7 @@ import java.util.stream.Stream;
 final class RevisionGaps {
     private RevisionGaps() {}
 
-    static void check(History history, Ruling ruling) {
+    static void check(History history, Budget budget, Ruling ruling) {
         ForeignWrites foreign = ForeignWrites.of(history);
         if (!history.isWhole() || foreign.areAlwaysPossible() || history.run().path(RevisionMonotonic.SPARSE).asBoolean()) return;
         RevisionOwners owners = RevisionOwners.of(history);
@@ -53,8 +55,11 @@ final class RevisionGaps {
                         + Quantity.of(unexplained, "revision") + " belonged to no known write, and only " + Quantity.of(available, "indeterminate write")
                         + " or ends of leases could have made them.", null, Stream.of(before.index(), response.index()).sorted().toList(),
                         List.of(before.describe() + ".", response.describe() + ".")).with(new Impossible(response.index(), null, null)));
-                break;
+                return;
             }
+        }
+        if (unexplained > 0 && RevisionTestimony.of(history, budget) instanceof Testimony.Contradicted found && found.kind().equals(Testimony.Contradicted.UNEXPLAINED)) {
+            ruling.anomaly(Contradiction.told("gap", "the store", found, history).shaped(found.kind()).about(null));
         }
         ruling.fact("revisionsOfUnknownChanges", unexplained);
         if (ofOthers > 0) ruling.fact("revisionsWhileAFaultFilledTheStore", ofOthers);

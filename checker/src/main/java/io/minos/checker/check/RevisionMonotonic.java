@@ -49,7 +49,7 @@ public final class RevisionMonotonic implements Check {
         Timeline timeline = Timeline.of(history);
         contradictions(timeline, ruling);
         appliedTwice(timeline, ruling);
-        RevisionGaps.check(history, ruling);
+        RevisionGaps.check(history, budget, ruling);
         ruling.fact("answersWithRevision", told.size());
         if (told.isEmpty()) ruling.doubt("no answer told a revision");
         return ruling.result(Quantity.of(told.size(), "answer") + ", their revisions in order");

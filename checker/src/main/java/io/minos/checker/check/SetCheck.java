@@ -60,6 +60,7 @@ public final class SetCheck implements Check {
         ruling.fact("reads", reads.size());
         if (acknowledged == 0) ruling.doubt("no element was added for certain");
         if (!judged) ruling.doubt("no read of the whole set was answered");
+        else if (presence.unread > 0) ruling.doubt("no read follows the addition of " + Quantity.of(presence.unread, "element") + ", so a loss would not show");
         return ruling.result(Quantity.of(acknowledged, "element") + " added, none lost, stale or doubled in " + Quantity.of(reads.size(), "read"));
     }
 
@@ -134,6 +135,7 @@ public final class SetCheck implements Check {
         private final Ruling ruling;
         /** By prefix: which of the reads are linearizable. */
         private final Map<String, BitSet> linearizable = new TreeMap<>();
+        private long unread;
 
         Presence(List<Operation> reads, Ruling ruling) {
             this.reads = reads;
@@ -147,6 +149,7 @@ public final class SetCheck implements Check {
             Optional<Operation> proof = element.knownBy(reads);
             if (proof.isEmpty()) return;
             BitSet due = due(key, proof.get());
+            if (due.isEmpty() && element.seenIn.isEmpty()) unread++;
             BitSet missing = (BitSet) due.clone();
             missing.andNot(element.seenIn);
             if (missing.isEmpty()) return;

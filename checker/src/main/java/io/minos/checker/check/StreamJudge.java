@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** One watch stream against the promises. */
@@ -164,10 +163,25 @@ final class StreamJudge {
         boolean skips = event.delete() ? last.delete() : version > 0 && (last.delete() || last.kv().version() > 0) && version != last.kv().version() + 1;
         if (!skips) return;
         String summary = "After " + last + " came " + event + (event.delete() ? "" : " with version " + version) + ": a change in between was never delivered.";
-        // A deletion that was left out, and a compaction since: this is how a known bug of etcd shows.
-        boolean below = last.revision() < timeline.compactRevisionMax();
-        boolean deletion = version == 1 && LongStream.range(last.revision() + 1, Math.min(event.revision(), timeline.compactRevisionMax() + 1)).anyMatch(timeline::compactedAt);
-        anomaly(below ? "compacted" : "reliable", deletion ? Shapes.DELETION_AT_COMPACTION : below ? Shapes.GAP_BELOW_COMPACTION : null, summary, event.kv().key(), response, List.of());
+        leftOut(summary, event.kv().key(), last.revision(), event.revision() - 1, version == 1, response, List.of());
+    }
+
+    /** Reports the deletion if the stream covered every revision at which it can have happened. */
+    void missing(UndatedDeletions.Deletion deletion) {
+        long start = first > 0 ? first : firstDelivered;
+        long end = Math.max(lastRevision, bookmark);
+        if (start == 0 || start > deletion.after() + 1 || end < deletion.by() || !deletion.key().startsWith(watch.prefix())) return;
+        String summary = "The deletion of " + deletion.key() + " after revision " + deletion.after() + " and by revision " + deletion.by()
+                + " was never delivered; the stream went on to revision " + end + ".";
+        Known proof = new Known(deletion.key(), deletion.by(), null, null, Timeline.Source.READ, deletion.proof().index(), 0, List.of());
+        leftOut(summary, deletion.key(), deletion.after(), deletion.by(), true, null, List.of(proof));
+    }
+
+    /** Gives a change of unknown revision the shapes of {@link #missing(Known)}, by which known bugs are recognised. */
+    private void leftOut(String summary, String key, long after, long by, boolean deletion, @Nullable Response at, List<Known> knowns) {
+        boolean below = after < timeline.compactRevisionMax();
+        String shape = deletion && timeline.compactedWithin(after, by) ? Shapes.DELETION_AT_COMPACTION : below ? Shapes.GAP_BELOW_COMPACTION : null;
+        anomaly(below ? "compacted" : "reliable", shape, summary, key, at, knowns);
     }
 
     /** Returns the number of events that lack their previous value because a compaction may have removed it. */

@@ -261,6 +261,11 @@ final class Timeline {
         return compactRevisionMax;
     }
 
+    /** Returns whether the store may have been compacted at a revision above the first and up to the second. */
+    boolean compactedWithin(long after, long by) {
+        return compactRevisions.stream().anyMatch(revision -> after < revision && revision <= by);
+    }
+
     /** Whether somebody compacted at exactly this revision, or may have. */
     boolean compactedAt(long revision) {
         return compactRevisions.contains(revision);

@@ -44,6 +44,7 @@ public final class WatchCheck implements Check {
         Timeline timeline = Timeline.of(history);
         for (Timeline.Contradiction contradiction : timeline.contradictions()) contradiction(contradiction, ruling);
         long healed = healedNanos(history);
+        List<UndatedDeletions.Deletion> undated = UndatedDeletions.of(history);
         long events = 0;
         long expected = 0;
         long progress = 0;
@@ -52,6 +53,7 @@ public final class WatchCheck implements Check {
             StreamJudge judge = new StreamJudge(stream, timeline, CompactionRequests.of(history), ruling);
             judge.received();
             expected += judge.missing();
+            undated.forEach(judge::missing);
             excused += judge.prevsExcused();
             judge.late(healed, liveBoundNanos);
             events += stream.responses().stream().mapToLong(response -> response.events().size()).sum();

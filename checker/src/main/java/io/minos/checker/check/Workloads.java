@@ -7,6 +7,7 @@ import io.minos.checker.history.Operation;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -45,6 +46,8 @@ record Workloads(Workload txns, Workload sets, Workload registers) {
             else if (action instanceof Action.OfKey one) (action instanceof Action.Read ? single : changed).add(one.key());
         }
         single.addAll(changed);
+        // A leased key may go without a request, which no register does. The checks lease and versions judge it.
+        if (new KeyVersions().concerns(history)) single.removeAll(Leases.of(history).keys());
         single.removeAll(txn);
         added.removeAll(changed);
         added.removeAll(txn);
@@ -56,7 +59,7 @@ record Workloads(Workload txns, Workload sets, Workload registers) {
 
     private void add(Operation operation) {
         Action action = operation.action();
-        if (action instanceof Action.OfKey one) ofKey(one.key()).operations.add(operation);
+        if (action instanceof Action.OfKey one) ofKey(one.key()).ifPresent(workload -> workload.operations.add(operation));
         else if (action instanceof Action.Txn) txns.operations.add(operation);
         else if (action instanceof Action.Range range) {
             txns.range(operation, range.prefix());
@@ -65,7 +68,7 @@ record Workloads(Workload txns, Workload sets, Workload registers) {
         }
     }
 
-    private Workload ofKey(String key) {
-        return registers.keys.contains(key) ? registers : sets.keys.contains(key) ? sets : txns;
+    private Optional<Workload> ofKey(String key) {
+        return Optional.ofNullable(registers.keys.contains(key) ? registers : sets.keys.contains(key) ? sets : txns.keys.contains(key) ? txns : null);
     }
 }

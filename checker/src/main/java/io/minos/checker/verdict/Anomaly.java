@@ -59,7 +59,7 @@ public record Anomaly(String kind, String summary, @Nullable String key, List<Lo
     }
 
     /** Returns the same anomaly with this key. */
-    public Anomaly about(String key) {
+    public Anomaly about(@Nullable String key) {
         return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude);
     }
 

@@ -282,7 +282,7 @@ class ChecksTest {
             valid;              0 w x 1 @2 | 1? w y 1 | 0 w x 2 @4
             gap;                0 w x 1 @2 | 1? w y 1 | 0 w x 2 @5
             gap;                0 w x 1 @2 | 1? w y 1 | 0 r y 1~3 @3 | 0 w x 2 @5
-            valid;              0 w x 1 @2 | 0 txn d,y @3 | 0 w x 2 @4
+            valid;              0 w y 1 @2 | 0 txn d,y @3 | 0 w x 2 @4
             valid;              0 w x 1 @2 | fault f1 disk-full n1 | 0 w x 2 @40
             gap;                0 w x 1 @2 | 0 w x 2 @4 | fault f1 disk-full n1 | 0 w x 3 @40
             valid;              shared n1 | 0 w x 1 @12 | 0 w x 2 @40

@@ -91,6 +91,28 @@ class NoPassWithoutEvidenceTest {
     }
 
     @Test
+    void an_element_that_no_read_follows_is_not_known_to_be_kept() {
+        expect(new SetCheck(), "unknown", "0 add s/1 | 0 members s/ s/1 | 0 add s/2");
+    }
+
+    @ParameterizedTest(name = "{0}: status {1} after {2}")
+    @CsvSource(delimiter = ';', textBlock = """
+            INVALID; 139; fault f1 pause n1
+            INVALID; 134; fault f1 disk-error n2
+            INVALID; 139; fault f1 disk-error n1 | healed f1 true | +6000
+            VALID;   134; fault f1 disk-error n1
+            UNKNOWN; 137; fault f1 partition n1
+            """)
+    void a_node_that_dies_without_a_word_is_no_pass(Verdict expected, int status, String before) {
+        List<Event> events = Notation.events(before + " | node n1 exited");
+        ((ObjectNode) events.get(events.size() - 1).value()).put("detail", "unexpected, exit status " + status);
+
+        CheckResult result = new NodeLogs(Map.of("n1", () -> Stream.of("serving"))).check(History.of(events), Budget.unlimited());
+
+        assertThat(result.verdict()).isEqualTo(expected);
+    }
+
+    @Test
     void a_check_that_could_not_look_is_skipped_and_cannot_carry_a_pass() {
         Map<String, Supplier<Stream<String>>> logs = Map.of("n1", () -> Stream.of("raft: 1 became leader at term 2"));
 

@@ -67,7 +67,7 @@ class NodeLogsTest {
     void a_panic_without_a_timestamp_is_dated_by_the_first_exit_after_the_last_timestamp() {
         String log = "2026/01/01 10:00:01 serving\n" + NO_SPACE + "2026/01/01 10:00:29 serving\n";
 
-        assertThat(verdict(FULL + ", 50 exit", log)).isEqualTo(Verdict.VALID);
+        assertThat(verdict(FULL + ", 50 exit", log)).as("the panic is excused, and nothing explains the second exit").isEqualTo(Verdict.UNKNOWN);
         assertThat(verdict(FULL + ", 50 exit", log + NO_SPACE)).isEqualTo(Verdict.INVALID);
     }
 

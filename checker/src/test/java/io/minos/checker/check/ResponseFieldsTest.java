@@ -12,6 +12,7 @@ import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -69,6 +70,9 @@ class ResponseFieldsTest {
             wrong-comparison; 0 w x 1 | 0 cas x 1 !2 1
             future-read;      0 w x 1 @2 | 0 rat x 5 1~2 @2
             future-read;      0 w x 1 @2 | 0 compact 5 @2
+            wrong-outcome;    0 w x 1 @2 | 0! r x #compacted
+            wrong-outcome;    0 w x 1 @2 | 0 w x 2 @3 | 0 compact 3 | 0 compact 2
+            wrong-outcome;    0 w x 1 @2 | 0! compact 2 #future-revision
             watch-flags;      0 w x 1 @2 | w1 watch x from 1 | w1 compacted 2 | w1 > x=1~2 | w1.
             wrong-member;     0 member-list a b c | 0:n2 member-list a b d
             valid;            0 member-list a b | 1? member-add learner c | 0 member-list a b c*
@@ -100,6 +104,9 @@ class ResponseFieldsTest {
             gap;       0 w x 1 @2 | 0 w x 2 @4 | 1? w x 3
             valid;     0 w x 1 @2 | fault f1 disk-full n1 | 0 w x 2 @40 | healed f1 true | 0 w x 3 @50 | 0 w x 4 @51
             gap;       0 w x 1 @2 | fault f1 disk-full n1 | 0 w x 2 @40 | healed f1 true | 0 w x 3 @50 | 0 w x 4 @52
+            gap;       0 w x 1 @2 | 1? del y | 0 r x 1~2 @3
+            gap;       0 w x 1 @2 | 0 w y 1 @3 | 1? del x | 2? del y | 0 range * @4
+            valid;     0 w x 1 @2 | 0 w y 1 @3 | 1? del x | 2? del y | 0 range * @5
             not-new;   0 w x 1 @2 | 1? w y 1 | 0 sr x 1~2 @3 | 0 w x 2 @3
             went-back; 0 w x 1 @2 | 1? w y 1 | w1 watch x | w1 created @3 | 0 r x 1~2 @2
             """)
@@ -116,6 +123,25 @@ class ResponseFieldsTest {
             """)
     void a_response_about_a_lease_agrees_with_its_grant(String expected, String line) {
         expect(new LeaseCheck(), expected, line);
+    }
+
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(delimiter = ';', textBlock = """
+            reliable; w1 > l/a=1~2 | 0 range l/ @3 | 0 w l/b 1 @4 | w1 > l/b=1~4
+            valid;    w1 > l/a=1~2 -l/a~3 | 0 range l/ @3 | 0 w l/b 1 @4 | w1 > l/b=1~4
+            valid;    w1 > l/a=1~2 | 0 range l/ @3
+            reliable; w1 > l/a=1~2 | 0 range l/ @3 | w1 progress @3
+            """)
+    void a_watch_delivers_the_end_of_a_lease_that_only_a_read_proves(String expected, String line) {
+        expect(new WatchCheck(), expected, "w1 watch l/ from 1 | 0 grant 7 2 | 0 put 7 l/a 1 @2 | " + line + " | w1?");
+    }
+
+    @Test
+    void a_plain_read_of_a_leased_key_is_no_violation() {
+        History history = Notation.history("0 grant 7 2 | 0 put 7 l/a 1 @2 | 0 r l/a 1~2.2.1^7 @2 | +3000 | 0 r l/a - @3");
+
+        assertThat(Checks.concerning(history, Map.of())).allSatisfy(check ->
+                assertThat(check.check(history, Budget.unlimited()).verdict()).as(check.name()).isNotEqualTo(Verdict.INVALID));
     }
 
     @Test

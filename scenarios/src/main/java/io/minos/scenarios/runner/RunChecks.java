@@ -8,7 +8,6 @@ import io.minos.checker.check.NodeLogs;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
-import io.minos.checker.history.Operation;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.SkippedCheck;
@@ -61,7 +60,6 @@ final class RunChecks {
     private static boolean neverStarted(History history) {
         List<Event> phases = history.notes(F.PHASE);
         JsonNode only = phases.size() == 1 ? phases.get(0).value() : null;
-        return only != null && only.path("name").asText().equals("setup") && history.operations().stream().noneMatch(Operation::ok)
-                && history.notes(F.BROKEN_PROMISE).isEmpty();
+        return only != null && only.path("name").asText().equals("setup") && history.notes(F.BROKEN_PROMISE).isEmpty();
     }
 }
