@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +26,8 @@ final class ByCommand implements Fault {
     private static final Parameter<String> EVIDENCE = new Parameter<>("evidence", "", "be a command that succeeds when the fault can be seen", given -> line("evidence", given));
     private static final Parameter<Duration> TIMEOUT = Parameter.duration("timeout", "30s");
     static final Particulars PARTICULARS =
-            Particulars.breaking(Part.COMMANDS, it -> new ByCommand(it.id(), it.spec(), it.targets(), it.cluster()), INJECT, HEAL, EVIDENCE, TIMEOUT)
+            Particulars.breaking(Part.COMMANDS, it -> new ByCommand(it.id(), it.spec(), it.targets(), it.cluster(), it.overlapped()),
+                    INJECT, HEAL, EVIDENCE, TIMEOUT)
                     .only(Ground.HERE, Ground.HOSTS, Ground.ATTACHED)
                     .says("Commands of yours break the targets and mend them.");
 
@@ -42,14 +44,17 @@ final class ByCommand implements Fault {
     private final Map<String, String> parameters;
     private final List<String> targets;
     private final ClusterControl cluster;
+    private final BooleanSupplier overlapped;
     /** By node that may be broken, what mends it. Held while a command breaks or mends, so that one that mends comes after. */
     private final Map<String, LastWill> mending = new LinkedHashMap<>();
     /** The nodes that have to show the fault themselves, and have not yet. */
     private final Map<String, NodeSymptoms> unproved = new LinkedHashMap<>();
+    /** How their commands ended. It is reported after the symptom, because the console shows the first evidence. */
+    private final Map<String, Evidence> afterSymptom = new LinkedHashMap<>();
     private boolean ending;
     private final Thread atShutdown = new Thread(this::healAtShutdown, "heal-at-shutdown");
 
-    ByCommand(String id, FaultSpec spec, List<String> targets, ClusterControl cluster) {
+    ByCommand(String id, FaultSpec spec, List<String> targets, ClusterControl cluster, BooleanSupplier overlapped) {
         if (spec.kind() != FaultKind.COMMAND) {
             throw new IllegalStateException(spec.kind().text() + " needs nodes that Minos has started");
         }
@@ -57,6 +62,7 @@ final class ByCommand implements Fault {
         this.parameters = spec.parameters();
         this.targets = List.copyOf(targets);
         this.cluster = cluster;
+        this.overlapped = overlapped;
     }
 
     private static Parameter<String> required(String name, String what, String example) {
@@ -112,16 +118,25 @@ final class ByCommand implements Fault {
             seen.accept(judged("inject", node, broken));
             return;
         }
-        seen.accept(Evidence.note("inject", node + ": " + broken.words()));
         symptoms.ifPresent(shown -> unproved.put(node, shown));
+        Evidence ran = Evidence.note("inject", node + ": " + broken.words());
+        if (symptoms.isEmpty()) {
+            seen.accept(ran);
+        } else {
+            afterSymptom.put(node, ran);
+        }
     }
 
     @Override
     public void observe(Consumer<Evidence> seen) {
+        if (overlapped.getAsBoolean()) {
+            return; // The other fault may be the cause of any symptom.
+        }
         for (String node : List.copyOf(unproved.keySet())) {
             unproved.get(node).look().ifPresent(symptom -> {
                 unproved.remove(node);
                 seen.accept(Evidence.proof("node", node + " " + symptom));
+                seen.accept(afterSymptom.remove(node));
             });
         }
     }
@@ -160,9 +175,13 @@ final class ByCommand implements Fault {
     @Override
     public void heal(Consumer<Evidence> seen) throws IOException {
         new Attempts().attempt(() -> observe(seen)); // whatever goes wrong with it, the node has to be mended
-        unproved.keySet().forEach(node -> seen.accept(Evidence.against("node", node + " kept running and answering, and lost no leadership;"
+        String why = overlapped.getAsBoolean() ? " showed no symptom that another fault in force could not have caused;"
+                : " did not end, stop answering or lose its leadership;";
+        unproved.keySet().forEach(node -> seen.accept(Evidence.against("node", node + why
                 + " give the fault an evidence command that fails before inject and succeeds after it")));
         unproved.clear();
+        afterSymptom.values().forEach(seen);
+        afterSymptom.clear();
         mendAll(seen);
     }
 

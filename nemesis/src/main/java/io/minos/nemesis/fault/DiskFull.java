@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -37,13 +38,16 @@ final class DiskFull implements Fault {
 
     private final NodeDisks disks;
     private final ClusterControl cluster;
+    private final BooleanSupplier overlapped;
     private final List<String> targets;
     private final long leaveBytes;
     private final Map<String, Ballast> ballasts = new LinkedHashMap<>();
     private final Map<String, DiskSymptoms> symptoms = new LinkedHashMap<>();
     private final Set<String> noted = new LinkedHashSet<>();
 
-    DiskFull(NodeDisks disks, ClusterControl cluster, List<String> targets, long leaveBytes) {
+    DiskFull(NodeDisks disks, ClusterControl cluster, List<String> targets, long leaveBytes,
+            BooleanSupplier overlapped) {
+        this.overlapped = overlapped;
         this.disks = disks;
         this.cluster = cluster;
         this.targets = List.copyOf(targets);
@@ -55,7 +59,7 @@ final class DiskFull implements Fault {
             return new QuotaFull(it.cluster(), it.targets(), it.disks().bytesEach(), Optional.of(new Kill(it.network(), it.cluster(), it.targets())));
         }
         return it.disks().bounded()
-                ? new DiskFull(it.disks(), it.cluster(), it.targets(), LEAVE.in(it.spec().parameters()))
+                ? new DiskFull(it.disks(), it.cluster(), it.targets(), LEAVE.in(it.spec().parameters()), it.overlapped())
                 : new QuotaFull(it.cluster(), it.targets(), it.disks().bytesEach(), Optional.empty());
     }
 
@@ -69,7 +73,7 @@ final class DiskFull implements Fault {
     }
 
     private Evidence fill(String node) throws IOException {
-        var noticed = new DiskSymptoms(cluster, node, NO_SPACE, () -> cluster.put(node, PROBE_KEY, new byte[PROBE_BYTES]));
+        var noticed = new DiskSymptoms(cluster, node, NO_SPACE, () -> cluster.put(node, PROBE_KEY, new byte[PROBE_BYTES]), overlapped);
         Ballast ballast = Ballast.load(disks.diskFromHere(node), leaveBytes);
         symptoms.put(node, noticed);
         ballasts.put(node, ballast);

@@ -2,6 +2,7 @@ package io.minos.nemesis.fault;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -22,6 +23,7 @@ final class DiskSymptoms {
     private final String node;
     private final Pattern error;
     private final Supplier<Optional<String>> write;
+    private final BooleanSupplier overlapped;
     private final LogWatch log;
     private final boolean ranBefore;
     private final boolean wroteBefore;
@@ -33,8 +35,11 @@ final class DiskSymptoms {
      *
      * @param error how stores name what is wrong with the disk
      * @param write asks the node for a write, and returns its refusal
+     * @param overlapped whether another fault may explain a refusal that does not name the disk
      */
-    DiskSymptoms(ClusterControl cluster, String node, Pattern error, Supplier<Optional<String>> write) {
+    DiskSymptoms(ClusterControl cluster, String node, Pattern error, Supplier<Optional<String>> write,
+            BooleanSupplier overlapped) {
+        this.overlapped = overlapped;
         this.cluster = cluster;
         this.node = node;
         this.error = error;
@@ -67,7 +72,7 @@ final class DiskSymptoms {
 
     private Optional<String> refusal() {
         Optional<String> refusal = cluster.pid(node).isPresent() ? write.get() : Optional.empty();
-        refusals = refusal.isPresent() ? refusals + 1 : 0;
+        refusals = refusal.isPresent() && !overlapped.getAsBoolean() ? refusals + 1 : 0;
         return refusal.filter(why -> wroteBefore && (error.matcher(why).find() || refusals >= REFUSALS_MIN))
                 .map("took writes before, and refuses them now: "::concat);
     }

@@ -8,6 +8,7 @@ import io.minos.nemesis.network.PacketFilter;
 import io.minos.nemesis.network.Way;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -15,8 +16,10 @@ import java.util.random.RandomGenerator;
  *
  * @param ownDisks those that Minos has made on this machine
  * @param random for what the fault leaves to chance
+ * @param overlapped whether another fault has been in force at any time since this one was injected
  */
-record Injection(String id, FaultSpec spec, List<String> targets, Network network, Optional<NodeDisks> ownDisks, ClusterControl cluster, RandomGenerator random) {
+record Injection(String id, FaultSpec spec, List<String> targets, Network network, Optional<NodeDisks> ownDisks, ClusterControl cluster, RandomGenerator random,
+        BooleanSupplier overlapped) {
     /** Creates the fault. */
     Fault fault() {
         Fault fault = spec.kind().particulars().making().fault(this);

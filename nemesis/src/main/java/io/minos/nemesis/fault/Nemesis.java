@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -25,7 +26,7 @@ public final class Nemesis {
     private static final int LAST_HEAL_ATTEMPTS = 3;
 
     private interface Maker {
-        Fault fault(String id, FaultSpec spec, List<String> targets);
+        Fault fault(String id, FaultSpec spec, List<String> targets, BooleanSupplier overlapped);
     }
 
     private final Maker maker;
@@ -40,7 +41,9 @@ public final class Nemesis {
 
     /** @param random chooses targets */
     public Nemesis(Fabric fabric, NodeDisks disks, ClusterControl cluster, Recorder recorder, RandomGenerator random) {
-        this((id, spec, hit) -> new Injection(id, spec, hit, fabric, Optional.of(disks), cluster, random).fault(), cluster, recorder, random);
+        this((id, spec, hit, overlapped) ->
+                new Injection(id, spec, hit, fabric, Optional.of(disks), cluster, random, overlapped).fault(),
+                cluster, recorder, random);
     }
 
     /**
@@ -49,7 +52,9 @@ public final class Nemesis {
      * @param random chooses targets
      */
     public Nemesis(Network network, ClusterControl cluster, Recorder recorder, RandomGenerator random) {
-        this((id, spec, hit) -> new Injection(id, spec, hit, network, Optional.empty(), cluster, random).fault(), cluster, recorder, random);
+        this((id, spec, hit, overlapped) ->
+                new Injection(id, spec, hit, network, Optional.empty(), cluster, random, overlapped).fault(),
+                cluster, recorder, random);
     }
 
     /**
@@ -58,7 +63,7 @@ public final class Nemesis {
      * @param random chooses targets
      */
     public Nemesis(ClusterControl cluster, Recorder recorder, RandomGenerator random) {
-        this((id, spec, hit) -> new ByCommand(id, spec, hit, cluster), cluster, recorder, random);
+        this((id, spec, hit, overlapped) -> new ByCommand(id, spec, hit, cluster, overlapped), cluster, recorder, random);
     }
 
     private Nemesis(Maker maker, ClusterControl cluster, Recorder recorder, RandomGenerator random) {
@@ -98,7 +103,7 @@ public final class Nemesis {
             // It may have stepped down since hasTarget() found it: then that one is hit.
             leaderSeen = cluster.leader().or(() -> leaderToHit);
             List<String> hit = targets.choose(spec, leaderSeen, random);
-            Fault fault = maker.fault(id, spec, hit);
+            Fault fault = maker.fault(id, spec, hit, overlapOfNext());
             active = new ActiveFault(id, spec, hit, fault);
         } catch (RuntimeException e) {
             active = new ActiveFault(id, spec, List.of(), new NoFault());
@@ -113,6 +118,13 @@ public final class Nemesis {
         journal.active(id, seen);
         log.info("{} {}: {}", id, active.effective() ? "active" : "without effect", seen);
         return active;
+    }
+
+    /** Returns whether the fault that is injected next has had company, whenever it is asked while it is in force. */
+    private BooleanSupplier overlapOfNext() {
+        boolean earlier = unhealed().stream().anyMatch(active -> !active.targets().isEmpty());
+        int later = faults.size() + 1;
+        return () -> earlier || faults.stream().skip(later).anyMatch(active -> !active.targets().isEmpty());
     }
 
     /** To be called about every second while a fault is in force: gathers evidence, for instance that the leader changed. */

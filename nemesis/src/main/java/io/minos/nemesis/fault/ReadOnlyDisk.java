@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -26,6 +27,7 @@ final class ReadOnlyDisk implements Fault {
 
     private final NodeDisks disks;
     private final ClusterControl cluster;
+    private final BooleanSupplier overlapped;
     private final List<String> targets;
     private final Set<String> broken = new LinkedHashSet<>();
     private final Map<String, DiskSymptoms> symptoms = new LinkedHashMap<>();
@@ -35,6 +37,7 @@ final class ReadOnlyDisk implements Fault {
         disks = it.disks();
         cluster = it.cluster();
         targets = it.targets();
+        overlapped = it.overlapped();
     }
 
     @Override
@@ -49,7 +52,8 @@ final class ReadOnlyDisk implements Fault {
     private Evidence turn(String node) throws IOException {
         Path probe = disks.diskFromHere(node).resolve("read-only-probe");
         Files.writeString(probe, node);
-        symptoms.put(node, new DiskSymptoms(cluster, node, READ_ONLY, () -> cluster.takesWrites(node) ? Optional.empty() : Optional.of("none was acknowledged")));
+        symptoms.put(node, new DiskSymptoms(cluster, node, READ_ONLY,
+                () -> cluster.takesWrites(node) ? Optional.empty() : Optional.of("none was acknowledged"), overlapped));
         broken.add(node);
         disks.failing().turnReadOnly(node);
         try {

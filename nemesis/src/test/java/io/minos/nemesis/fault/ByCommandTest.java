@@ -66,8 +66,9 @@ final class ByCommandTest {
         assertThat(directory.resolve("n1.broken")).doesNotExist();
         assertThat(directory.resolve("n3.broken")).doesNotExist();
         assertThat(fault.effective()).isTrue();
-        assertThat(seen(fault)).containsExactly("NOTE inject n1: exit status 0", "NOTE inject n3: exit status 0",
-                "FOR node n1 answered before, and does not within 500 ms now", "FOR node n3 answered before, and does not within 500 ms now",
+        assertThat(seen(fault)).containsExactly(
+                "FOR node n1 answered before, and does not within 500 ms now", "NOTE inject n1: exit status 0",
+                "FOR node n3 answered before, and does not within 500 ms now", "NOTE inject n3: exit status 0",
                 "NOTE heal n1: exit status 0", "NOTE heal n3: exit status 0");
         assertThat(history.last(F.FAULT_INJECT).value().at("/parameters/inject").asText()).endsWith("/{node}.broken");
     }
@@ -90,19 +91,36 @@ final class ByCommandTest {
         nemesis.healAll();
 
         assertThat(fault.effective()).isFalse();
-        assertThat(seen(fault)).anyMatch(one -> one.startsWith("AGAINST node n1 kept running and answering"));
+        assertThat(seen(fault)).anyMatch(one -> one.startsWith("AGAINST node n1 did not end, stop answering or lose"));
     }
 
     @Test
     void a_node_that_ends_or_loses_its_leadership_later_has_felt_the_command() {
         ActiveFault deposed = nemesis.inject(breaking("n1", "inject", "true"));
-        ActiveFault ended = nemesis.inject(breaking("n2", "inject", "true"));
         cluster.leader = Optional.of("n3");
+        nemesis.healAll();
+        ActiveFault ended = nemesis.inject(breaking("n2", "inject", "true"));
         cluster.running.remove("n2");
         nemesis.healAll();
 
         assertThat(seen(deposed)).contains("FOR node n1 led before, and n3 does now");
         assertThat(seen(ended)).contains("FOR node n2 has ended");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_command_takes_no_evidence_from_an_overlapping_fault(boolean otherFirst) {
+        FaultSpec other = breaking("n2", "evidence", "test -e " + directory + "/n2.broken");
+        if (otherFirst) nemesis.inject(other);
+        ActiveFault idle = nemesis.inject(breaking("n1", "inject", "true"));
+        if (!otherFirst) nemesis.inject(other);
+        cluster.silent = node -> true;
+        cluster.leader = Optional.of("n3");
+        nemesis.observe();
+        nemesis.healAll();
+
+        assertThat(nemesis.faults()).filteredOn(fault -> !fault.effective()).containsExactly(idle);
+        assertThat(seen(idle)).anyMatch(one -> one.startsWith("AGAINST node n1 showed no symptom that another fault"));
     }
 
     @Test

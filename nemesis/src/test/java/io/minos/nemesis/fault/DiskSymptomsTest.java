@@ -22,6 +22,7 @@ final class DiskSymptomsTest {
     private final OperatedCluster cluster = new OperatedCluster();
     private final List<Evidence> seen = new ArrayList<>();
     private Optional<String> refusal = Optional.empty();
+    private boolean overlapped;
     private Path log;
 
     @BeforeEach
@@ -31,7 +32,7 @@ final class DiskSymptomsTest {
     }
 
     private DiskSymptoms symptoms() {
-        return new DiskSymptoms(cluster, "n1", NO_SPACE, () -> refusal);
+        return new DiskSymptoms(cluster, "n1", NO_SPACE, () -> refusal, () -> overlapped);
     }
 
     private boolean isFelt(DiskSymptoms symptoms) {
@@ -73,6 +74,19 @@ final class DiskSymptomsTest {
         DiskSymptoms symptoms = symptoms();
         refusal = Optional.of(why);
         for (int look = 1; look < times; look++) {
+            symptoms.observe(seen::add);
+        }
+
+        assertThat(isFelt(symptoms)).isEqualTo(felt);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"No space, true", "timeout, false"})
+    void beside_another_fault_only_refusals_that_name_the_disk_count(String why, boolean felt) {
+        DiskSymptoms symptoms = symptoms();
+        overlapped = true;
+        refusal = Optional.of(why);
+        for (int look = 0; look < 5; look++) {
             symptoms.observe(seen::add);
         }
 
