@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Names the cause of an anomaly that is a read of a failed write (Adya's G1a). A model never sees failed operations, so
- * by itself it can only say that nobody wrote the value. This changes the explanation and never the verdict.
+ * Names the cause of an anomaly that is a read of a failed write (Adya's G1a), or of a value that was never written.
+ * A model sees no failed operations, and only says that the read fits nowhere. This changes the explanation and never the verdict.
  */
 final class FailedWrites {
     private static final Set<String> KINDS = Set.of("nonlinearizable", "revision-order", "phantom");
@@ -49,6 +49,7 @@ final class FailedWrites {
             Recorded read = byIndex.get(index);
             if (read == null) continue;
             List<Recorded> writes = earlierWrites(read);
+            if (anomaly.operations().size() == 1 && readsUnwrittenValue(read, writes)) return garbageRead(anomaly, read);
             if (writes.stream().noneMatch(Recorded::failed)) continue;
             for (String value : Accesses.observed(read)) {
                 // A phantom is about one element of the read, which is its key.
@@ -58,6 +59,20 @@ final class FailedWrites {
             }
         }
         return anomaly;
+    }
+
+    /** Of a register that had been written before the read began, so that its initial value is no explanation. */
+    private static boolean readsUnwrittenValue(Recorded read, List<Recorded> writes) {
+        return read.f().equals("read") && read.ok() && read.answered() instanceof Datum.Scalar value
+                && writes.stream().anyMatch(write -> write.f().equals("write") && write.returned() < read.invoked()
+                        && write.ok())
+                && writes.stream().noneMatch(write -> wrote(write, value.toString()));
+    }
+
+    private static Anomaly garbageRead(Anomaly anomaly, Recorded read) {
+        String summary = "#" + read.index() + " read " + read.answered() + ", which no operation had written.";
+        return new Anomaly(anomaly.kind(), summary, anomaly.key(), anomaly.operations(), List.of())
+                .shaped(anomaly.shape()).with(new Impossible(read.index(), null, null));
     }
 
     private List<Recorded> earlierWrites(Recorded read) {

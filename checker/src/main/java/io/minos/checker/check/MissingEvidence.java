@@ -46,6 +46,9 @@ final class MissingEvidence {
             missing.add("no read succeeded, of " + reads.size() + commonestError(reads));
         }
         if (missing.isEmpty()) missing.addAll(unserved(writes, recording));
+        if (missing.isEmpty() && neverObserved(writes, operations)) {
+            missing.add("no response shows a written value, of " + writes.size() + " writes");
+        }
         if (isSet && operations.stream().allMatch(operation -> operation.f().matches("add|read"))) {
             recording.objects().forEach(object -> missing.addAll(FinalReadSelection.of(object, false).missing()));
         }
@@ -61,6 +64,15 @@ final class MissingEvidence {
                 .filter(all -> !anyTookEffect(all, recording))
                 .map(all -> "no " + all.get(0).f() + " succeeded, of " + all.size() + commonestError(all))
                 .toList();
+    }
+
+    /** A store that acknowledges writes and drops them is only found by a response that depends on them. */
+    private static boolean neverObserved(List<Recorded> writes, List<Recorded> operations) {
+        List<Recorded> acknowledged = writes.stream().filter(Recorded::ok).toList();
+        return acknowledged.size() >= UNSERVED_MIN
+                && acknowledged.stream().allMatch(write -> write.f().matches("write|put|append|enqueue|txn")
+                        && (write.answered() instanceof Datum.Scalar || write.answer().equals(write.argument())))
+                && operations.stream().allMatch(operation -> Accesses.observed(operation).isEmpty());
     }
 
     private static boolean endedInError(Recorded operation) {

@@ -104,6 +104,10 @@ class ModelSpecTest {
         "g-set; add 1 | read -> [1] | !$read; there is no final read",
         "g-set; 0: add 1 | 1: read -> [1] | 0: $read -> [1] | 1: !$read; the final read of process 1 (#6) did not succeed",
         "g-set; 0@n0: add 1 | 1@n1: add 2 | 0@n0: read -> [1 2]; there is no final read of n1",
+        "pn-counter; 0@n0: add 1 | 1@n1: ?add 2 | 2@n1: read -> 3 | 0@n0: read -> 1; the final reads disagree",
+        "g-set; 0@n0: add 1 | 1@n1: ?add 2 | 0@n0: read -> [1] | 2@n1: read -> [1 2]; the final reads disagree",
+        "total-queue; enqueue 1 | enqueue 2 | dequeue -> 1; the queue was not drained",
+        "total-queue; enqueue 1 | drain -> [1] | enqueue 2; the queue was not drained",
         "counter; add 1 | read -> 1 | add 1; there is no final read",
         "pn-counter; 0@n0: add 1 | 1@n1: read -> 1; there is no final read of n0",
         "kafka; send [[:send k 1]] -> [[:send k [0 1]]] | poll [[:poll]] -> [[:poll {k [[0 1]]}]] | send [[:send k 2]] -> [[:send k [1 2]]]; no final poll reached the end of log k",
@@ -144,6 +148,9 @@ class ModelSpecTest {
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource(delimiter = ';', value = {
         "register; write 1 | read -> [1 2 3]; malformed-response; 2",
+        "bank; transfer {from a, to b, amount 1} | read -> {}; wrong-total; 0 2",
+        "long-fork; read [[:r 1 nil]] -> [[:r 1 1]] | write [[:w 1 1]]; future-read; 0 2",
+        "total-queue; enqueue 1 | dequeue -> nil; lost; 0",
         "register; write 1 -> 2 | read -> 1; malformed-response; 0",
         "cas-register; write [a 1] | write [b 1] | read [a nil] -> [b 1]; malformed-response; 4",
         "cas-register; write 1 | cas [1 2] -> [1 3]; malformed-response; 2",
@@ -216,6 +223,33 @@ class ModelSpecTest {
         assertThat(result.reason()).contains("failed");
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = ';', value = {
+        "register; read -> nil; write N; no response shows a written value",
+        "kv; get -> nil; append N; no response shows a written value",
+        "fifo-queue; dequeue -> nil; enqueue N; no response shows a written value",
+        "multi-register; txn [[:r y nil]]; txn [[:w x N]]; no response shows a written value",
+        "list-append; txn [[:r y nil]]; txn [[:append x N]]; no response shows a written value",
+        "rw-register; txn [[:r y nil]]; txn [[:w x N]]; no response shows a written value",
+        "bank; read -> {a 99, b 1} | read -> {a 99, b 1}; transfer {from a, to b, amount N}; all reads have the same",
+    })
+    void many_writes_that_no_response_shows_are_no_evidence(String model, String reads, String write, String reason)
+            throws IOException {
+        StringBuilder operations = new StringBuilder(reads);
+        for (int value = 1; value <= 10; value++) operations.append(" | ").append(write.replace("N", "" + value));
+
+        CheckResult result = judged(model, operations.toString());
+
+        assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(result.reason()).contains(reason);
+    }
+
+    @Test
+    void a_read_of_a_value_that_was_never_written_says_so() throws IOException {
+        assertThat(judged("register", "write 1 | read -> 2").reason())
+                .isEqualTo("#2 read 2, which no operation had written.");
+    }
+
     @Test
     void a_stale_read_is_not_blamed_on_a_failed_write_of_the_same_value() throws IOException {
         assertThat(judged("register", "write 1 | !write 1 | write 2 | read -> 1").reason()).startsWith("No order");
@@ -241,6 +275,7 @@ class ModelSpecTest {
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
         "counter; add 1 | add many; line 3: many is not a whole number.",
+        "pn-counter; add 9223372036854775807 | add 1 | read -> 0; line 3: the additions exceed a 64-bit counter.",
         "register; write 1 | jump -> 2; line 3: jump is no operation of this model (register).",
         "cas-register; write [a 1] | read [a nil] -> [a 1] | cas [a 1 2 3]; line 5: a pair of a key and a value is needed: [a 1 2 3] are not 2 values.",
     })

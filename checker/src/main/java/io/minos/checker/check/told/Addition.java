@@ -12,7 +12,17 @@ import org.jspecify.annotations.Nullable;
  */
 record Addition(long operation, long invoked, long returned, long amount) {
     static List<Addition> of(Recording recording) {
-        return recording.each(Addition::of);
+        long[] magnitude = {0};
+        return recording.each(operation -> {
+            Addition addition = of(operation);
+            if (addition == null) return null;
+            // No sum of some of the additions is further from 0 than this, so none overflows.
+            magnitude[0] += Math.abs(addition.amount());
+            if (magnitude[0] < 0 || addition.amount() == Long.MIN_VALUE) {
+                throw new IllegalArgumentException("the additions exceed a 64-bit counter");
+            }
+            return addition;
+        });
     }
 
     private static @Nullable Addition of(Recorded operation) {

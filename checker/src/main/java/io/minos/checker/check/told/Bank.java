@@ -5,6 +5,7 @@ import io.minos.checker.history.Quantity;
 import io.minos.checker.interop.Recorded;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.model.named.Datum;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Money moves between accounts, and the sum stays the same: in every read, whatever moves meanwhile. */
@@ -23,8 +25,13 @@ final class Bank implements Promise {
         }
     }
 
+    /** So many transfers do not cancel out between all reads by chance. */
+    private static final int UNSEEN_MIN = 10;
+
     /** The accounts that transfers name. */
     private final Set<String> used = new HashSet<>();
+    /** The acknowledged transfers that moved money. */
+    private final List<Long> transfers = new ArrayList<>();
     private final List<Read> reads;
     private final NamedCheck.Terms terms;
 
@@ -36,6 +43,7 @@ final class Bank implements Promise {
     private @Nullable Read read(Recorded operation) {
         if (operation.f().equals("transfer")) {
             if (operation.argument() instanceof Datum.Fields transfer) used.addAll(List.of(transfer.field("from").toString(), transfer.field("to").toString()));
+            if (operation.ok() && movesMoney(operation.argument())) transfers.add(operation.index());
             return null;
         }
         Words.only(operation, "read");
@@ -48,6 +56,11 @@ final class Bank implements Promise {
         return new Read(operation.index(), balances);
     }
 
+    private static boolean movesMoney(Datum request) {
+        return request instanceof Datum.Fields transfer && !transfer.field("from").equals(transfer.field("to"))
+                && !transfer.field("amount").toString().equals("0");
+    }
+
     @Override
     public String judge(Ruling ruling) {
         if (reads.isEmpty()) ruling.doubt("no read of the accounts was answered");
@@ -58,6 +71,16 @@ final class Bank implements Promise {
     private void compare(Ruling ruling) {
         long total = terms.total() != null ? terms.total() : usual();
         ruling.fact("total", total);
+        if (terms.total() == null && total == 0 && !terms.overdrafts() && !transfers.isEmpty()) {
+            Read empty = reads.stream().filter(read -> read.total() == 0).findFirst().orElseThrow();
+            ruling.anomaly("wrong-total", "#" + empty.operation() + " read a total of 0, although #" + transfers.get(0)
+                    + " moved money and no account may be overdrawn.", null,
+                    Stream.of(empty.operation(), transfers.get(0)).sorted().toList(), List.of());
+        }
+        if (transfers.size() >= UNSEEN_MIN && reads.size() > 1
+                && reads.stream().allMatch(read -> read.balances().equals(reads.get(0).balances()))) {
+            ruling.doubt("all reads have the same balances, so none shows one of " + transfers.size() + " transfers");
+        }
         findUnknownAccounts(ruling);
         for (Read read : reads) {
             String saw = "#" + read.operation() + " read ";

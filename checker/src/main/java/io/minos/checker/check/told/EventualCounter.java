@@ -37,6 +37,9 @@ final class EventualCounter implements Promise {
         finals.missing().forEach(ruling::doubt);
         if (possible.size() > SUMS_MAX) ruling.doubt("the outcome of too many additions is unknown");
         else for (Reading read : last) judge(read, possible, ruling);
+        last.stream().filter(read -> read.value() != last.get(0).value()).findFirst().ifPresent(other -> ruling.doubt(
+                "the final reads disagree: #" + last.get(0).operation() + " saw " + last.get(0).value() + " and #"
+                + other.operation() + " saw " + other.value()));
         judgeBounds(readings.stream().filter(read -> !indices.contains(read.operation())).toList(), ruling);
         return Quantity.of(last.size(), "final read") + " of " + Quantity.of(additions.size(), "addition") + ", each the sum";
     }

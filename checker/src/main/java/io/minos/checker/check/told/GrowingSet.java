@@ -69,12 +69,24 @@ final class GrowingSet implements Promise {
         finals.missing().forEach(ruling::doubt);
         Set<Datum> lost = new HashSet<>();
         for (Recorded read : finals.reads().isEmpty() ? lastInPlaceOfFinal() : finals.reads()) findLost(read, lost, ruling);
+        findDisagreement(finals.reads(), ruling);
         long stable = elements.values().stream().filter(element -> element.lastReads > 0).count();
         ruling.fact("elements", elements.size());
         ruling.fact("lost", (long) lost.size());
         if (stable > 0 && reads.get(0).operation().returnedNanos() > 0) delays(ruling);
         if (stable == 0 && !reads.isEmpty()) ruling.doubt("no read saw what was added");
         return Quantity.of(stable, "element") + ", none lost in " + Quantity.of(finals.reads().size(), "final read") + " of " + reads.size();
+    }
+
+    /** An indeterminate addition may have landed between two final reads, or may never reach the first node. */
+    private static void findDisagreement(List<Recorded> finalReads, Ruling ruling) {
+        Map<Set<Datum>, Long> firstReads = new LinkedHashMap<>();
+        finalReads.forEach(read -> firstReads.putIfAbsent(new HashSet<>(read.answered().itemsOrNone()), read.index()));
+        List<Long> differing = List.copyOf(firstReads.values());
+        if (differing.size() > 1) {
+            ruling.doubt("the final reads disagree: #" + differing.get(0) + " and #" + differing.get(1)
+                    + " have different elements");
+        }
     }
 
     /** Jepsen's set-full holds the last read against the store even if additions go on; it then proves no more than a loss. */

@@ -7,6 +7,7 @@ import io.minos.checker.interop.Recorded;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.model.named.Datum;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,11 +24,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class LongFork implements Promise {
     /** @param seen those of {@code keys} that had been written */
-    private record Read(long operation, SortedSet<String> keys, SortedSet<String> seen, List<String> values) {}
+    private record Read(long operation, long returned, SortedSet<String> keys, SortedSet<String> seen, List<String> values) {}
 
     private final List<Read> reads;
-    /** As {@code key=value}, of the writes that did not fail. */
-    private final Set<String> values = new HashSet<>();
+    /** The first write of each {@code key=value} that did not fail. */
+    private final Map<String, Recorded> values = new HashMap<>();
     private final Set<String> written = new HashSet<>();
     private final Set<String> writtenAgain = new TreeSet<>();
 
@@ -41,7 +42,7 @@ final class LongFork implements Promise {
         if (parts.size() != 1) throw new IllegalArgumentException("a transaction writes one key, or reads several");
         String key = parts.get(0).items(3).get(1).toString();
         if (operation.failed()) return null;
-        values.addAll(Accesses.written(operation));
+        Accesses.written(operation).forEach(value -> values.putIfAbsent(value, operation));
         if (!written.add(key)) writtenAgain.add(key);
         return null;
     }
@@ -54,7 +55,7 @@ final class LongFork implements Promise {
             keys.add(key);
             if (!part.items(3).get(2).equals(Datum.NIL)) seen.add(key);
         }
-        return new Read(operation.index(), keys, seen, Accesses.observed(operation));
+        return new Read(operation.index(), operation.returned(), keys, seen, Accesses.observed(operation));
     }
 
     @Override
@@ -63,7 +64,13 @@ final class LongFork implements Promise {
         Map<String, List<Read>> groups = reads.stream().collect(Collectors.groupingBy(read -> read.keys().toString(), TreeMap::new, Collectors.toList()));
         groups.values().forEach(group -> compare(group, ruling));
         for (Read read : reads) for (String value : read.values()) {
-            if (!values.contains(value)) ruling.anomaly("phantom", "#" + read.operation() + " read " + value + ", which nobody wrote.", value, List.of(read.operation()), List.of());
+            Recorded write = values.get(value);
+            if (write == null) {
+                ruling.anomaly("phantom", "#" + read.operation() + " read " + value + ", which nobody wrote.", value, List.of(read.operation()), List.of());
+            } else if (write.invoked() > read.returned()) {
+                ruling.anomaly("future-read", "#" + read.operation() + " read " + value + " before #" + write.index()
+                        + " asked to write it.", value, List.of(read.operation(), write.index()), List.of());
+            }
         }
         if (reads.isEmpty()) ruling.doubt("no read was answered");
         return Quantity.of(reads.size(), "read") + " of " + Quantity.of(groups.size(), "group") + " of keys, each in one order";

@@ -4,6 +4,7 @@ import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.interop.Recorded;
 import io.minos.checker.interop.Recording;
+import io.minos.checker.interop.Refusals;
 import io.minos.checker.model.named.Datum;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -22,11 +23,14 @@ final class TotalQueue implements Promise {
         private int out;
         private long operation;
         private long firstInvoked = Long.MAX_VALUE;
+        private long lastAcknowledged = Long.MIN_VALUE;
     }
 
     private final Map<String, Value> values = new LinkedHashMap<>();
     private final List<Taken> taken;
     private boolean drainIsIndeterminate;
+    /** When the last drain, or the last dequeue that found nothing, began. */
+    private long lastEmptied = Long.MIN_VALUE;
 
     TotalQueue(Recording recording) {
         taken = recording.each(this::told);
@@ -37,9 +41,11 @@ final class TotalQueue implements Promise {
             case "enqueue" -> enqueued(operation);
             case "dequeue" -> {
                 if (operation.ok() && !operation.answered().equals(Datum.NIL)) return new Taken(operation.index(), operation.returned(), List.of(operation.answered()));
+                if (operation.ok() || operation.failed() && Refusals.mayBeAnswer(operation)) emptiedBy(operation);
             }
             case "drain" -> {
                 drainIsIndeterminate |= !operation.ok() && !operation.failed();
+                if (operation.ok()) emptiedBy(operation);
                 if (operation.ok()) return new Taken(operation.index(), operation.returned(), operation.answered().itemsOrNone());
             }
             default -> throw new IllegalArgumentException(operation.f() + " is no operation of this promise");
@@ -47,12 +53,19 @@ final class TotalQueue implements Promise {
         return null;
     }
 
+    private void emptiedBy(Recorded operation) {
+        lastEmptied = Math.max(lastEmptied, operation.invoked());
+    }
+
     private void enqueued(Recorded operation) {
         if (operation.failed()) return;
         Value value = values.computeIfAbsent(operation.argument().toString(), absent -> new Value());
         value.asked++;
         value.firstInvoked = Math.min(value.firstInvoked, operation.invoked());
-        if (operation.ok()) value.in++;
+        if (operation.ok()) {
+            value.in++;
+            value.lastAcknowledged = Math.max(value.lastAcknowledged, operation.returned());
+        }
         value.operation = operation.index();
     }
 
@@ -71,7 +84,7 @@ final class TotalQueue implements Promise {
             }
         }
         values.forEach((name, value) -> {
-            if (value.out >= value.in || taken.isEmpty() || drainIsIndeterminate) return;
+            if (value.out >= value.in || drainIsIndeterminate || value.lastAcknowledged > lastEmptied) return;
             String times = value.in == 1 ? "" : " " + value.in + " times, and it came out " + value.out;
             ruling.anomaly("lost", "#" + value.operation + " put in " + name + (times.isEmpty() ? ", which never came out." : times + "."), name, List.of(value.operation), List.of());
         });
@@ -80,6 +93,9 @@ final class TotalQueue implements Promise {
         ruling.fact("doubled", values.values().stream().filter(value -> value.out > value.asked).count());
         if (drainIsIndeterminate) ruling.doubt("a drain is indeterminate, so what it took is not known");
         if (taken.isEmpty()) ruling.doubt("nothing was taken out");
+        else if (values.values().stream().anyMatch(value -> value.out < value.in)) {
+            ruling.doubt("the queue was not drained after the last enqueue, so values may still be in it");
+        }
         return Quantity.of(in, "value") + " went in and came out";
     }
 }

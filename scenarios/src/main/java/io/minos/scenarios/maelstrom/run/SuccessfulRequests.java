@@ -1,5 +1,6 @@
 package io.minos.scenarios.maelstrom.run;
 
+import io.minos.checker.availability.Faults;
 import io.minos.checker.check.Check;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
@@ -23,6 +24,7 @@ import java.util.stream.Collectors;
  */
 record SuccessfulRequests(Recording recording, double required) implements Check {
     private static final int SHOWN_MAX = 3;
+    private static final long OUTAGE_NANOS_MIN = 1_000_000_000;
     private static final Set<String> COMPARE_FAILED =
             Set.of(ErrorCode.PRECONDITION_FAILED.text(), ErrorCode.KEY_DOES_NOT_EXIST.text());
 
@@ -60,7 +62,30 @@ record SuccessfulRequests(Recording recording, double required) implements Check
                 ruling.doubt("no " + operation.f() + " succeeded; the first ended with " + operation.error());
             }
         }
+        findOutageAtTheEnd(history, ruling);
         return ruling.result(figure + (required == 0 ? "" : ", and " + percent(required) + " had to"));
+    }
+
+    /** A store that stops serving for good has few requests against it, since each of them waits for its timeout. */
+    private void findOutageAtTheEnd(History history, Ruling ruling) {
+        List<Recorded> all = recording.operations();
+        long lastSuccess = all.stream().filter(SuccessfulRequests::succeeded).mapToLong(Recorded::returnedNanos).max()
+                .orElse(Long.MAX_VALUE);
+        List<Recorded> after = all.stream().filter(request -> request.returnedNanos() > lastSuccess).toList();
+        long unserved = after.stream().mapToLong(Recorded::returnedNanos).max().orElse(Long.MIN_VALUE);
+        long lastInvoked = after.stream().mapToLong(Recorded::invokedNanos).max().orElse(Long.MIN_VALUE);
+        // One request that was lost near the end is no outage. Every node must have left one unserved.
+        if (after.stream().map(Recorded::node).distinct().count() < all.stream().map(Recorded::node).distinct().count()
+                || after.size() < 2 || unserved - lastSuccess < OUTAGE_NANOS_MIN) {
+            return;
+        }
+        boolean excused = Faults.of(history).stream().anyMatch(fault -> fault.injectedNanos() <= lastSuccess
+                + OUTAGE_NANOS_MIN && (fault.healedNanos() == null || fault.healedNanos() >= lastInvoked)
+                && fault.injectedNanos() <= lastInvoked);
+        if (!excused) {
+            ruling.doubt("the store stopped serving: no request succeeded after " + lastSuccess / 1_000_000 + " ms, of "
+                    + after.size() + "; the first ended with " + after.get(0).error());
+        }
     }
 
     private static boolean succeeded(Recorded operation) {

@@ -169,6 +169,23 @@ class MaelstromJudgeTest {
                 .isEqualTo("availability: no assign succeeded; the first ended with not-supported");
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, VALID", "20, UNKNOWN"})
+    void a_store_that_stops_serving_for_good_is_unknown(int unservedRequests, Verdict verdict) {
+        List<Event> events = history("unique-ids", false);
+        List<Event> responses = events.stream().filter(event -> event.type() == Event.Type.OK).toList();
+        long first = responses.get(responses.size() - unservedRequests).index();
+        List<Event> late = failing(events, ErrorCode.TEMPORARILY_UNAVAILABLE, event -> event.index() >= first).stream()
+                .map(event -> new Event(event.index(), event.timeNanos() + (event.index() < first ? 0 : 5_000_000_000L),
+                        event.process(), event.node(), event.type(), event.f(), event.value(), null, null))
+                .toList();
+
+        Judgement judgement = MaelstromJudge.judge(late, JUDGE);
+
+        assertThat(judgement.verdict()).as(judgement.reason()).isEqualTo(verdict);
+        assertThat(judgement.reason().contains("the store stopped serving")).isEqualTo(verdict == Verdict.UNKNOWN);
+    }
+
     @Test
     void partitions_of_nodes_that_never_talk_are_skipped_and_not_counted_as_faults() {
         ObjectNode facts = JsonNodeFactory.instance.objectNode().put(MaelstromJudge.PARTITIONS, 1000);
