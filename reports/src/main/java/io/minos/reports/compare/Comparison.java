@@ -104,8 +104,15 @@ public record Comparison(Side a, Side b, List<Pair> pairs, List<Finding> finding
     /** The differences in one sentence. */
     public String speed() {
         List<String> real = differences.stream().filter(Difference::isReal).map(difference -> difference.quantity().words().toLowerCase(Locale.ROOT)).toList();
+        List<Difference> open = differences.stream().filter(difference -> difference.morePairsNeeded() > 0).toList();
+        String undecided = open.stream().max(Comparator.comparingInt(Difference::morePairsNeeded))
+                .map(most -> "Not enough runs to tell for " + open.stream().map(each -> each.quantity().words()
+                        .toLowerCase(Locale.ROOT)).collect(Collectors.joining(", ")) + ": " + most.morePairs() + ".")
+                .orElse("");
         if (!real.isEmpty()) {
-            return "More than noise differs: " + String.join(", ", real) + ".";
+            return ("More than noise differs: " + String.join(", ", real) + ". " + undecided).strip();
+        } else if (!undecided.isEmpty()) {
+            return undecided;
         }
         return differences.stream().anyMatch(difference -> difference.interval().isPresent()) ? "Speed and outages differ by no more than noise."
                 : "Too few runs are alike to compare speed and outages.";

@@ -58,7 +58,8 @@ public final class ComparisonFile {
 
     private static Map<String, Object> difference(Difference difference) {
         Map<String, Object> written = object("quantity", difference.quantity().text(), "unit", difference.quantity().isRatio() ? "ratio" : "millis",
-                "each", difference.each().stream().map(value -> figure(difference, value)).toList(), "real", difference.isReal(), "sentence", difference.sentence());
+                "each", difference.each().stream().map(value -> figure(difference, value)).toList(), "real", difference.isReal(),
+                "morePairsNeeded", difference.morePairsNeeded(), "sentence", difference.sentence());
         difference.interval().ifPresent(known -> written.put("interval",
                 object("low", figure(difference, known.low()), "middle", figure(difference, known.middle()), "high", figure(difference, known.high()))));
         return written;

@@ -39,10 +39,14 @@ public final class ComparisonText {
             rows(news == News.NEW ? "NEW" : news.text(), comparison.findings(news).stream().map(this::seen).toList());
         }
         for (Difference difference : comparison.differences()) {
-            rows.add(new Row(difference.isReal() ? "DIFFERS" : difference.interval().isPresent() ? "noise" : "unknown", difference.sentence()));
+            rows.add(new Row(difference.isReal() ? "DIFFERS" : isNoise(difference) ? "noise" : "unknown", difference.sentence()));
         }
         rows("note", comparison.remarks());
         return rows;
+    }
+
+    private static boolean isNoise(Difference difference) {
+        return difference.interval().isPresent() && difference.morePairsNeeded() == 0;
     }
 
     private static String verdicts(Pair pair) {

@@ -18,6 +18,10 @@ public record Difference(Quantity quantity, List<Double> each, Optional<Interval
      */
     static final double RISK = 0.01;
 
+    /** An interval that reaches further from its mean can hide a difference that matters: a fifth, or a second. */
+    private static final double RATIO_HALF_WIDTH_MAX = Math.log(1.2);
+    private static final double MILLIS_HALF_WIDTH_MAX = 1_000;
+    private static final int MORE_PAIRS_MAX = 10_000;
     private static final double TEN_TIMES = Math.log(10);
     private static final double PERCENT = 100;
 
@@ -27,7 +31,34 @@ public record Difference(Quantity quantity, List<Double> each, Optional<Interval
 
     static Difference of(Quantity quantity, List<Pair> pairs) {
         List<Double> each = pairs.stream().map(quantity::change).filter(change -> change.isPresent()).map(change -> change.getAsDouble()).toList();
-        return new Difference(quantity, each, Interval.of(each, RISK / Quantity.values().length));
+        return new Difference(quantity, each, Interval.of(each, riskPerQuantity()));
+    }
+
+    private static double riskPerQuantity() {
+        return RISK / Quantity.values().length;
+    }
+
+    /**
+     * Returns about how many more pairs of runs it takes to tell a difference that matters from noise. It is 0 if those
+     * so far do, or if the quantity was not measured at all.
+     */
+    public int morePairsNeeded() {
+        if (interval.isEmpty()) {
+            return each.isEmpty() ? 0 : Interval.LEAST - each.size();
+        }
+        double halfWidthMax = quantity.isRatio() ? RATIO_HALF_WIDTH_MAX : MILLIS_HALF_WIDTH_MAX;
+        if (isReal() || interval.get().halfWidth() <= halfWidthMax) {
+            return 0;
+        }
+        int count = Math.max(each.size(), Interval.LEAST);
+        return interval.get().countFor(halfWidthMax, riskPerQuantity(), count, count + MORE_PAIRS_MAX) - count;
+    }
+
+    /** Returns {@code about 12 more pairs of runs are needed}. */
+    String morePairs() {
+        int more = morePairsNeeded();
+        return (interval.isEmpty() || more == MORE_PAIRS_MAX ? "at least " : "about ") + Units.count(more)
+                + (more == 1 ? " more pair of runs is needed" : " more pairs of runs are needed");
     }
 
     /** It is more than noise. */
@@ -39,9 +70,13 @@ public record Difference(Quantity quantity, List<Double> each, Optional<Interval
     public String sentence() {
         if (interval.isEmpty()) {
             return each.isEmpty() ? quantity.words() + " was not measured on both sides."
-                    : quantity.words() + " cannot be told from noise: it was measured in " + Units.count(each.size(), "pair") + ", and " + Interval.LEAST + " are the least.";
+                    : quantity.words() + ": not enough runs to tell (" + Units.count(each.size(), "pair") + "); " + morePairs() + ".";
         }
         Interval known = interval.get();
+        if (morePairsNeeded() > 0) {
+            return quantity.words() + ": not enough runs to tell (" + signed(known.low()) + " to " + signed(known.high())
+                    + " in B); " + morePairs() + ".";
+        }
         if (known.low() == known.high()) { // no noise at all
             return quantity.words() + " " + change(known.middle()) + ".";
         }

@@ -24,8 +24,37 @@ public record Interval(double low, double middle, double high) {
         }
         double mean = measured.stream().mapToDouble(Double::doubleValue).sum() / count;
         double squares = measured.stream().mapToDouble(each -> (each - mean) * (each - mean)).sum();
-        double reach = StudentT.bound(risk, count - 1) * Math.sqrt(squares / (count - 1) / count);
+        double reach = reachPerDeviation(risk, count) * Math.sqrt(squares / (count - 1));
         return Optional.of(new Interval(mean - reach, mean, mean + reach));
+    }
+
+    private static double reachPerDeviation(double risk, int count) {
+        return StudentT.bound(risk, count - 1) / Math.sqrt(count);
+    }
+
+    double halfWidth() {
+        return (high - low) / 2;
+    }
+
+    /**
+     * Returns how many measurements in all narrow this interval to a half-width, if they scatter like those so far.
+     *
+     * @param count how many this interval was made from
+     * @return at most {@code countMax}
+     */
+    int countFor(double halfWidth, double risk, int count, int countMax) {
+        double deviation = halfWidth() / reachPerDeviation(risk, count);
+        int tooFew = count;
+        int enough = countMax;
+        while (enough - tooFew > 1) {
+            int middle = (tooFew + enough) >>> 1;
+            if (reachPerDeviation(risk, middle) * deviation <= halfWidth) {
+                enough = middle;
+            } else {
+                tooFew = middle;
+            }
+        }
+        return enough;
     }
 
     /** Noise alone would hardly do this. */

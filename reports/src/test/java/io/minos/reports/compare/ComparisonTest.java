@@ -11,10 +11,13 @@ import io.minos.reports.compare.Finding.News;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.RecordedRuns;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -125,13 +128,46 @@ class ComparisonTest {
         assertThat(comparison.differences().get(2).sentence()).matches("Throughput is 3\\d % lower in B: more than noise \\(−3\\d % to −3\\d %\\)\\.");
         assertThat(comparison.differences().get(4).sentence()).matches("Outage after a fault is \\d+ ms (longer|shorter) in B: no more than noise \\(−\\d+ ms to \\+\\d+ ms\\)\\.");
         assertThat(Comparison.of(runs(run("old", 1)), runs(run("new", 1))).differences().get(0).sentence())
-                .isEqualTo("Median latency cannot be told from noise: it was measured in 1 pair, and 3 are the least.");
+                .isEqualTo("Median latency: not enough runs to tell (1 pair); at least 2 more pairs of runs are needed.");
+    }
+
+    @Test
+    void a_wide_interval_is_not_called_noise_and_the_pairs_that_it_asks_for_narrow_it() {
+        List<Double> few = List.of(0.3, -0.3, 0.3, -0.3);
+        Difference wide = latency(few);
+        int all = few.size() + wide.morePairsNeeded();
+        // The same standard deviation as so far, whatever the count.
+        IntFunction<Difference> from = count -> {
+            List<Double> each = new ArrayList<>(Collections.nCopies(count - 2, 0.0));
+            double outlier = Math.sqrt(0.12 * (count - 1) / 2);
+            Collections.addAll(each, outlier, -outlier);
+            return latency(each);
+        };
+
+        assertThat(wide.sentence()).isEqualTo(
+                "Median latency: not enough runs to tell (−83 % to +487 % in B); about 36 more pairs of runs are needed.");
+        assertThat(from.apply(all - 1).morePairsNeeded()).isOne();
+        assertThat(from.apply(all).sentence()).contains("no more than noise (−17 % to +20 %)");
+    }
+
+    private static Difference latency(List<Double> each) {
+        return new Difference(Quantity.LATENCY, each, Interval.of(each, Difference.RISK / Quantity.values().length));
+    }
+
+    @Test
+    void the_conclusion_does_not_call_wide_intervals_noise() {
+        var random = new SplittableRandom(4);
+        Comparison comparison = Comparison.of(MadeUp.noisy("old", 4, 1, 0.3, random), MadeUp.noisy("new", 4, 1, 0.3, random));
+
+        assertThat(ComparisonText.conclusion(comparison)).contains("Not enough runs to tell for median latency", "more pairs of runs are needed")
+                .doesNotContain("noise");
+        assertThat(ComparisonText.rows(comparison)).extracting(ComparisonText.Row::mark).contains("unknown");
     }
 
     @Test
     void wide_intervals_and_no_noise_at_all_are_sentences_too() {
         assertThat(new Difference(Quantity.LATENCY, List.of(), Optional.of(new Interval(-9, 3, 20))).sentence())
-                .isEqualTo("Median latency is more than 900 % higher in B: no more than noise (−100 % to >+900 %).");
+                .startsWith("Median latency: not enough runs to tell (−100 % to >+900 % in B); about ");
         assertThat(new Difference(Quantity.WITHOUT_SUCCESS, List.of(), Optional.of(new Interval(0, 0, 0))).sentence()).isEqualTo("Time without success is the same in B.");
     }
 
