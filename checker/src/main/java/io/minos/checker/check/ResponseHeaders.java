@@ -1,5 +1,6 @@
 package io.minos.checker.check;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
@@ -99,6 +100,10 @@ final class ResponseHeaders {
         for (Header header : headers) {
             if (!header.mayBeRelayed()) nodes.put(header.facts().memberId(), header.operation().node());
         }
+        // With fewer clients than nodes, a leader's id may show in relayed headers alone.
+        unknownMembers |= history.notes(F.LEADER).stream().map(Event::value).filter(Objects::nonNull)
+                .anyMatch(leader -> !nodes.containsValue(leader.path("node").asText()));
+        for (JsonNode node : history.run().path("nodes")) unknownMembers |= !nodes.containsValue(node.asText());
         Map<String, List<Header>> byNode = new TreeMap<>();
         for (Header header : headers) {
             String node = header.operation().node();

@@ -3,6 +3,8 @@ package io.minos.checker.check;
 import static io.minos.checker.check.ChecksTest.expect;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
@@ -94,6 +96,25 @@ class ResponseFieldsTest {
         List<Event> events = Notation.events(line).stream().map(event -> event.facts() == null ? event : new Event(event.index(), event.timeNanos(),
                 event.process(), event.node(), event.type(), event.f(), event.said(), null,
                 new Event.Facts(2, event.f().equals(F.WRITE) ? 5 : 4, event.node()))).toList();
+
+        assertThat(new Responses().check(History.of(events), Budget.unlimited()).verdict()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(delimiter = ';', textBlock = """
+            VALID;   simulated | leader n4 1 | 0 grant 7 2 | 0 w x 1 @2 | 0 alive 7 2
+            INVALID; simulated | leader n1 1 | 0 grant 7 2 | 0 w x 1 @2 | 0 alive 7 2
+            """)
+    void a_keep_alive_may_have_the_header_of_a_leader_without_clients(Verdict expected, String line) {
+        List<Event> events = Notation.events(line).stream().map(event -> {
+            if (event.f().equals(F.RUN)) {
+                ObjectNode run = JsonNodeFactory.instance.objectNode().put("target", "simulator").put("concurrency", 1);
+                return new Event(event.index(), 0, event.process(), null, event.type(), event.f(), run, null, null);
+            }
+            String member = event.f().contains("alive") ? "4" : "1";
+            return event.type() != Event.Type.OK ? event : new Event(event.index(), event.timeNanos(), event.process(),
+                    event.node(), event.type(), event.f(), event.said(), null, new Event.Facts(2, 1, member));
+        }).toList();
 
         assertThat(new Responses().check(History.of(events), Budget.unlimited()).verdict()).isEqualTo(expected);
     }

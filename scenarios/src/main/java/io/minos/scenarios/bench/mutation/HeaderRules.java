@@ -26,12 +26,14 @@ final class HeaderRules {
 
     HeaderRules(History history, KnownWrites writes) {
         this.writes = writes;
-        unknownMembers = history.operations(Action.Administration.MemberAdd.class).stream().anyMatch(Operation::indefinite);
         for (Operation operation : history.operations()) {
             if (operation.ok() && operation.revision() > 0 && !(operation.action() instanceof LeaseAction.KeepAlive)) {
                 byNode.computeIfAbsent(String.valueOf(operation.node()), absent -> new ArrayList<>()).add(operation);
             }
         }
+        unknownMembers = history.operations(Action.Administration.MemberAdd.class).stream().anyMatch(Operation::indefinite)
+                || history.notes(F.LEADER).stream()
+                        .anyMatch(note -> !byNode.containsKey(Objects.requireNonNull(note.value()).path("node").asText()));
         for (Event note : history.notes(F.NODE_STATE)) {
             restarts.computeIfAbsent(Objects.requireNonNull(note.value()).path("node").asText(), absent -> new TreeSet<>()).add(note.index());
         }
