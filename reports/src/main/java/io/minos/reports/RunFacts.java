@@ -1,5 +1,7 @@
 package io.minos.reports;
 
+import static java.util.Map.entry;
+
 import io.minos.checker.check.EnoughEvidence;
 import io.minos.checker.check.RevisionMonotonic;
 import io.minos.checker.history.HistoryReader;
@@ -30,8 +32,14 @@ public record RunFacts(Map<String, Object> run, String directory) {
     private static final String SCENARIO = "scenario";
 
     /** Where the name by itself would be taken for something else. */
-    private static final Map<String, String> LABELS = Map.of("durationMillis", "Load", "version", "Minos", "target", "Store", "targetVersion", "Store's version",
-            "targetSha256", "SHA-256 of its program", "rate", "Rate wanted, per second", "rateReached", "Rate reached, per second", "concurrency", "Clients", "driver", "Driver's JVM");
+    private static final Map<String, String> LABELS = Map.ofEntries(entry("durationMillis", "Load"),
+            entry("version", "Minos"), entry("target", "Store"), entry("targetVersion", "Store's version"),
+            entry("targetSha256", "SHA-256 of its program"), entry("targetFiles", "Files of its program"),
+            entry("finalTarget", "Store at the end"), entry("finalTargetVersion", "Version at the end"),
+            entry("finalTargetSha256", "SHA-256 of the program at the end"),
+            entry("scenarioSha256", "SHA-256 of the scenario"), entry("rate", "Rate wanted, per second"),
+            entry("rateReached", "Rate reached, per second"), entry("concurrency", "Clients"),
+            entry("driver", "Driver's JVM"));
     /** Numbers that are names. */
     private static final Set<String> TEXTS = Set.of("seed");
 

@@ -2,6 +2,7 @@ package io.minos.reports.runs;
 
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.judge.JudgementFile;
+import io.minos.checker.verdict.Verdict;
 import io.minos.reports.FileProblem;
 import io.minos.reports.Reports;
 import io.minos.reports.RunFacts;
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,17 +21,36 @@ import java.util.stream.Stream;
  *
  * @param unusable runs that have no judgement that can be read: none is left out without a word
  * @param copies how many were there already
+ * @param copied those of them that lie in another directory than the run that counts
  */
-public record RecordedRuns(List<RecordedRun> runs, List<Unusable> unusable, int copies) {
+public record RecordedRuns(List<RecordedRun> runs, List<Unusable> unusable, int copies, List<RecordedRun> copied) {
     /** How far below the given directory a run may lie. */
     private static final int DEPTH_MAX = 8;
+    /** Copies differ if one was judged again. The graver judgement counts, so that no copy hides a violation. */
+    private static final Comparator<RecordedRun> GRAVITY =
+            Comparator.<RecordedRun, Verdict>comparing(run -> run.judgement().verdict())
+                    .thenComparing(run -> Violation.of(run.judgement()).size());
+    /** The directory of a run with the nodes' logs and data. */
+    private static final String NODES = "nodes";
 
-    /** @param why a sentence */
-    public record Unusable(Path directory, String why) {}
+    /**
+     * @param why a sentence
+     * @param isRun false for a given directory that holds no run at all
+     */
+    public record Unusable(Path directory, String why, boolean isRun) {
+        public Unusable(Path directory, String why) {
+            this(directory, why, true);
+        }
+    }
 
     public RecordedRuns {
         runs = List.copyOf(runs);
         unusable = List.copyOf(unusable);
+        copied = List.copyOf(copied);
+    }
+
+    public RecordedRuns(List<RecordedRun> runs, List<Unusable> unusable, int copies) {
+        this(runs, unusable, copies, List.of());
     }
 
     /**
@@ -38,7 +59,7 @@ public record RecordedRuns(List<RecordedRun> runs, List<Unusable> unusable, int 
      */
     public static RecordedRuns in(List<Path> directories) {
         RecordedRuns found = asFound(directories);
-        found.unusable().stream().filter(each -> isNone(each.directory())).findFirst().ifPresent(none -> {
+        found.unusable().stream().filter(each -> !each.isRun()).findFirst().ifPresent(none -> {
             throw new HarnessFailure(none.why());
         });
         return found;
@@ -48,12 +69,13 @@ public record RecordedRuns(List<RecordedRun> runs, List<Unusable> unusable, int 
     public static RecordedRuns asFound(List<Path> directories) {
         Map<String, RecordedRun> runs = new LinkedHashMap<>();
         List<Unusable> unusable = new ArrayList<>();
+        List<RecordedRun> copied = new ArrayList<>();
         int copies = 0;
         for (Path directory : directories) {
             List<Path> found = new ArrayList<>();
             find(directory, DEPTH_MAX, found);
             if (found.isEmpty()) {
-                unusable.add(new Unusable(directory, "There is no run in " + directory + ": a run's directory holds " + Reports.HISTORY + " or " + Reports.RESULT + "."));
+                unusable.add(new Unusable(directory, "There is no run in " + directory + ": a run's directory holds " + Reports.HISTORY + " or " + Reports.RESULT + ".", false));
             }
             for (Path run : found) {
                 if (!Files.exists(run.resolve(Reports.RESULT))) {
@@ -62,31 +84,45 @@ public record RecordedRuns(List<RecordedRun> runs, List<Unusable> unusable, int 
                 }
                 try {
                     RecordedRun read = new RecordedRun(run, JudgementFile.read(run.resolve(Reports.RESULT)));
-                    copies += runs.putIfAbsent(read.identity(), read) == null ? 0 : 1;
+                    RecordedRun first = runs.putIfAbsent(read.identity(), read);
+                    if (first != null) {
+                        copies++;
+                        boolean graver = GRAVITY.compare(read, first) > 0;
+                        runs.put(read.identity(), graver ? read : first);
+                        if (!absolute(run).equals(absolute(first.directory()))) {
+                            copied.add(graver ? first : read);
+                        }
+                    }
                 } catch (HarnessFailure unreadable) {
                     unusable.add(new Unusable(run, String.valueOf(unreadable.getMessage())));
                 }
             }
         }
-        return new RecordedRuns(List.copyOf(runs.values()), unusable, copies);
+        return new RecordedRuns(List.copyOf(runs.values()), unusable, copies, copied);
+    }
+
+    private static Path absolute(Path path) {
+        return path.toAbsolutePath().normalize();
     }
 
     private static boolean isNone(Path directory) {
         return !Files.exists(directory.resolve(Reports.RESULT)) && !Files.exists(directory.resolve(Reports.HISTORY));
     }
 
-    /** What lies within a run belongs to it. */
+    /** Looks within runs too: after {@code run --out runs}, every later run lies in the directory of the first. */
     private static void find(Path directory, int depth, List<Path> found) {
-        if (!isNone(directory)) {
+        boolean isRun = !isNone(directory);
+        if (isRun) {
             found.add(directory);
-            return;
         }
         if (depth == 0) {
             return;
         }
         try (Stream<Path> entries = Files.list(directory)) {
             for (Path below : entries.filter(Files::isDirectory).sorted().toList()) {
-                find(below, depth - 1, found);
+                if (!isRun || !below.endsWith(NODES)) {
+                    find(below, depth - 1, found);
+                }
             }
         } catch (IOException e) {
             throw new HarnessFailure(FileProblem.in(e).orElseGet(() -> directory + " cannot be read: " + e.getMessage()), e);

@@ -30,6 +30,7 @@ import io.minos.nemesis.fault.ClusterControl;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.nemesis.fault.Nemesis;
 import io.minos.nemesis.network.HostNetwork;
+import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.process.Pause;
@@ -46,6 +47,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +89,8 @@ public final class AttachedCluster implements SystemUnderTest, ClusterControl {
     private @Nullable Login login;
     private final Map<Long, String> nodeOfMember = new LinkedHashMap<>();
     private final Map<String, EtcdClient> asked = new LinkedHashMap<>();
-    private final String version;
+    /** The members' versions, each once, in the order of the nodes. */
+    private final List<String> versions;
     private Optional<HostNetwork> network = Optional.empty();
     private final String prefix;
     private final Namespace namespace;
@@ -116,7 +119,7 @@ public final class AttachedCluster implements SystemUnderTest, ClusterControl {
             if (!access.user().isEmpty()) {
                 login = new Login(access.user(), access.password(), nodes().stream().map(node -> client(node, LOGIN_TIMEOUT)).toList(), token::set);
             }
-            this.version = meet();
+            this.versions = meet();
             Optional<Hosts> hosts = attached.scenario().cluster().hosts();
             if (hosts.isPresent()) {
                 network = Optional.of(MemberHosts.network(hosts.get(), peerUrls(), attached.scenario().faultKinds(), Long.toHexString(lease >>> LEASE_BITS)));
@@ -131,10 +134,10 @@ public final class AttachedCluster implements SystemUnderTest, ClusterControl {
         return new EtcdClient(http, endpoints.url(node).toString(), timeout);
     }
 
-    /** Returns their version. */
-    private String meet() throws IOException {
+    /** Returns their versions. */
+    private List<String> meet() throws IOException {
         long cluster = 0;
-        String found = "";
+        List<String> found = new ArrayList<>();
         for (String node : nodes()) {
             Outcome<StatusResponse> answer = client(node, TIMEOUT).status();
             if (answer.problem().isPresent()) {
@@ -149,9 +152,9 @@ public final class AttachedCluster implements SystemUnderTest, ClusterControl {
                 throw new IOException(named(node) + " is a member of another cluster than " + named("n1"));
             }
             cluster = status.getHeader().getClusterId();
-            found = found.isEmpty() ? status.getVersion() : found;
+            found.add(status.getVersion());
         }
-        return found;
+        return found.stream().distinct().toList();
     }
 
     /** By node, in their order. A member that is not among them would be on no side of a partition. */
@@ -205,7 +208,10 @@ public final class AttachedCluster implements SystemUnderTest, ClusterControl {
     public Map<String, String> facts() {
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put("target", "etcd");
-        facts.put("targetVersion", version);
+        facts.put("targetVersion", versions.get(0));
+        if (versions.size() > 1) {
+            facts.put(Provenance.MIXED_VERSIONS, "true");
+        }
         facts.put("attached", endpoints.toString());
         network.ifPresent(hosts -> facts.put("network", hosts.describe()));
         facts.put("keysUnder", prefix);

@@ -20,8 +20,10 @@ import java.time.Duration;
  * One scenario with one seed, against a cluster that runs already.
  *
  * @param again the command line that does it again
+ * @param written the scenario as its file has it
  */
-record AttachedRun(Attached attached, long seed, String again, Access access, boolean failFast) implements RunSeries.Part {
+record AttachedRun(Attached attached, long seed, String again, Access access, boolean failFast, Scenario written)
+        implements RunSeries.Part {
     private Scenario scenario() {
         return attached.scenario();
     }
@@ -39,7 +41,8 @@ record AttachedRun(Attached attached, long seed, String again, Access access, bo
 
     @Override
     public Judgement perform(Path directory, PrintWriter terminal) {
-        var options = new Options(scenario(), seed, again, directory, false, failFast, RunCommand.TIME_PER_CHECK);
+        var options = new Options(scenario(), seed, again, directory, false, failFast, RunCommand.TIME_PER_CHECK,
+                written);
         return ToldRun.perform(options, "etcd", leftOut(attached), terminal, told -> perform(told, terminal));
     }
 

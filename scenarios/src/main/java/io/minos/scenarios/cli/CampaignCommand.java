@@ -1,6 +1,7 @@
 package io.minos.scenarios.cli;
 
 import io.minos.checker.verdict.Judgement;
+import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.YamlText;
 import io.minos.scenarios.suite.CampaignDirectory;
@@ -58,7 +59,8 @@ final class CampaignCommand extends Subcommand {
     private RunSeries.Part planned(SuiteRun run) {
         String again = new RunLine("run", run.source()).with("--target", run.target()).with("--classpath", classpath.isEmpty() ? null : classpath)
                 .with("--time-limit", YamlText.duration(run.scenario().duration())).with("--rate", YamlText.number(run.scenario().rate())).with("--seed", run.seed()).toString();
-        return new PlannedRun(run.scenario(), run.seed(), again, RunCommand.program(run.target()), Optional.empty(), false, false);
+        return new PlannedRun(run.scenario(), run.seed(), again, RunCommand.program(run.target()), Optional.empty(), false, false,
+                Catalogue.find(run.source()));
     }
 
     /**

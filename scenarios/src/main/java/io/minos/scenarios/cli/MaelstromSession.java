@@ -12,6 +12,7 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.reports.Reports;
 import io.minos.reports.RunFacts;
 import io.minos.scenarios.cluster.Launcher;
+import io.minos.scenarios.cluster.Sha256;
 import io.minos.scenarios.cluster.Version;
 import io.minos.scenarios.maelstrom.Message;
 import io.minos.scenarios.maelstrom.run.MaelstromHistory;
@@ -25,6 +26,7 @@ import io.minos.scenarios.maelstrom.workload.WorkloadOptions;
 import io.minos.scenarios.maelstrom.workload.Workloads;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.Spelling;
+import io.minos.scenarios.store.Executables;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -128,6 +130,7 @@ record MaelstromSession(String name, Workload workload, String program, Plan pla
     private ObjectNode facts(String command) {
         ObjectNode facts = JsonNodeFactory.instance.objectNode().put("seed", plan.seed()).put("scenario", name)
                 .put("command", command).put("target", program);
+        Sha256.facts(Executables.filesOf(plan.command(), Path.of("").toAbsolutePath())).forEach(facts::put);
         plan.names().forEach(facts.putArray("nodes")::add);
         facts.put("version", Version.MINOS).put("started", Instant.now().toString()).put("rate", plan.rate())
                 .put("concurrency", plan.concurrency()).put("durationMillis", plan.load().toMillis())

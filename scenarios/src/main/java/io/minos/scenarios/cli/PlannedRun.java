@@ -28,9 +28,10 @@ import java.util.SplittableRandom;
  * @param again the command line that does it again
  * @param toxiproxy an API to use in place of the built-in one
  * @param keep the nodes' data, even when the verdict is VALID
+ * @param written the scenario as its file has it
  */
-record PlannedRun(Scenario scenario, long seed, String again, StoreProgram program, Optional<URI> toxiproxy, boolean keep, boolean failFast)
-        implements RunSeries.Part {
+record PlannedRun(Scenario scenario, long seed, String again, StoreProgram program, Optional<URI> toxiproxy,
+        boolean keep, boolean failFast, Scenario written) implements RunSeries.Part {
     PlannedRun {
         scenario = program.tellsLeader() ? scenario : scenario.withoutLeader();
         Fitted.to(RealRun.possible(scenario), program::answers); // complains before anything starts
@@ -58,7 +59,7 @@ record PlannedRun(Scenario scenario, long seed, String again, StoreProgram progr
     public Judgement perform(Path directory, PrintWriter terminal) {
         List<String> leftOut = Fitted.to(scenario, program::answers).leftOut();
         String sentence = leftOut.isEmpty() ? "" : "left out, since " + program.name() + " does not answer what they ask: " + String.join(", ", leftOut);
-        var options = new Options(scenario, seed, again, directory, keep, failFast, RunCommand.TIME_PER_CHECK);
+        var options = new Options(scenario, seed, again, directory, keep, failFast, RunCommand.TIME_PER_CHECK, written);
         return ToldRun.perform(options, program.name(), sentence, terminal, told -> {
             try (var interruption = new Interruption(terminal, () -> "the nodes are stopped, and what was recorded is in " + directory)) {
                 return perform(told, terminal);

@@ -180,16 +180,17 @@ final class RunCommand extends Subcommand {
 
     /** By its seed. */
     private LongFunction<RunSeries.Part> run(String name, Scenario chosen) {
+        Scenario written = Catalogue.find(name);
         Optional<Attached> attached = Attached.of(chosen);
         if (attached.isEmpty()) {
             StoreProgram program = program(chosen.cluster().target());
-            return used -> new PlannedRun(chosen, used, again(name, used), program, Optional.ofNullable(toxiproxy), keep, failFast);
+            return used -> new PlannedRun(chosen, used, again(name, used), program, Optional.ofNullable(toxiproxy), keep, failFast, written);
         }
         if (toxiproxy != null || keep || nodes != null || !upgrades.isEmpty()) {
             throw new ScenarioException("--toxiproxy, --keep, --nodes and --upgrade-to are for nodes that Minos starts, and those of " + chosen.name() + " run already");
         }
         Access access = attach.access(System.getenv());
-        return used -> new AttachedRun(attached.get(), used, again(name, used), access, failFast);
+        return used -> new AttachedRun(attached.get(), used, again(name, used), access, failFast, written);
     }
 
     /** @throws ScenarioException it is not here, or has not the bug that is planted */

@@ -67,7 +67,8 @@ record RunsInTurn(List<String> targets, List<String> scenarios, SeedRange seeds,
         String target = targets.get(side);
         Scenario scenario = Catalogue.find(name, new Overrides(Optional.of(target), Optional.empty(), Optional.ofNullable(timeLimit).map(Overrides::duration), Optional.empty(), Optional.empty()));
         String again = new RunLine("run", name).with("--target", target).with("--time-limit", timeLimit).with("--seed", seed).toString();
-        PlannedRun run = new PlannedRun(scenario, seed, again, RunCommand.program(target), Optional.empty(), false, false);
+        PlannedRun run = new PlannedRun(scenario, seed, again, RunCommand.program(target), Optional.empty(), false, false,
+                Catalogue.find(name));
         return new Part(SIDES.get(side) + "/" + run.name(), run);
     }
 }

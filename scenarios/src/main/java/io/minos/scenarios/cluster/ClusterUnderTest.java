@@ -182,7 +182,7 @@ public final class ClusterUnderTest implements SystemUnderTest, ClusterControl {
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put("target", plan.program().name());
         facts.put("targetVersion", plan.program().version());
-        plan.program().file().flatMap(Sha256::of).ifPresent(digest -> facts.put("targetSha256", digest));
+        facts.putAll(Sha256.facts(plan.program().files()));
         if (plan.program().hasSparseRevisions()) {
             facts.put(RevisionMonotonic.SPARSE, "true");
         }

@@ -1,27 +1,66 @@
 package io.minos.scenarios.cluster;
 
+import io.minos.reports.runs.Provenance;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
-/** Says which of all builds of a program a run has judged. */
-final class Sha256 {
+/** Identifies a build of a program, or a scenario, by its content. All digests are in hex. */
+public final class Sha256 {
     private Sha256() {}
 
-    /** In hex, as {@code sha256sum} writes it; empty: the file cannot be read, which only a program that runs all the same knows how. */
-    static Optional<String> of(Path file) {
-        try (InputStream in = Files.newInputStream(file); DigestInputStream digest = new DigestInputStream(in, MessageDigest.getInstance("SHA-256"))) {
+    /** Returns what {@code sha256sum} prints; empty if the file cannot be read. */
+    public static Optional<String> of(Path file) {
+        try (InputStream in = Files.newInputStream(file); var digest = new DigestInputStream(in, algorithm())) {
             digest.transferTo(OutputStream.nullOutputStream());
             return Optional.of(HexFormat.of().formatHex(digest.getMessageDigest().digest()));
         } catch (IOException unreadable) {
             return Optional.empty();
+        }
+    }
+
+    /**
+     * Returns the digest of a single file, and for several the digest of their digests, a line each; empty if there
+     * is no file, or one cannot be read.
+     */
+    public static Optional<String> ofFiles(List<Path> files) {
+        List<String> digests = files.stream().flatMap(file -> of(file).stream()).toList();
+        if (files.isEmpty() || digests.size() < files.size()) {
+            return Optional.empty();
+        }
+        return Optional.of(digests.size() == 1 ? digests.get(0) : ofText(String.join("\n", digests) + "\n"));
+    }
+
+    /** Returns the facts by which a run names the build that consists of these files; none if it has no digest. */
+    public static Map<String, String> facts(List<Path> files) {
+        Map<String, String> facts = new LinkedHashMap<>();
+        ofFiles(files).ifPresent(digest -> {
+            facts.put(Provenance.SHA256, digest);
+            facts.put(Provenance.FILES,
+                    files.stream().map(file -> file.getFileName().toString()).collect(Collectors.joining(", ")));
+        });
+        return facts;
+    }
+
+    public static String ofText(String text) {
+        return HexFormat.of().formatHex(algorithm().digest(text.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private static MessageDigest algorithm() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException impossible) {
             throw new IllegalStateException(impossible); // every Java has it
         }

@@ -13,5 +13,13 @@ import java.time.Duration;
  * @param keepData keep the nodes' data whatever the verdict; it is always kept when that is not VALID
  * @param failFast judge while the load goes on, and end it at the first violation
  * @param timePerCheck after which a check gives up, with UNKNOWN
+ * @param written the scenario as its file has it, before the options of the command line changed it
  */
-public record Options(Scenario scenario, long seed, String command, Path directory, boolean keepData, boolean failFast, Duration timePerCheck) {}
+public record Options(Scenario scenario, long seed, String command, Path directory, boolean keepData, boolean failFast,
+        Duration timePerCheck, Scenario written) {
+    /** For a scenario that is run as it is written. */
+    public Options(Scenario scenario, long seed, String command, Path directory, boolean keepData, boolean failFast,
+            Duration timePerCheck) {
+        this(scenario, seed, command, directory, keepData, failFast, timePerCheck, scenario);
+    }
+}

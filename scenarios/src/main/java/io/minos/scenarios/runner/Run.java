@@ -15,16 +15,21 @@ import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultJournal;
+import io.minos.nemesis.fault.FaultKind;
 import io.minos.reports.Reports;
+import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.cluster.ProcessIds;
+import io.minos.scenarios.cluster.Sha256;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.cluster.Version;
 import io.minos.scenarios.maelstrom.run.MaelstromHistory;
 import io.minos.scenarios.maelstrom.run.MaelstromJudge;
 import io.minos.scenarios.scenario.Fitted;
 import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioContent;
 import io.minos.scenarios.scenario.Upgrades;
 import io.minos.scenarios.scenario.Workload;
+import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +38,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -147,6 +153,8 @@ public final class Run {
         ObjectNode facts = JsonNodeFactory.instance.objectNode()
                 .put("seed", options.seed())
                 .put("scenario", scenario.name())
+                .put(Provenance.SCENARIO_SHA256,
+                        Sha256.ofText(ScenarioContent.of(options.written(), options.scenario())))
                 .put("command", options.command());
         system.facts().forEach(facts::put);
         system.nodes().forEach(facts.putArray("nodes")::add);
@@ -163,9 +171,24 @@ public final class Run {
             facts.put(Compactions.COMPACTS_ITSELF, true);
         }
         Upgrades.versions(scenario).forEach(version -> facts.withArray("upgradedTo").add(version));
+        if (scenario.faultKinds().contains(FaultKind.UPGRADE)) {
+            recordFinalProgram(facts);
+        }
         scenario.checks().forEach(facts.putArray(RunChecks.CHECKS)::add);
         scenario.faults().forEach(fault -> facts.withArray(RunChecks.PLANNED_FAULTS).add(fault.kind().text()));
         return facts.put("started", Instant.now().toString()); // last: the logs' timestamps are matched with the history's clock by it
+    }
+
+    /** Records which build the upgrades leave the cluster with when the load ends: a gate counts the run for it. */
+    private void recordFinalProgram(ObjectNode facts) {
+        Set<String> targets = Upgrades.finalTargets(scenario);
+        if (targets.size() > 1) {
+            facts.put(Provenance.MIXED_VERSIONS, "true");
+            return;
+        }
+        StoreProgram program = Upgrades.program(targets.iterator().next());
+        facts.put(Provenance.FINAL_TARGET, program.name()).put(Provenance.FINAL_VERSION, program.version());
+        Sha256.ofFiles(program.files()).ifPresent(digest -> facts.put(Provenance.FINAL_SHA256, digest));
     }
 
     /** Returns why the cluster did not start. If a node panicked, that is a verdict on the store and not a failure of Minos. */

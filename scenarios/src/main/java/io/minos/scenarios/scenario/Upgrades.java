@@ -9,8 +9,13 @@ import io.minos.scenarios.store.Stores;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The programs that a scenario's nodes run after the first one. */
@@ -43,6 +48,35 @@ public final class Upgrades {
         return programs(scenario).map(to -> program(to).version()).toList();
     }
 
+    /**
+     * Returns the programs that the nodes run when the load ends, as {@code --target} names them: one, unless an
+     * upgrade leaves some nodes behind. An upgrade that is rolled back during the load does not count.
+     */
+    public static Set<String> finalTargets(Scenario scenario) {
+        Map<String, String> running = new TreeMap<>();
+        IntStream.rangeClosed(1, scenario.cluster().nodes())
+                .forEach(node -> running.put("n" + node, scenario.cluster().target()));
+        List<FaultSpec> lasting = scenario.faults().stream()
+                .filter(fault -> fault.kind() == FaultKind.UPGRADE && outlastsLoad(fault, scenario))
+                .sorted(Comparator.comparing(fault -> fault.trigger().first())).toList();
+        for (FaultSpec upgrade : lasting) {
+            String to = upgrade.parameters().get(TO);
+            if (upgrade.target() instanceof Target.All) {
+                running.replaceAll((node, before) -> to);
+            } else if (upgrade.target() instanceof Target.Named named) {
+                named.nodes().forEach(node -> running.put(node, to));
+            } else {
+                running.put(running.size() == 1 ? "n1" : "a node that is chosen during the run", to);
+            }
+        }
+        return new TreeSet<>(running.values());
+    }
+
+    private static boolean outlastsLoad(FaultSpec upgrade, Scenario scenario) {
+        return upgrade.duration().isZero() || "false".equals(upgrade.parameters().get("back"))
+                || upgrade.trigger().first().plus(upgrade.duration()).compareTo(scenario.duration()) >= 0;
+    }
+
     /** @throws ScenarioException one of them is not here; the message says what to do */
     public static void requirePrograms(Scenario scenario) {
         programs(scenario).forEach(Upgrades::program);
@@ -52,7 +86,8 @@ public final class Upgrades {
         return scenario.faults().stream().filter(fault -> fault.kind() == FaultKind.UPGRADE).map(fault -> fault.parameters().get(TO)).distinct();
     }
 
-    private static StoreProgram program(String target) {
+    /** @throws ScenarioException it is not here; the message says what to do */
+    public static StoreProgram program(String target) {
         try {
             return Stores.program(target);
         } catch (IOException | IllegalArgumentException e) {

@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds the programs of stores. */
 public final class Executables {
@@ -18,6 +20,25 @@ public final class Executables {
      */
     public static Path find(String usual, String given, String missing) throws IOException {
         return find(given.isEmpty() ? usual : given).orElseThrow(() -> new IOException(given.isEmpty() ? missing : given + " is not an executable file"));
+    }
+
+    /**
+     * Returns the executable of a command and every file that its arguments name, such as an interpreter's script.
+     *
+     * @param directory where the command is run
+     */
+    public static List<Path> filesOf(List<String> command, Path directory) {
+        String program = command.get(0);
+        Optional<Path> executable = program.contains(File.separator) ? file(program, directory) : find(program);
+        Stream<Path> named = command.stream().skip(1)
+                .flatMap(word -> file(word.substring(word.indexOf('=') + 1), directory).stream());
+        return Stream.concat(executable.stream(), named).distinct().toList();
+    }
+
+    /** Unlike a {@link Path}, a {@link File} can be made of any word. */
+    private static Optional<Path> file(String word, Path directory) {
+        File file = new File(word).isAbsolute() ? new File(word) : new File(directory.toFile(), word);
+        return file.isFile() ? Optional.of(file.toPath()) : Optional.empty();
     }
 
     private static Optional<Path> find(String program) {

@@ -24,6 +24,11 @@ public interface StoreProgram {
         return Optional.empty();
     }
 
+    /** Returns the files that make up this build, which the run's SHA-256 covers; empty if they are not known. */
+    default List<Path> files() {
+        return file().stream().toList();
+    }
+
     /** On how many ports a node listens to other nodes alone. */
     default int peerPorts() {
         return 1;

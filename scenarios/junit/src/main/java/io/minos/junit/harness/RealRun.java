@@ -35,12 +35,17 @@ final class RealRun {
         Fitted.to(io.minos.scenarios.scenario.RealRun.possible(scenario), program::answers); // complains before anything starts
         long seed = wishes.seed().or(() -> scenario.seed().stream().boxed().findFirst()).orElseGet(Wishes::newSeed);
         String again = again(seed);
-        var options = new Options(scenario, seed, again, directory, false, false, VerdictText.TIME_PER_CHECK);
+        var options = new Options(scenario, seed, again, directory, false, false, VerdictText.TIME_PER_CHECK,
+                Catalogue.find(source()));
         return VerdictText.of(performed(program, options), directory, "again   " + again);
     }
 
+    private String source() {
+        return wishes.scenario().orElseGet(() -> Catalogue.names().get(0));
+    }
+
     private Scenario scenario() {
-        Scenario scenario = Catalogue.find(wishes.scenario().orElseGet(() -> Catalogue.names().get(0)), wishes.overrides());
+        Scenario scenario = Catalogue.find(source(), wishes.overrides());
         try {
             return wishes.workloads().isEmpty() ? scenario : scenario.with(ScenarioFile.workloads("workloads", wishes.workloads()));
         } catch (IllegalArgumentException e) {

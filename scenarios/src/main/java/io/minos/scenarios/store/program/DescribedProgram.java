@@ -2,6 +2,7 @@ package io.minos.scenarios.store.program;
 
 import io.minos.checker.history.F;
 import io.minos.scenarios.scenario.Programs;
+import io.minos.scenarios.store.Executables;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreNodes;
@@ -37,6 +38,11 @@ record DescribedProgram(Programs programs) implements StoreProgram {
     @Override
     public Optional<Path> file() {
         return Optional.of(programs.directory().resolve(programs.start().words().get(0))).filter(Files::isRegularFile);
+    }
+
+    @Override
+    public List<Path> files() {
+        return Executables.filesOf(programs.start().words(), programs.directory());
     }
 
     @Override

@@ -10,8 +10,11 @@ import io.minos.scenarios.store.etcd.EtcdNodes;
 import io.minos.scenarios.store.etcd.EtcdProgram;
 import io.minos.scenarios.store.etcd.RenamedFlags;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +27,8 @@ import org.slf4j.LoggerFactory;
 /** @param command the words that start it, before the flags */
 public record ReferenceNode(List<String> command) implements EtcdProgram {
     private static final Logger log = LoggerFactory.getLogger(ReferenceNode.class);
+    /** Without the jars of tests, sources and Javadoc. */
+    private static final String OWN_JARS = "node-{,core-}[0-9]*{[0-9],SNAPSHOT}.jar";
     private static final Map<List<String>, String> HELP = new ConcurrentHashMap<>();
 
     public ReferenceNode {
@@ -38,6 +43,30 @@ public record ReferenceNode(List<String> command) implements EtcdProgram {
     @Override
     public String version() {
         return Version.ofNode();
+    }
+
+    /** Returns the node's own jars in the checkout or package whose launcher starts it; none for other commands. */
+    @Override
+    public List<Path> files() {
+        Optional<String> launcher = command.stream().filter(word -> word.endsWith("/minos")).findFirst();
+        if (launcher.isEmpty()) {
+            return List.of();
+        }
+        try {
+            Path home = Path.of(launcher.get()).toRealPath().getParent();
+            Path built = home.resolve("node/server/target");
+            List<Path> jars = new ArrayList<>();
+            for (Path directory : List.of(home.resolve("lib"), built, built.resolve("lib"))) {
+                if (Files.isDirectory(directory)) {
+                    try (DirectoryStream<Path> found = Files.newDirectoryStream(directory, OWN_JARS)) {
+                        found.forEach(jars::add);
+                    }
+                }
+            }
+            return jars.stream().sorted(Comparator.comparing(Path::getFileName)).toList();
+        } catch (IOException e) {
+            return List.of();
+        }
     }
 
     /** All of etcd 3.4's. Another command than this Minos's own may start an older node, which lacks the one that came later. */

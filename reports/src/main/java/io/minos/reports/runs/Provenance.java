@@ -1,0 +1,101 @@
+package io.minos.reports.runs;
+
+import io.minos.reports.RunFacts;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads from a run's facts what it tested, when and for how long. Older runs lack some of these facts. */
+public record Provenance(RecordedRun run) {
+    /** The SHA-256 of the program that the nodes started with, and the names of the files that it covers. */
+    public static final String SHA256 = "targetSha256";
+    public static final String FILES = "targetFiles";
+    /** The program that all nodes of an upgrade run are running when the load ends. */
+    public static final String FINAL_TARGET = "finalTarget";
+    public static final String FINAL_VERSION = "finalTargetVersion";
+    public static final String FINAL_SHA256 = "finalTargetSha256";
+    /** Present if the nodes run different programs when the load ends. */
+    public static final String MIXED_VERSIONS = "mixedVersions";
+    /** The SHA-256 of the scenario's content. */
+    public static final String SCENARIO_SHA256 = "scenarioSha256";
+
+    private static final String SIMULATOR = "simulator";
+    private static final Pattern PLANTED_BUG = Pattern.compile("(?:with the planted bug|--mutant)[ =]([\\w-]+)");
+
+    /** Returns the build that the run counts for: the one that its load ended on. */
+    public Candidate candidate() {
+        if (isSimulated()) {
+            return new Candidate(SIMULATOR, run.fact("version"), "");
+        }
+        if (!run.fact(FINAL_TARGET).isEmpty()) {
+            return new Candidate(run.fact(FINAL_TARGET), run.fact(FINAL_VERSION), run.fact(FINAL_SHA256));
+        }
+        List<String> upgrades = upgradedTo();
+        return upgrades.isEmpty() || isMixed() ? initial()
+                : new Candidate(run.fact("target"), upgrades.get(upgrades.size() - 1), "");
+    }
+
+    /** Returns the build that the nodes started with. */
+    public Candidate initial() {
+        return new Candidate(run.fact("target"), run.fact("targetVersion"), run.fact(SHA256));
+    }
+
+    /** Returns the versions that nodes were upgraded to, whether or not they stayed on them. */
+    public List<String> upgradedTo() {
+        return texts("upgradedTo");
+    }
+
+    /** Returns the kinds of the faults that the scenario had, injected or not. */
+    public List<String> plannedFaults() {
+        return texts("plannedFaults");
+    }
+
+    public Optional<String> plantedBug() {
+        if (!run.fact("mutant").isEmpty()) {
+            return Optional.of(run.fact("mutant"));
+        }
+        Matcher named = PLANTED_BUG.matcher(
+                String.join("\n", run.fact("targetVersion"), run.fact("version"), run.fact("command")));
+        return named.find() ? Optional.of(named.group(1)) : Optional.empty();
+    }
+
+    public boolean isSimulated() {
+        return run.fact("target").equals(SIMULATOR);
+    }
+
+    public boolean isAttached() {
+        return !run.fact("attached").isEmpty();
+    }
+
+    public boolean isMixed() {
+        return !run.fact(MIXED_VERSIONS).isEmpty();
+    }
+
+    /** Returns an empty text if the run did not record it. */
+    public String scenarioSha256() {
+        return run.fact(SCENARIO_SHA256);
+    }
+
+    public Optional<Instant> started() {
+        return RunFacts.began(run.judgement().run());
+    }
+
+    /** Returns the planned length of the load. */
+    public Optional<Duration> duration() {
+        return run.judgement().run().get("durationMillis") instanceof Number millis
+                ? Optional.of(Duration.ofMillis(millis.longValue())) : Optional.empty();
+    }
+
+    /** Returns whether the run's command line has this option. */
+    public boolean hasOption(String option) {
+        return (run.fact("command") + " ").contains(" " + option + " ");
+    }
+
+    private List<String> texts(String fact) {
+        return run.judgement().run().get(fact) instanceof List<?> values
+                ? values.stream().map(String::valueOf).toList() : List.of();
+    }
+}

@@ -1,0 +1,34 @@
+package io.minos.scenarios.scenario;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * What makes two scenarios the same: their files say the same, apart from name, description, seed, target and hosts.
+ * Options that change a run's length, rate or clients, or that add nodes or an upgrade, leave it the same scenario.
+ * Options that take something away do not.
+ */
+public final class ScenarioContent {
+    private ScenarioContent() {}
+
+    /**
+     * Returns a canonical text, whose SHA-256 identifies the scenario. Policies pin that digest, so the text of an
+     * unchanged file must not change.
+     *
+     * @param written as its file has it
+     * @param performed after the options of the command line, and without the faults that the cluster cannot have
+     */
+    public static String of(Scenario written, Scenario performed) {
+        Scenario.Cluster cluster = written.cluster();
+        int nodes = Math.min(cluster.nodes(), performed.cluster().nodes());
+        return ScenarioText.of(written.with(Map.of(
+                "name", "scenario",
+                "description", "",
+                "seed", OptionalLong.empty(),
+                "cluster", new Scenario.Cluster("any", nodes, cluster.flags(), cluster.diskBytes(), Optional.empty()),
+                "workloads", performed.workloads(),
+                "faults", written.faults().stream().filter(fault -> performed.faultKinds().contains(fault.kind()))
+                        .toList()))).toString();
+    }
+}
