@@ -1,4 +1,4 @@
-# A campaign on eight machines of GitHub Actions, each night. Copy this file to .github/workflows.
+# A campaign on eight machines of GitHub Actions, each night, and a gate on its runs. Copy this file to .github/workflows.
 name: campaign
 on:
   workflow_dispatch:
@@ -35,8 +35,14 @@ jobs:
       - uses: actions/download-artifact@v4
         with: {path: shards}
       - run: ./minos merge shards --out whole
-      - run: cat whole/summary.md >> "$GITHUB_STEP_SUMMARY"
+        continue-on-error: true    # the gate decides: a missing run holds the release back, a waived violation does not
+      - run: ./minos gate examples/policy.yaml whole --out gate
+      - run: cat gate/gate.md whole/summary.md >> "$GITHUB_STEP_SUMMARY"
         if: always()
       - uses: actions/upload-artifact@v4
         if: always()
-        with: {name: whole, path: whole}
+        with:
+          name: whole
+          path: |
+            whole
+            gate

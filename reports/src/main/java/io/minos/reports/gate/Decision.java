@@ -5,6 +5,7 @@ import io.minos.reports.plot.Units;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Whether the release ships, and why.
@@ -12,12 +13,22 @@ import java.util.List;
  * @param policy the name of its file
  * @param day the decision is of; it depends on it, since waivers run out
  * @param findings what speaks against it first
- * @param clean the runs without a violation, but for waived ones
+ * @param clean the counted runs without any violation, of the candidate that has fewest
+ * @param candidates what it is about; none if the gate could not tell
+ * @param runs all that the gate was given, counted or not
  */
-public record Decision(String policy, LocalDate day, List<Finding> findings, List<WaiverUse> waivers, Sensitivity clean) {
+public record Decision(String policy, LocalDate day, List<Finding> findings, List<WaiverUse> waivers, Sensitivity clean,
+        List<CandidateSummary> candidates, List<ListedRun> runs) {
     public Decision {
         findings = findings.stream().sorted(Comparator.comparing(Finding::verdict).reversed()).toList();
         waivers = List.copyOf(waivers);
+        candidates = List.copyOf(candidates);
+        runs = List.copyOf(runs);
+    }
+
+    /** Without candidates and runs. */
+    public Decision(String policy, LocalDate day, List<Finding> findings, List<WaiverUse> waivers, Sensitivity clean) {
+        this(policy, day, findings, waivers, clean, List.of(), List.of());
     }
 
     /** VALID: it ships; INVALID: it does not; UNKNOWN: there is not enough evidence. The exit codes are the same. */
@@ -33,13 +44,38 @@ public record Decision(String policy, LocalDate day, List<Finding> findings, Lis
         };
     }
 
+    /** Returns the words, and for a SHIP that rests on waivers how many: {@code SHIP WITH 2 WAIVERS}. */
+    public String headline() {
+        long count = waiversInForce().stream().map(use -> use.waiver().fingerprint()).distinct().count();
+        return restsOnWaivers() ? "SHIP WITH " + Units.count(count) + (count == 1 ? " WAIVER" : " WAIVERS") : words();
+    }
+
+    boolean restsOnWaivers() {
+        return verdict() == Verdict.VALID && !waiversInForce().isEmpty();
+    }
+
+    List<WaiverUse> waiversInForce() {
+        return waivers.stream().filter(use -> use.state() == WaiverUse.State.IN_FORCE).toList();
+    }
+
+    /** Returns the findings that keep the release back. */
+    List<Finding> reasons() {
+        return findings.stream().filter(finding -> finding.verdict() != Verdict.VALID).toList();
+    }
+
     /** One sentence. */
     public String sentence() {
-        long against = findings.stream().filter(finding -> finding.verdict() == verdict()).count();
+        long count = findings.stream().filter(finding -> finding.verdict() == verdict()).count();
+        String names = candidates.isEmpty() ? "this release" : candidates.stream()
+                .map(summary -> summary.candidate().name()).collect(Collectors.joining(" and "));
         return switch (verdict()) {
-            case VALID -> "The runs meet all that the policy demands.";
-            case INVALID -> Units.count(against, "finding") + (against == 1 ? " speaks" : " speak") + " against this release.";
-            case UNKNOWN -> "Nothing speaks against this release, but " + Units.count(against, "demand") + (against == 1 ? " is" : " are") + " not met yet.";
+            case VALID -> "The runs of " + names + " meet all that the policy demands"
+                    + (restsOnWaivers() ? ", but only because violations are waived." : ".");
+            case INVALID -> Units.count(count, "finding") + (count == 1 ? " speaks" : " speak") + " against "
+                    + (candidates.size() > 1 ? "this release" : names) + ".";
+            case UNKNOWN -> candidates.isEmpty() ? "The gate has no candidate to decide about."
+                    : Units.count(count, "demand") + (count == 1 ? " is" : " are") + " not met yet for "
+                            + (candidates.size() > 1 ? "this release" : names) + ".";
         };
     }
 }

@@ -1,57 +1,146 @@
 package io.minos.reports.gate;
 
-import io.minos.checker.verdict.Distribution;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Measure;
-import io.minos.reports.runs.RecordedRun;
+import io.minos.reports.gate.Policy.RunLimits;
+import io.minos.reports.runs.Candidate;
 import io.minos.reports.runs.RecordedRuns;
 import io.minos.reports.runs.Violation;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
- * A policy to begin with: as much as some runs have, and room for longer outages. The runs meet it, but for what they broke and what is UNKNOWN.
+ * A policy to begin with, which the next campaign of the same suite meets, also on the next build. What the suite
+ * decides is pinned: release lines, scenarios, numbers of runs, lengths and checks. What varies from run to run gets
+ * room. Every demand is one that each of the candidates meets.
  *
  * @param violations that somebody may want to waive
+ * @param candidates the builds that it was drafted from; none if no run counts
  */
-public record Draft(Policy policy, List<Fingerprint> violations) {
-    /** Outages differ from run to run. */
+public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate> candidates) {
+    /** Amounts may fall to a half, and outages may double. */
     private static final int ROOM = 2;
-    private static final long SECOND_MILLIS = 1000;
+    /** An election that needs a second round can take several times as long as all that a few runs saw. */
+    private static final Duration LIMIT_MIN = Duration.ofSeconds(10);
+    private static final Duration MAX_AGE = Duration.ofDays(14);
+    private static final MathContext TWO_DIGITS = new MathContext(2, RoundingMode.DOWN);
+
+    public Draft(Policy policy, List<Fingerprint> violations) {
+        this(policy, violations, List.of());
+    }
 
     public static Draft of(RecordedRuns runs) {
-        List<WeighedRun> decided = runs.runs().stream().map(run -> WeighedRun.of(run, fingerprint -> false)).filter(WeighedRun::decided).toList();
-        Map<String, Integer> checks = counted(decided, run -> run.checks().stream());
-        checks.replaceAll((check, count) -> 1);
+        return of(new Evidence(runs, List.of(), List.of(), Map.of()), List.of());
+    }
+
+    /** @param picks the builds to draft from; without any, the one that was tested last of each release line */
+    public static Draft of(Evidence evidence, List<CandidatePattern> picks) {
+        ScenarioNames names = new ScenarioNames(evidence.builtIn());
+        List<CandidateRuns> candidates = candidates(evidence, picks, names);
+        List<WeighedRun> all = candidates.stream().flatMap(runs -> runs.counted().stream()).toList();
+        Function<WeighedRun, String> scenario = run -> names.label(run.run());
+        List<Map<String, List<WeighedRun>>> suites = candidates.stream()
+                .map(runs -> runs.counted().stream().collect(groupingBy(scenario))).toList();
+
+        Map<String, Integer> scenarios = new TreeMap<>();
+        all.stream().filter(run -> !run.run().scenario().isEmpty()).map(scenario).distinct().forEach(name ->
+                scenarios.put(name, suites.stream().mapToInt(suite -> suite.getOrDefault(name, List.of()).size())
+                        .min().orElse(0)));
+        scenarios.values().removeIf(count -> count == 0);
+        Map<String, Integer> targets = new TreeMap<>();
+        candidates.stream().filter(runs -> !runs.candidate().store().isEmpty())
+                .forEach(runs -> targets.put(releaseLine(runs.candidate()), 1));
+        Map<String, Integer> checks = new LinkedHashMap<>();
+        reliable(suites, WeighedRun::checks).forEach(check -> checks.put(check, 1));
+        Policy policy = new Policy("", scenarios, targets, checks, amounts(candidates), 0, limits(candidates, suites),
+                null, null, List.of(), runLimits(all, scenarios.keySet()));
+        List<Fingerprint> violations = candidates.stream().flatMap(runs -> runs.own().stream())
+                .flatMap(run -> run.violations().stream()).map(Violation::fingerprint).distinct().toList();
+        return new Draft(policy, violations, candidates.stream().map(CandidateRuns::candidate).toList());
+    }
+
+    private static List<CandidateRuns> candidates(Evidence evidence, List<CandidatePattern> picks,
+            ScenarioNames names) {
+        List<WeighedRun> runs = evidence.runs().runs().stream().map(run -> WeighedRun.of(run, any -> false)).toList();
+        return new Selection(evidence.runs().runs(), List.of(), picks).builds().stream()
+                .filter(build -> picks.isEmpty() || picks.stream().anyMatch(pick -> pick.matches(build)))
+                .map(build -> new CandidateRuns(build, runs, RunLimits.NONE, names, Instant.EPOCH))
+                .filter(build -> !build.counted().isEmpty())
+                .collect(groupingBy(build -> releaseLine(build.candidate()), TreeMap::new, toList())).values().stream()
+                .map(line -> line.stream().max(Comparator.comparing(Draft::lastStart)).orElseThrow()).toList();
+    }
+
+    private static Instant lastStart(CandidateRuns runs) {
+        return runs.counted().stream().flatMap(run -> run.provenance().started().stream())
+                .max(Comparator.naturalOrder()).orElse(Instant.MIN);
+    }
+
+    /** Returns {@code etcd 3.6} for etcd 3.6.17. */
+    private static String releaseLine(Candidate candidate) {
+        return (candidate.store() + " " + candidate.version().replaceFirst("^(v?\\d+\\.\\d+)\\..*", "$1")).strip();
+    }
+
+    /** Returns what each candidate has in every run of some scenario, and so is likely to have next time. */
+    private static <T extends Comparable<T>> Set<T> reliable(List<Map<String, List<WeighedRun>>> suites,
+            Function<WeighedRun, Collection<T>> has) {
+        Set<T> reliable = new TreeSet<>();
+        suites.forEach(suite -> suite.values().forEach(runs -> reliable.addAll(has.apply(runs.get(0)))));
+        reliable.removeIf(each -> !suites.stream().allMatch(suite -> suite.values().stream()
+                .anyMatch(runs -> runs.stream().allMatch(run -> has.apply(run).contains(each)))));
+        return reliable;
+    }
+
+    private static Map<Amount, Long> amounts(List<CandidateRuns> candidates) {
         Map<Amount, Long> least = new EnumMap<>(Amount.class);
         for (Amount amount : Amount.values()) {
-            long count = decided.stream().mapToLong(run -> amount.in(run.run().judgement())).sum();
+            // A leader change in a run without faults is an accident of the machine.
+            long count = candidates.stream().mapToLong(runs -> runs.counted().stream().map(run -> run.run().judgement())
+                    .filter(judgement -> amount == Amount.OPERATIONS || !judgement.faults().isEmpty())
+                    .mapToLong(amount::in).sum()).min().orElse(0) / ROOM;
             if (count > 0) {
-                least.put(amount, count);
+                least.put(amount, BigDecimal.valueOf(count).round(TWO_DIGITS).longValue());
             }
         }
-        Policy policy = new Policy("", counted(decided, run -> Stream.of(run.run().scenario())), counted(decided, run -> Stream.of(run.run().fact("target"))), checks, least, 0,
-                limits(runs.runs()), null, null, List.of());
-        return new Draft(policy, decided.stream().flatMap(run -> Violation.of(run.run().judgement()).stream()).map(Violation::fingerprint).distinct().toList());
+        return least;
     }
 
-    private static Map<String, Integer> counted(List<WeighedRun> runs, Function<WeighedRun, Stream<String>> names) {
-        Map<String, Integer> counts = new TreeMap<>();
-        runs.stream().flatMap(names).filter(name -> !name.isEmpty()).forEach(name -> counts.merge(name, 1, Integer::sum));
-        return counts;
-    }
-
-    private static Map<Measure, Duration> limits(List<RecordedRun> runs) {
+    private static Map<Measure, Duration> limits(List<CandidateRuns> candidates,
+            List<Map<String, List<WeighedRun>>> suites) {
         Map<Measure, Duration> limits = new EnumMap<>(Measure.class);
-        for (RecordedRun run : runs) {
-            Map<Measure, Distribution> seen = run.judgement().availability().distributions();
-            seen.forEach((measure, times) -> limits.merge(measure, Duration.ofSeconds(ROOM * times.maxMillis() / SECOND_MILLIS + 1), (one, other) -> one.compareTo(other) > 0 ? one : other));
-        }
+        reliable(suites, run -> run.run().judgement().availability().distributions().keySet())
+                .forEach(measure -> limits.put(measure, LIMIT_MIN));
+        candidates.stream().flatMap(runs -> runs.own().stream()).forEach(run ->
+                run.run().judgement().availability().distributions().forEach((measure, times) -> {
+                    Duration room = Duration.ofSeconds(Duration.ofMillis(ROOM * times.maxMillis()).toSeconds() + 1);
+                    limits.computeIfPresent(measure, (same, limit) -> limit.compareTo(room) > 0 ? limit : room);
+                }));
         return limits;
+    }
+
+    private static RunLimits runLimits(List<WeighedRun> runs, Set<String> scenarios) {
+        Map<String, Duration> shortest = new TreeMap<>();
+        runs.stream().filter(run -> !run.run().scenario().isEmpty()).forEach(run -> shortest.merge(run.run().scenario(),
+                run.provenance().duration().orElse(Duration.ZERO), (a, b) -> a.compareTo(b) < 0 ? a : b));
+        shortest.values().removeIf(Duration::isZero);
+        shortest.keySet().retainAll(scenarios.stream().map(ScenarioNames::name).toList());
+        boolean dated = runs.stream().allMatch(run -> run.provenance().started().isPresent());
+        return new RunLimits(dated ? Optional.of(MAX_AGE) : Optional.empty(), shortest);
     }
 }

@@ -12,8 +12,9 @@ import java.util.stream.Collectors;
  * @param verdict VALID: it may ship; INVALID: it must not; UNKNOWN: there is not enough evidence
  * @param says a sentence, or several
  * @param places the runs that show it
+ * @param target which of several candidates it is about, in the policy's words; empty if there is only one
  */
-public record Finding(String rule, String subject, Verdict verdict, String says, List<Place> places) {
+public record Finding(String rule, String subject, Verdict verdict, String says, List<Place> places, String target) {
     public static final String VIOLATIONS = "violations";
     public static final String RUNS = "runs";
 
@@ -26,13 +27,26 @@ public record Finding(String rule, String subject, Verdict verdict, String says,
         places = List.copyOf(places);
     }
 
+    public Finding(String rule, String subject, Verdict verdict, String says, List<Place> places) {
+        this(rule, subject, verdict, says, places, "");
+    }
+
     Finding(String rule, String subject, Verdict verdict, String says) {
         this(rule, subject, verdict, says, List.of());
     }
 
-    /** {@code scenarios default}. */
+    /** Returns the same finding about one of several candidates. */
+    Finding of(String candidate) {
+        return new Finding(rule, subject, verdict, says, places, subject.equals(candidate) ? "" : candidate);
+    }
+
+    boolean isWaived() {
+        return rule.equals(VIOLATIONS) && !subject.isEmpty() && verdict == Verdict.VALID;
+    }
+
+    /** {@code scenarios default}, or {@code scenarios default on etcd 3.6}. */
     public String title() {
-        return (rule + " " + subject).strip();
+        return (rule + " " + subject).strip() + (target.isEmpty() ? "" : " on " + target);
     }
 
     /** With the first runs that show it, and how many more there are. */

@@ -2,6 +2,7 @@ package io.minos.reports.gate;
 
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.PageHead;
+import io.minos.reports.TableHead;
 import io.minos.reports.VerdictMark;
 import io.minos.reports.gate.Finding.Place;
 import io.minos.reports.plot.Markup;
@@ -9,12 +10,17 @@ import io.minos.reports.plot.Units;
 import java.util.List;
 import java.util.Map;
 
-/** {@code gate.html}: one file that needs no network and runs no script. The decision first, then its reasons. */
+/**
+ * {@code gate.html}: one file that needs no network and runs no script. It has the decision and its candidates, what
+ * keeps them back, what was tested, every run, and last the demands that are met.
+ */
 final class GateHtml {
     /** Bugs of these rates are shown: one run of so many. */
     private static final List<Long> RATES = List.of(2L, 10L, 100L, 1000L);
-
+    /** A longer list of a finding's runs is folded. */
     private static final int FEW = 3;
+    /** A longer table of runs is folded, so that what follows it can be found. */
+    private static final int ROWS_OPEN_MAX = 60;
 
     private final Decision decision;
     private final Map<String, String> links;
@@ -31,23 +37,68 @@ final class GateHtml {
     }
 
     private String write() {
-        PageHead.write(page, decision.words() + ": " + decision.policy(), PageHead.styleSheet(GateHtml.class, "gate.css"));
-        page.open("body").open("header", "class", VerdictMark.css(decision.verdict()));
-        page.open("p", "class", "eyebrow").text("Minos gate").leaf("span", decision.policy()).leaf("span", decision.day()).close();
-        page.open("h1").leaf("span", VerdictMark.glyph(decision.verdict()), "class", "glyph", "aria-hidden", "true").text(decision.words()).close();
-        page.leaf("p", decision.sentence(), "class", "lead").close();
+        PageHead.write(page, decision.headline() + ": " + decision.sentence(),
+                PageHead.styleSheet(GateHtml.class, "gate.css"));
+        page.open("body");
+        header();
         page.open("main");
         findings("Against this release", Verdict.INVALID);
         findings("Missing", Verdict.UNKNOWN);
-        waivers();
+        waivers("Waived violations", decision.waiversInForce());
+        for (CandidateSummary summary : decision.candidates()) {
+            page.open("section").leaf("h2", "What was tested" + suffix(summary));
+            CoverageTable.write(page, summary.coverage());
+            page.close();
+        }
+        runs("Counted", decision.runs().stream().filter(ListedRun::counted).toList(), "Remarks");
+        runs("Not counted", decision.runs().stream().filter(run -> !run.counted()).toList(), "Why not");
+        waivers("Waivers without effect",
+                decision.waivers().stream().filter(use -> use.state() != WaiverUse.State.IN_FORCE).toList());
         findings("Met", Verdict.VALID);
-        cleanRuns();
+        decision.candidates().forEach(this::cleanRuns);
         page.close().open("footer").text("Written by ").leaf("code", "minos gate").text(".").close();
         return page.close().close() + "\n";
     }
 
+    private String suffix(CandidateSummary summary) {
+        return decision.candidates().size() > 1 ? ": " + summary.candidate().id() : "";
+    }
+
+    private void header() {
+        page.open("header", "class",
+                VerdictMark.css(decision.verdict()) + (decision.restsOnWaivers() ? " with-waivers" : ""));
+        page.open("p", "class", "eyebrow").text("Minos gate").leaf("span", decision.policy())
+                .leaf("span", "decided on " + decision.day()).close();
+        page.open("h1").leaf("span", VerdictMark.glyph(decision.verdict()), "class", "glyph", "aria-hidden", "true")
+                .text(decision.headline()).close();
+        page.leaf("p", decision.sentence(), "class", "lead");
+        decision.candidates().forEach(this::candidate);
+        page.close();
+    }
+
+    private void candidate(CandidateSummary summary) {
+        long uncounted = decision.runs().stream().filter(run -> !run.counted()).count();
+        page.open("dl", "class", "candidate");
+        page.open("div", "class", "build").leaf("dt", "Candidate").leaf("dd", summary.candidate().name()).close();
+        page.open("div").leaf("dt", "Tested").leaf("dd", summary.testedText()).close();
+        page.open("div").leaf("dt", "Counted").open("dd").text(summary.countedText());
+        if (uncounted > 0 && decision.candidates().size() == 1) {
+            page.text("; ").leaf("a", Units.count(uncounted, "run") + " not counted", "href", "#not-counted");
+        }
+        page.close().close().open("div", "class", "digest")
+                .leaf("dt", "SHA-256 of " + (summary.files().isEmpty() ? "its program" : summary.files())).open("dd");
+        if (summary.candidate().sha256().isEmpty()) {
+            page.text("not recorded");
+        } else {
+            page.leaf("code", summary.candidate().sha256());
+        }
+        page.close().close().close();
+        summary.notes().forEach(note -> page.leaf("p", note, "class", "caveat"));
+    }
+
     private void findings(String title, Verdict verdict) {
-        List<Finding> findings = decision.findings().stream().filter(finding -> finding.verdict() == verdict).toList();
+        List<Finding> findings = decision.findings().stream()
+                .filter(finding -> finding.verdict() == verdict && !finding.isWaived()).toList();
         if (findings.isEmpty()) {
             return;
         }
@@ -64,19 +115,25 @@ final class GateHtml {
         } else {
             page.leaf("span", finding.rule(), "class", "rule").text(" " + finding.subject());
         }
+        if (!finding.target().isEmpty()) {
+            page.leaf("span", " on " + finding.target(), "class", "rule");
+        }
         page.close().leaf("p", finding.says());
         places(finding.places());
         page.close();
     }
 
-    /** Many are folded. */
     private void places(List<Place> places) {
         if (places.size() > FEW) {
             page.open("details").leaf("summary", Units.count(places.size(), "run"));
         }
         if (!places.isEmpty()) {
             page.open("ul");
-            places.forEach(this::place);
+            for (Place place : places) {
+                page.open("li");
+                link(place.run());
+                page.text(place.says().isEmpty() ? "" : ": " + place.says()).close();
+            }
             page.close();
         }
         if (places.size() > FEW) {
@@ -84,36 +141,79 @@ final class GateHtml {
         }
     }
 
-    private void place(Place place) {
-        page.open("li");
-        if (links.containsKey(place.run())) {
-            page.leaf("a", place.run(), "href", links.get(place.run()));
+    private void link(String run) {
+        if (links.containsKey(run)) {
+            page.leaf("a", run, "href", links.get(run));
         } else {
-            page.text(place.run());
+            page.text(run);
         }
-        page.text(place.says().isEmpty() ? "" : ": " + place.says()).close();
     }
 
-    private void waivers() {
-        if (decision.waivers().isEmpty()) {
+    private void waivers(String title, List<WaiverUse> waivers) {
+        if (waivers.isEmpty()) {
             return;
         }
-        page.open("section").leaf("h2", "Waivers");
-        for (WaiverUse use : decision.waivers()) {
-            page.open("div", "class", "finding " + (use.state() == WaiverUse.State.IN_FORCE ? "valid" : "unknown"));
-            page.open("h3").text(use.waiver().fingerprint()).close();
-            page.leaf("p", use.says()).leaf("p", use.waiver().reason() + " (" + use.waiver().owner() + ")", "class", "muted").close();
+        page.open("section").leaf("h2", title);
+        for (WaiverUse use : waivers) {
+            String fingerprint = use.waiver().fingerprint().toString();
+            page.open("div", "class", "finding unknown").leaf("h3", fingerprint);
+            page.open("p").leaf("b", use.waiver().owner() + ": ").leaf("q", use.waiver().reason())
+                    .text(" " + use.says()).close();
+            decision.findings().stream().filter(finding -> finding.isWaived() && finding.subject().equals(fingerprint))
+                    .forEach(finding -> {
+                        page.leaf("p", finding.says());
+                        places(finding.places());
+                    });
+            page.close();
         }
         page.close();
     }
 
-    private void cleanRuns() {
-        page.open("section").leaf("h2", "What " + Units.count(decision.clean().runs(), "clean run") + (decision.clean().runs() == 1 ? " means" : " mean"));
-        page.open("table", "class", "narrow").open("thead").open("tr").leaf("th", "A bug shows in one run of").leaf("th", "It would have been seen", "class", "number")
-                .leaf("th", "For " + Sensitivity.percent(Sensitivity.CONFIDENCE) + " it takes", "class", "number").close().close().open("tbody");
+    private void runs(String title, List<ListedRun> runs, String lastColumn) {
+        if (runs.isEmpty()) {
+            return;
+        }
+        boolean counted = runs.get(0).counted();
+        boolean builds = counted && decision.candidates().size() > 1;
+        page.open("section", "id", counted ? "counted" : "not-counted")
+                .leaf("h2", title + ": " + Units.count(runs.size(), "run"));
+        if (runs.size() > ROWS_OPEN_MAX) {
+            page.open("details").leaf("summary", "Show them");
+        }
+        page.open("div", "class", "scroll").open("table", "class", "runs");
+        TableHead.write(page, "Run", "Verdict", "Scenario", ">Seed", ">Load", "Started, UTC", lastColumn);
+        page.open("tbody");
+        for (ListedRun run : runs) {
+            page.open("tr").open("td");
+            link(run.directory());
+            page.close().open("td").leaf("span", run.outcome(), "class", "badge " + css(run.outcome())).close()
+                    .leaf("td", run.scenario()).leaf("td", run.seed(), "class", "number")
+                    .leaf("td", run.lengthText(), "class", "number").leaf("td", run.startedText(), "class", "when")
+                    .leaf("td", (builds ? "It tested " + run.build() + ". " : "") + run.why()).close();
+        }
+        page.close().close().close();
+        if (runs.size() > ROWS_OPEN_MAX) {
+            page.close();
+        }
+        page.close();
+    }
+
+    private static String css(ListedRun.Outcome outcome) {
+        return outcome == ListedRun.Outcome.VALID || outcome == ListedRun.Outcome.INVALID ? outcome.text() : "unknown";
+    }
+
+    private void cleanRuns(CandidateSummary summary) {
+        Sensitivity clean = summary.clean();
+        page.open("section").leaf("h2", "What " + Units.count(clean.runs(), "clean run")
+                + (clean.runs() == 1 ? " means" : " mean") + suffix(summary));
+        page.open("table", "class", "narrow");
+        TableHead.write(page, "A bug shows in one run of", ">It would have been seen",
+                ">For " + Sensitivity.percent(Sensitivity.CONFIDENCE) + " it takes");
+        page.open("tbody");
         for (long rate : RATES) {
-            long missing = decision.clean().missing(rate, Sensitivity.CONFIDENCE);
-            page.open("tr").leaf("td", Units.count(rate)).leaf("td", Sensitivity.percent(decision.clean().seen(rate)), "class", "number")
+            long missing = clean.missing(rate, Sensitivity.CONFIDENCE);
+            page.open("tr").leaf("td", Units.count(rate))
+                    .leaf("td", Sensitivity.percent(clean.seen(rate)), "class", "number")
                     .leaf("td", missing == 0 ? "no more" : Units.count(missing) + " more", "class", "number").close();
         }
         page.close().close().close();

@@ -19,12 +19,34 @@ final class GateJson {
                 "formatVersion", FORMAT_VERSION,
                 "decision", decision.words().toLowerCase(Locale.ROOT).replace(' ', '-'),
                 "exitCode", decision.verdict().exitCode(),
+                "headline", decision.headline(),
                 "sentence", decision.sentence(),
                 "policy", decision.policy(),
                 "day", decision.day().toString(),
                 "cleanRuns", decision.clean().runs(),
+                "candidates", decision.candidates().stream().map(GateJson::candidate).toList(),
                 "findings", decision.findings(),
-                "waivers", decision.waivers().stream().map(GateJson::waiver).toList()));
+                "waivers", decision.waivers().stream().map(GateJson::waiver).toList(),
+                "runs", decision.runs().stream().map(GateJson::run).toList()));
+    }
+
+    private static Map<String, Object> candidate(CandidateSummary summary) {
+        Map<String, Object> candidate = object("store", summary.candidate().store(),
+                "version", summary.candidate().version(), "sha256", summary.candidate().sha256());
+        summary.tested().ifPresent(period -> candidate.putAll(
+                object("firstStarted", period.first().toString(), "lastStarted", period.last().toString())));
+        candidate.putAll(object("countedRuns", summary.coverage().runs(), "cleanRuns", summary.clean().runs(),
+                "notes", summary.notes(), "coverage", summary.coverage().rows()));
+        return candidate;
+    }
+
+    private static Map<String, Object> run(ListedRun listed) {
+        Map<String, Object> run = object("run", listed.directory(), "build", listed.build(),
+                "scenario", listed.scenario(), "seed", listed.seed(), "outcome", listed.outcome().text(),
+                "counted", listed.counted(), "why", listed.why());
+        listed.started().ifPresent(started -> run.put("started", started.toString()));
+        listed.duration().ifPresent(duration -> run.put("durationMillis", duration.toMillis()));
+        return run;
     }
 
     private static Map<String, Object> waiver(WaiverUse use) {

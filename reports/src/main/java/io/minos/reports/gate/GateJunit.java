@@ -12,6 +12,9 @@ final class GateJunit {
     static String of(Decision decision) {
         Map<String, Object> properties = new LinkedHashMap<>();
         properties.put("decision", decision.words());
+        properties.put("headline", decision.headline());
+        decision.candidates().forEach(summary ->
+                properties.put("candidate " + summary.candidate().id(), summary.candidate().sha256()));
         properties.put("policy", decision.policy());
         properties.put("day", decision.day());
         decision.waivers().forEach(use -> properties.put("waiver " + use.waiver().fingerprint(), use.says()));

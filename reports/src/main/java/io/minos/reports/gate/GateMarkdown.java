@@ -3,11 +3,19 @@ package io.minos.reports.gate;
 import static io.minos.reports.Summary.escaped;
 
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.Summary;
 import io.minos.reports.VerdictMark;
+import io.minos.reports.gate.Coverage.Row;
+import io.minos.reports.plot.Units;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** {@code gate.md}: the decision for the summary of a CI job. */
+/** {@code gate.md}: the decision for the summary of a CI job, in the order of {@code gate.html}. */
 final class GateMarkdown {
+    /** Of each list of runs. GitHub refuses the summary of a step that is larger than 1 MiB. */
+    private static final int RUNS_MAX = 500;
+
     private final StringBuilder out = new StringBuilder();
 
     private GateMarkdown() {}
@@ -17,38 +25,99 @@ final class GateMarkdown {
     }
 
     private String write(Decision decision) {
-        line("## " + VerdictMark.glyph(decision.verdict()) + " " + decision.words());
+        line("## " + VerdictMark.glyph(decision.verdict()) + " " + decision.headline());
         line("");
-        line("**" + decision.sentence() + "** " + decision.clean().sentence());
-        findings("Reasons", decision.findings().stream().filter(finding -> finding.verdict() != Verdict.VALID).toList());
+        line("**" + escaped(decision.sentence()) + "**");
+        decision.candidates().forEach(this::candidate);
+        findings("Reasons", decision.reasons());
         waivers(decision.waivers());
-        findings("Met", decision.findings().stream().filter(finding -> finding.verdict() == Verdict.VALID).toList());
+        findings("Waived violations", decision.findings().stream().filter(Finding::isWaived).toList());
+        decision.candidates().forEach(this::coverage);
+        runs("Counted", decision.runs().stream().filter(ListedRun::counted).toList(), "Remarks");
+        runs("Not counted", decision.runs().stream().filter(run -> !run.counted()).toList(), "Why not");
+        findings("Met", decision.findings().stream()
+                .filter(finding -> finding.verdict() == Verdict.VALID && !finding.isWaived()).toList());
+        line("");
+        line(decision.clean().sentence());
         line("");
         line("Policy: " + escaped(decision.policy()) + ", on " + decision.day() + ".");
         return out.toString();
     }
 
+    private void candidate(CandidateSummary summary) {
+        String sha256 = summary.candidate().sha256();
+        line("");
+        line("- Candidate: **" + escaped(summary.candidate().name()) + "**");
+        line("  - SHA-256 of " + (summary.files().isEmpty() ? "its program" : escaped(summary.files())) + ": "
+                + (sha256.isEmpty() ? "not recorded" : Summary.code(sha256)));
+        line("  - Tested: " + summary.testedText());
+        line("  - Counted: " + summary.countedText());
+        summary.notes().forEach(note -> line("  - Note: " + escaped(note)));
+    }
+
+    /** Markdown cannot turn a heading upright, so the scenarios, which are fewer, are the columns. */
+    private void coverage(CandidateSummary summary) {
+        Coverage coverage = summary.coverage();
+        List<Row> rows = coverage.rows();
+        if (rows.isEmpty()) {
+            return;
+        }
+        table("What was tested: " + summary.candidate().id(),
+                Stream.concat(Stream.of("Scenario"), rows.stream().map(Row::scenario)).toArray(String[]::new));
+        across("runs", rows, row -> Units.count(row.runs())
+                + (row.runs() < row.demanded() ? " of " + Units.count(row.demanded()) : ""));
+        across("load", rows, Row::length);
+        across("operations", rows, row -> Units.count(row.operations()));
+        coverage.faults().forEach(kind -> across("fault " + kind, rows,
+                row -> row.faults().containsKey(kind) ? Units.count(row.faults().get(kind)) : "·"));
+        coverage.checks().forEach(check -> across("check " + check, rows,
+                row -> row.checks().containsKey(check) ? row.checks().get(check).text() : "·"));
+    }
+
+    private void across(String name, List<Row> rows, Function<Row, String> cell) {
+        row(Stream.concat(Stream.of(name), rows.stream().map(cell)).toArray(String[]::new));
+    }
+
+    private void runs(String title, List<ListedRun> runs, String lastColumn) {
+        if (runs.isEmpty()) {
+            return;
+        }
+        table(title + ": " + Units.count(runs.size(), "run"),
+                "Run", "Verdict", "Build", "Scenario", "Seed", "Load", "Started, UTC", lastColumn);
+        runs.stream().limit(RUNS_MAX).forEach(run -> row(run.directory(), run.outcome().name(), run.build(),
+                run.scenario(), run.seed(), run.lengthText(), run.startedText(), run.why()));
+        if (runs.size() > RUNS_MAX) {
+            line("");
+            line(GateReports.HTML + " lists " + Units.count(runs.size() - RUNS_MAX) + " more.");
+        }
+    }
+
     private void findings(String title, List<Finding> findings) {
         if (!findings.isEmpty()) {
-            table(title, "| | Demand | Finding |", "|---|---|---|");
-            findings.forEach(finding -> line("| " + VerdictMark.glyph(finding.verdict()) + " | " + escaped(finding.title()) + " | " + escaped(finding.text()) + " |"));
+            table(title, "", "Demand", "Finding");
+            findings.forEach(finding -> row(finding.isWaived() ? "!" : VerdictMark.glyph(finding.verdict()),
+                    finding.title(), finding.text()));
         }
     }
 
     private void waivers(List<WaiverUse> waivers) {
         if (!waivers.isEmpty()) {
-            table("Waivers", "| Fingerprint | Reason | Owner | State |", "|---|---|---|---|");
-            waivers.forEach(use -> line("| " + escaped(use.waiver().fingerprint().toString()) + " | " + escaped(use.waiver().reason()) + " | " + escaped(use.waiver().owner())
-                    + " | " + escaped(use.says()) + " |"));
+            table("Waivers", "Fingerprint", "Reason", "Owner", "State");
+            waivers.forEach(use -> row(use.waiver().fingerprint().toString(), use.waiver().reason(),
+                    use.waiver().owner(), use.says()));
         }
     }
 
-    private void table(String title, String head, String rule) {
+    private void table(String title, String... head) {
         line("");
-        line("### " + title);
+        line("### " + escaped(title));
         line("");
-        line(head);
-        line(rule);
+        row(head);
+        line("|" + "---|".repeat(head.length));
+    }
+
+    private void row(String... cells) {
+        line("| " + String.join(" | ", Stream.of(cells).map(Summary::escaped).toList()) + " |");
     }
 
     private void line(String text) {

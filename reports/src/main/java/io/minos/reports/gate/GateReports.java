@@ -1,7 +1,6 @@
 package io.minos.reports.gate;
 
 import io.minos.reports.Reports;
-import io.minos.reports.gate.Finding.Place;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -9,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
 /** Writes a decision for people, for build servers and for programs. */
@@ -20,22 +20,44 @@ public final class GateReports {
 
     private GateReports() {}
 
+    /** As below, with all alerts of SARIF on the policy's first line. */
+    public static void write(Path directory, Decision decision) throws IOException {
+        write(directory, decision, finding -> 1);
+    }
+
     /**
      * Writes all reports, each whole or not at all, in place of older ones.
      *
      * @param directory there already
+     * @param line returns the line of the policy's file that a finding is about
      */
-    public static void write(Path directory, Decision decision) throws IOException {
+    public static void write(Path directory, Decision decision, ToIntFunction<Finding> line) throws IOException {
+        Reports.replace(directory.resolve(JSON), GateJson.of(decision));
         Reports.replace(directory.resolve(HTML), GateHtml.of(decision, links(directory, decision)));
         Reports.replace(directory.resolve(MARKDOWN), GateMarkdown.of(decision));
-        Reports.replace(directory.resolve(JSON), GateJson.of(decision));
-        Reports.replace(directory.resolve(SARIF), GateSarif.of(decision));
+        Reports.replace(directory.resolve(SARIF), GateSarif.of(decision, uri(fromHere(decision.policy())), line));
         Reports.replace(directory.resolve(Reports.JUNIT), GateJunit.of(decision));
     }
 
-    /** Where the reports of the runs lie that are named, seen from the page, so that all can be moved together. */
+    /** Deletes the reports of an earlier decision, so that a gate that fails does not leave an old SHIP behind. */
+    public static void withdraw(Path directory) throws IOException {
+        if (Files.isRegularFile(directory.resolve(JSON))) {
+            for (String name : List.of(HTML, MARKDOWN, SARIF, Reports.JUNIT, JSON)) {
+                Files.deleteIfExists(directory.resolve(name));
+            }
+        }
+    }
+
+    /** GitHub finds a file by its path from the root of the repository, which is where a job's commands run. */
+    private static String fromHere(String file) {
+        Path here = absolute(Path.of(""));
+        Path path = absolute(Path.of(file));
+        return path.startsWith(here) ? here.relativize(path).toString() : path.toString();
+    }
+
+    /** Where the reports of the runs lie, seen from the page, so that all can be moved together. */
     private static Map<String, String> links(Path directory, Decision decision) {
-        List<String> runs = decision.findings().stream().flatMap(finding -> finding.places().stream()).map(Place::run).distinct().toList();
+        List<String> runs = decision.runs().stream().map(ListedRun::directory).distinct().toList();
         return runs.stream().filter(run -> Files.exists(Path.of(run, Reports.HTML))).collect(Collectors.toMap(run -> run,
                 run -> uri("./" + absolute(directory).relativize(absolute(Path.of(run, Reports.HTML))))));
     }

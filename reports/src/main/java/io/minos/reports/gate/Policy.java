@@ -5,25 +5,30 @@ import io.minos.checker.verdict.Measure;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a release must show before it ships. Nothing of it is needed: without any, no violation and no UNKNOWN is let through.
  *
  * @param name how reports call it: its file
- * @param scenarios how many decided runs of each there must be, at least; so for {@code targets} and {@code checks}
- * @param targets a store's name, or its name and version: {@code etcd}, {@code etcd 3.5}, {@code etcd 3.5.36}
- * @param least of what all decided runs have together
+ * @param scenarios how many counted runs of each a candidate must have; so for {@code targets} and {@code checks}.
+ *     A name may pin a content: {@code mine@3fa1c2d4}
+ * @param targets each is a {@link CandidatePattern}, and every demand holds for each
+ * @param least of what all counted runs of a candidate have together
  * @param unknown how many runs may be UNKNOWN or unusable
  * @param limits of the longest time that any run measured
  * @param performance null: not compared
  * @param bugs null: any confidence will do
+ * @param runLimits how recent and how long a run must be to count
  */
 public record Policy(String name, Map<String, Integer> scenarios, Map<String, Integer> targets, Map<String, Integer> checks, Map<Amount, Long> least, int unknown,
-        Map<Measure, Duration> limits, @Nullable Performance performance, @Nullable Bugs bugs, List<Waiver> waivers) {
+        Map<Measure, Duration> limits, @Nullable Performance performance, @Nullable Bugs bugs, List<Waiver> waivers,
+        RunLimits runLimits) {
     public Policy {
         scenarios = ordered(scenarios);
         targets = ordered(targets);
@@ -33,13 +38,46 @@ public record Policy(String name, Map<String, Integer> scenarios, Map<String, In
         waivers = List.copyOf(waivers);
     }
 
+    /** Counts runs of any age and length. */
+    public Policy(String name, Map<String, Integer> scenarios, Map<String, Integer> targets,
+            Map<String, Integer> checks, Map<Amount, Long> least, int unknown, Map<Measure, Duration> limits,
+            @Nullable Performance performance, @Nullable Bugs bugs, List<Waiver> waivers) {
+        this(name, scenarios, targets, checks, least, unknown, limits, performance, bugs, waivers, RunLimits.NONE);
+    }
+
     /** Demands nothing of its own. */
     public Policy(String name) {
         this(name, Map.of(), Map.of(), Map.of(), Map.of(), 0, Map.of(), null, null, List.of());
     }
 
+    boolean waives(Fingerprint fingerprint, LocalDate today) {
+        return waivers.stream()
+                .anyMatch(waiver -> waiver.fingerprint().equals(fingerprint) && !waiver.until().isBefore(today));
+    }
+
     private static <K, V> Map<K, V> ordered(Map<K, V> map) {
         return Collections.unmodifiableMap(new LinkedHashMap<>(map));
+    }
+
+    /**
+     * Which runs count.
+     *
+     * @param maxAge from a run's start to the decision
+     * @param minDurations of the load, by the scenario's name, or for all under {@link #EVERY_SCENARIO}
+     */
+    public record RunLimits(Optional<Duration> maxAge, Map<String, Duration> minDurations) {
+        public static final String EVERY_SCENARIO = "";
+        public static final RunLimits NONE = new RunLimits(Optional.empty(), Map.of());
+
+        public RunLimits {
+            minDurations = ordered(minDurations);
+        }
+
+        Optional<Duration> minDuration(String scenario) {
+            return minDurations.entrySet().stream()
+                    .filter(each -> each.getKey().equals(EVERY_SCENARIO) || each.getKey().equalsIgnoreCase(scenario))
+                    .map(Map.Entry::getValue).max(Comparator.naturalOrder());
+        }
     }
 
     /**

@@ -9,7 +9,7 @@ import java.util.Locale;
  * What it means that so many runs were clean: how probably they would have shown a bug, if there is one. Exact, by the binomial
  * distribution; runs are taken to be independent, which they are under different seeds.
  *
- * @param runs without a violation
+ * @param runs without a violation, waived or not; each scenario and seed once
  */
 public record Sensitivity(long runs) {
     /** What is usual, where a policy does not say how sure it wants to be. */

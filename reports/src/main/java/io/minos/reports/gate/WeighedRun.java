@@ -1,49 +1,82 @@
 package io.minos.reports.gate;
 
 import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Experiment.Abort;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.gate.Finding.Place;
+import io.minos.reports.runs.Provenance;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.Violation;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
-/** A run with the verdict that it has without what is waived: behind a known violation there may be an UNKNOWN. */
-record WeighedRun(RecordedRun run, Verdict verdict) {
+/**
+ * A run with the verdict that it has without what is waived: behind a known violation there may be an UNKNOWN.
+ *
+ * @param violations all of the run, waived or not
+ */
+record WeighedRun(RecordedRun run, Verdict verdict, List<Violation> violations, List<Fingerprint> unwaived) {
     static WeighedRun of(RecordedRun run, Predicate<Fingerprint> waived) {
+        List<Violation> violations = Violation.of(run.judgement());
+        List<Fingerprint> unwaived = violations.stream().map(Violation::fingerprint).filter(waived.negate()).toList();
+        Verdict otherwise = doubt(run).isPresent() ? Verdict.UNKNOWN : Verdict.VALID;
+        return new WeighedRun(run, unwaived.isEmpty() ? otherwise : Verdict.INVALID, violations, unwaived);
+    }
+
+    /** Returns why the run is no evidence even if it has no violation but waived ones. */
+    private static Optional<String> doubt(RecordedRun run) {
         Judgement judgement = run.judgement();
-        if (Violation.of(judgement).stream().anyMatch(violation -> !waived.test(violation.fingerprint()))) {
-            return new WeighedRun(run, Verdict.INVALID);
+        if (judgement.checks().isEmpty()) {
+            return Optional.of("no check judged it");
         }
-        boolean undecided = judgement.checks().isEmpty() || judgement.verdict() == Verdict.UNKNOWN || judgement.checks().stream().anyMatch(WeighedRun::isUnknown);
-        return new WeighedRun(run, undecided ? Verdict.UNKNOWN : Verdict.VALID);
+        Optional<CheckResult> unknown = judgement.checks().stream().filter(WeighedRun::isUnknown).findFirst();
+        if (unknown.isPresent()) {
+            return unknown.map(check -> check.check() + ": " + check.reason());
+        }
+        if (judgement.verdict() == Verdict.UNKNOWN) {
+            return Optional.of(judgement.reason());
+        }
+        if (judgement.verdict() == Verdict.INVALID && new Provenance(run).hasOption("--fail-fast")) {
+            return Optional.of("--fail-fast ends the load at a violation, also at one that is waived");
+        }
+        return Optional.ofNullable(judgement.experiment().abort()).map(Abort::sentence);
     }
 
     private static boolean isUnknown(CheckResult check) {
         return check.verdict() == Verdict.UNKNOWN;
     }
 
+    Provenance provenance() {
+        return new Provenance(run);
+    }
+
     boolean decided() {
         return verdict != Verdict.UNKNOWN;
     }
 
+    /** A run with a waived violation is not clean. */
+    boolean clean() {
+        return verdict == Verdict.VALID && violations.isEmpty();
+    }
+
     /** Those that came to a verdict. */
     List<String> checks() {
-        return run.judgement().checks().stream().filter(check -> !isUnknown(check) && !sawNoLog(check)).map(CheckResult::check).toList();
+        return run.judgement().checks().stream().filter(check -> !isUnknown(check) && !sawNoLog(check))
+                .map(CheckResult::check).toList();
     }
 
     /** Results written before checks could be skipped call this one VALID although it read no Raft log. */
     private static boolean sawNoLog(CheckResult check) {
-        return check.check().equals("raft-log") && check.verdict() == Verdict.VALID && check.facts().get("logs") instanceof Number logs && logs.longValue() == 0;
+        return check.check().equals("raft-log") && check.verdict() == Verdict.VALID
+                && check.facts().get("logs") instanceof Number logs && logs.longValue() == 0;
     }
 
     /** With the reason why it is undecided. */
     Place undecided() {
-        List<CheckResult> checks = run.judgement().checks();
-        return place(checks.isEmpty() ? "no check judged it" : checks.stream().filter(WeighedRun::isUnknown).findFirst()
-                .map(check -> check.check() + ": " + check.reason()).orElse(run.judgement().reason()));
+        return place(doubt(run).orElse(""));
     }
 
     Place place(String says) {

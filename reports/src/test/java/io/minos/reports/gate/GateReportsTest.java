@@ -49,7 +49,8 @@ class GateReportsTest {
 
     @Test
     void the_page_begins_with_the_decision_and_leads_to_the_runs() throws Exception {
-        assertThat(text(GateReports.HTML)).containsSubsequence("NOT ENOUGH EVIDENCE</h1>", "Missing", "It was never judged; there is only smoke.", "Waivers", "Met")
+        assertThat(text(GateReports.HTML)).containsSubsequence("NOT ENOUGH EVIDENCE</h1>", "Missing", "The candidate has run only smoke.",
+                "Waived violations", "What was tested", "Counted: 2 runs", "Met")
                 .contains("href=\"./../a%20run%20%231/report.html\"").doesNotContain("<script");
     }
 
@@ -67,13 +68,16 @@ class GateReportsTest {
     }
 
     @Test
-    void sarif_has_what_is_missing_and_what_is_waived() throws IOException {
+    void sarif_has_what_is_missing_with_all_that_github_requires_and_nothing_that_is_waived() throws IOException {
         JsonNode run = new ObjectMapper().readTree(text(GateReports.SARIF)).path("runs").path(0);
 
-        assertThat(run.path("results")).hasSize(2);
-        assertThat(run.path("results").path(0).path("message").path("text").asText()).startsWith("scenarios <script>x</script> | \\[a\\](b) {{0}}: It was never judged");
+        assertThat(run.path("results")).hasSize(1);
+        assertThat(run.path("results").path(0).path("message").path("text").asText()).startsWith("scenarios <script>x</script> | \\[a\\](b) {{0}}: 0 counted runs");
         assertThat(run.path("results").path(0).at("/locations/0/physicalLocation/artifactLocation/uri").asText()).isEqualTo("ci/my%20policy.yaml");
-        assertThat(run.path("results").path(1).at("/suppressions/0/justification").asText()).isEqualTo(NASTY + " (ana, until 2026-12-31)");
+        assertThat(List.of("/tool/driver/rules/0/shortDescription/text", "/tool/driver/rules/0/fullDescription/text",
+                "/tool/driver/rules/0/help/text", "/results/0/partialFingerprints/primaryLocationLineHash",
+                "/results/0/locations/0/physicalLocation/region/endColumn"))
+                .allSatisfy(required -> assertThat(run.at(required).asText()).isNotEmpty());
     }
 
     @Test

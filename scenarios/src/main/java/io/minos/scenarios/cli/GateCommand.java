@@ -1,35 +1,38 @@
 package io.minos.scenarios.cli;
 
+import io.minos.reports.gate.CandidatePattern;
 import io.minos.reports.gate.Decision;
 import io.minos.reports.gate.Draft;
-import io.minos.reports.gate.Finding;
 import io.minos.reports.gate.Gate;
 import io.minos.reports.gate.GateReports;
 import io.minos.reports.gate.Policy;
 import io.minos.reports.gate.Policy.Performance;
-import io.minos.reports.gate.WaiverUse;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.RecordedRuns;
+import io.minos.scenarios.cluster.Sha256;
+import io.minos.scenarios.policy.GateEvidence;
 import io.minos.scenarios.policy.PolicyFile;
 import io.minos.scenarios.policy.PolicyText;
 import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.ScenarioFile;
+import java.io.File;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "gate",
-        description = "Decides by a policy whether a release ships, from runs that were judged.",
+        description = "Decides by a policy whether a build of a store ships, from its own runs.",
         footer = {
             "  minos gate policy.yaml runs",
             "  minos gate policy.yaml runs --out gate       with gate.html, gate.md, gate.json, gate.sarif and junit.xml",
+            "  minos gate policy.yaml runs --candidate 'etcd 3.6.17@205189dc'",
+            "  minos gate policy.yaml runs --candidate bin/etcd      only if the runs tested this very file",
             "  minos gate --init runs > policy.yaml         a policy to begin with",
             "",
             "Exit codes: 0 ship, 1 do not ship, 2 not enough evidence, 254 the policy or the command is wrong, 255 the harness failed."
@@ -41,7 +44,11 @@ final class GateCommand extends Subcommand {
     @Option(names = "--out", paramLabel = "DIR", description = "Write the reports into this directory, in place of older ones. With --init: the policy's new file.")
     private @Nullable Path out;
 
-    @Option(names = "--init", description = "Write a policy that these runs meet.")
+    @Option(names = "--candidate", paramLabel = "BUILD", description = "The build to decide about: a store, with "
+            + "its version and @SHA-256 if need be, or the path of its program. Once for each target.")
+    private List<String> candidates = List.of();
+
+    @Option(names = "--init", description = "Write a policy that these runs meet, and the next campaign like them.")
     private boolean init;
 
     @Override
@@ -49,28 +56,56 @@ final class GateCommand extends Subcommand {
         if (init) {
             return drafted();
         }
+        if (out != null) {
+            GateReports.withdraw(out);
+        }
         if (files.size() < 2) {
             throw new ScenarioException("gate needs a policy and at least one directory with runs; --init writes a policy");
         }
-        Policy policy = PolicyFile.read(files.get(0));
+        String yaml = ScenarioFile.text(files.get(0));
+        Policy policy = PolicyFile.parse(files.get(0).toString(), yaml);
+        List<CandidatePattern> picks = picks();
         List<Path> directories = files.subList(1, files.size());
         directories.forEach(GateCommand::check);
         List<RecordedRun> baseline = baseline(policy.performance(), directories);
         if (out != null) {
             Destination.shared(out);
         }
-        Decision decision = Gate.decide(policy, RecordedRuns.asFound(directories), baseline, Clock.systemUTC());
-        print(decision);
+        Decision decision = Gate.decide(policy, GateEvidence.in(directories, baseline), picks, Clock.systemUTC());
+        GateText.print(terminal(), decision);
         if (out != null) {
-            GateReports.write(out, decision);
+            GateReports.write(out, decision, finding -> PolicyFile.line(yaml, finding));
             terminal().println("report " + out.resolve(GateReports.HTML));
         }
         return decision.verdict().exitCode();
     }
 
+    private List<CandidatePattern> picks() {
+        return candidates.stream().map(GateCommand::pick).toList();
+    }
+
+    /** A path has a slash, so that a file named {@code etcd} in the working directory is not taken for the store. */
+    private static CandidatePattern pick(String text) {
+        if (text.contains("/") && new File(text).isFile()) {
+            return new CandidatePattern("", Sha256.of(Path.of(text))
+                    .orElseThrow(() -> new ScenarioException("--candidate " + text + " cannot be read")));
+        }
+        try {
+            return CandidatePattern.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new ScenarioException("--candidate must be a build such as 'etcd 3.6' or 'etcd 3.6.17@205189dc', "
+                    + "with at least 8 digits of the SHA-256, or the path of a program, not \"" + text + "\"");
+        }
+    }
+
     private int drafted() throws IOException {
         files.forEach(GateCommand::check);
-        String policy = PolicyText.of(Draft.of(RecordedRuns.asFound(files)));
+        Draft draft = Draft.of(GateEvidence.in(files, List.of()), picks());
+        if (draft.candidates().isEmpty()) {
+            throw new ScenarioException("--init found no run that counts" + (candidates.isEmpty() ? "" : " for "
+                    + String.join(", ", candidates)) + ": give it VALID or INVALID runs of a real, clean build");
+        }
+        String policy = PolicyText.of(draft);
         if (out == null) {
             terminal().print(policy);
             terminal().flush();
@@ -105,24 +140,5 @@ final class GateCommand extends Subcommand {
 
     private static Path absolute(Path path) {
         return path.toAbsolutePath().normalize();
-    }
-
-    private void print(Decision decision) {
-        PrintWriter out = terminal();
-        for (Finding finding : decision.findings()) {
-            String mark = switch (finding.verdict()) {
-                case VALID -> "ok";
-                case INVALID -> "AGAINST";
-                case UNKNOWN -> "MISSING";
-            };
-            out.printf(Locale.ROOT, "  %-8s %-22s %s%n", mark, finding.rule(), PlainText.line((finding.subject().isEmpty() ? "" : finding.subject() + ": ") + finding.text()));
-        }
-        for (WaiverUse use : decision.waivers()) {
-            String mark = use.state() == WaiverUse.State.IN_FORCE ? "waiver" : "WAIVER";
-            out.printf(Locale.ROOT, "  %-8s %-22s %s%n", mark, use.waiver().owner(), PlainText.line(use.waiver().fingerprint() + ": " + use.says()));
-        }
-        out.println();
-        out.println(decision.clean().sentence());
-        out.println(decision.words() + ": " + decision.sentence());
     }
 }

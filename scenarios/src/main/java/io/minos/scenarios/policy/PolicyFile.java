@@ -4,9 +4,12 @@ import io.minos.checker.check.Checks;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Measure;
 import io.minos.reports.gate.Amount;
+import io.minos.reports.gate.CandidatePattern;
+import io.minos.reports.gate.Finding;
 import io.minos.reports.gate.Policy;
 import io.minos.reports.gate.Policy.Bugs;
 import io.minos.reports.gate.Policy.Performance;
+import io.minos.reports.gate.Policy.RunLimits;
 import io.minos.reports.gate.Policy.Waiver;
 import io.minos.reports.gate.Sensitivity;
 import io.minos.reports.gate.Speed;
@@ -21,10 +24,16 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reads policies, as strictly as scenarios are read. */
 public final class PolicyFile {
+    static final String MAX_AGE = "maxAge";
+    static final String MIN_DURATION = "minDuration";
+
+    private static final String SCENARIOS = "scenarios";
+    private static final String TARGETS = "targets";
     private static final String CHECKS = "checks";
     private static final String LIMITS = "limits";
     private static final String PERFORMANCE = "performance";
@@ -34,7 +43,8 @@ public final class PolicyFile {
     private static final String CONFIDENCE = "confidence";
     private static final String WAIVERS = "waivers";
 
-    private static final List<String> TOP = Stream.of(List.of("scenarios", "targets", CHECKS), Amount.texts(), List.of("unknown", LIMITS, PERFORMANCE, BUGS, WAIVERS)).flatMap(List::stream).toList();
+    private static final List<String> TOP = Stream.of(List.of(SCENARIOS, TARGETS, MAX_AGE, MIN_DURATION, CHECKS),
+            Amount.texts(), List.of("unknown", LIMITS, PERFORMANCE, BUGS, WAIVERS)).flatMap(List::stream).toList();
     private static final List<String> WAIVER = List.of("fingerprint", "reason", "owner", "until");
 
     private static final String COUNT = "a whole number from 1 on";
@@ -60,11 +70,61 @@ public final class PolicyFile {
             requireValue(top, amount.text());
             top.optional(amount.text(), COUNT, PolicyFile::count).ifPresent(count -> least.put(amount, count));
         }
-        return new Policy(file, runs(top, "scenarios"), runs(top, "targets"), checks(top), least, top.optional("unknown", "a whole number such as 2", Integer::parseUnsignedInt).orElse(0),
+        Map<String, Integer> scenarios = pinned(top, SCENARIOS);
+        return new Policy(file, scenarios, pinned(top, TARGETS), checks(top), least,
+                top.optional("unknown", "a whole number such as 2", Integer::parseUnsignedInt).orElse(0),
                 limits(top.section(LIMITS, Measure.texts())),
                 top.has(PERFORMANCE) ? performance(top.mapping(PERFORMANCE, Stream.concat(Stream.of(BASELINE), Speed.texts().stream()).toList())) : null,
                 top.has(BUGS) ? bugs(top.mapping(BUGS, List.of(ONE_RUN_IN, CONFIDENCE))) : null,
-                top.list(WAIVERS, element -> waiver(Fields.of(element.file(), element.path(), element.node(), WAIVER))));
+                top.list(WAIVERS, element -> waiver(Fields.of(element.file(), element.path(), element.node(), WAIVER))),
+                runLimits(top, scenarios.keySet()));
+    }
+
+    /** Returns the line of the policy that a finding is about, or its first if the finding holds without a field. */
+    public static int line(String yaml, Finding finding) {
+        return ScenarioFile.line(yaml, finding.rule() + (finding.subject().isEmpty() ? "" : "." + finding.subject()));
+    }
+
+    /** As {@link #runs}, of names that may end in {@code @} and a digest. */
+    private static Map<String, Integer> pinned(Fields top, String name) {
+        Map<String, Integer> runs = runs(top, name);
+        for (String key : runs.keySet()) {
+            try {
+                CandidatePattern.parse(key);
+            } catch (IllegalArgumentException e) {
+                throw top.complaint(name, "cannot have \"" + key
+                        + "\": write a name, and after an @, if any, 8 to 64 hex digits of a SHA-256");
+            }
+        }
+        return runs;
+    }
+
+    private static RunLimits runLimits(Fields top, Set<String> scenarios) {
+        requireValue(top, MAX_AGE);
+        Map<String, Duration> minDurations = new LinkedHashMap<>();
+        if (top.isText(MIN_DURATION)) {
+            requireValue(top, MIN_DURATION);
+            minDurations.put(RunLimits.EVERY_SCENARIO, top.duration(MIN_DURATION, Duration.ZERO));
+        } else if (top.has(MIN_DURATION)) {
+            if (scenarios.isEmpty()) {
+                throw top.complaint(MIN_DURATION, "must be a duration such as 30s, since the policy names no scenarios");
+            }
+            List<String> names = scenarios.stream().map(demand -> demand.replaceFirst("@.*", "")).distinct().toList();
+            Fields each = top.mapping(MIN_DURATION, names);
+            for (String name : names.stream().filter(each::has).toList()) {
+                requireValue(each, name);
+                minDurations.put(name, each.duration(name, Duration.ZERO));
+            }
+        }
+        return new RunLimits(top.optional(MAX_AGE, "an age such as 14d or 36h", PolicyFile::age), minDurations);
+    }
+
+    private static Duration age(String text) {
+        if (!text.matches("[1-9]\\d{0,4}[dh]")) {
+            throw new IllegalArgumentException(text);
+        }
+        long count = Long.parseLong(text.substring(0, text.length() - 1));
+        return text.endsWith("d") ? Duration.ofDays(count) : Duration.ofHours(count);
     }
 
     /** {@code [smoke, default]} is one run of each, {@code {smoke: 5}} at least five. */

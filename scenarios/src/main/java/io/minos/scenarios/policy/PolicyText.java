@@ -4,6 +4,7 @@ import io.minos.checker.verdict.Fingerprint;
 import io.minos.reports.RunFacts;
 import io.minos.reports.gate.Draft;
 import io.minos.reports.gate.Policy;
+import io.minos.reports.plot.Markup;
 import io.minos.scenarios.scenario.YamlText;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,19 +18,27 @@ public final class PolicyText {
         Policy policy = draft.policy();
         YamlText yaml = new YamlText();
         yaml.comment("Whether a release ships: " + RunFacts.launcher() + " gate THIS-FILE RUNS. Change what you like; every field is optional.");
-        yaml.comment("At least so many runs must have been decided of each scenario and store; \"etcd 3.5\" asks for a version.");
+        yaml.comment("Every demand holds for one build of each target. --candidate picks one of several.");
+        draft.candidates().forEach(build -> yaml.comment("To accept only the build of these runs, write "
+                + YamlText.quoted(Markup.visible(build.id())) + "."));
+        yaml.field("targets", List.copyOf(policy.targets().keySet()));
+        yaml.comment("Runs with different seeds, at least. A digest pins the content of a scenario of your own.");
         yaml.mapping("scenarios", policy.scenarios());
-        yaml.mapping("targets", policy.targets());
-        yaml.comment("Promises that must have been judged.");
+        yaml.comment("Older or shorter runs do not count.");
+        policy.runLimits().maxAge().ifPresent(age -> yaml.field(PolicyFile.MAX_AGE, age.toDays() + "d"));
+        Map<String, String> lengths = new LinkedHashMap<>();
+        policy.runLimits().minDurations().forEach((name, least) -> lengths.put(name, YamlText.duration(least)));
+        yaml.mapping(PolicyFile.MIN_DURATION, lengths);
+        yaml.comment("Checks that must have come to a verdict.");
         yaml.field("checks", List.copyOf(policy.checks().keySet()));
-        yaml.comment("At least so much in all runs together.");
+        yaml.comment("At least so much in all counted runs together: half of what these runs have.");
         policy.least().forEach((amount, count) -> yaml.field(amount.text(), count));
         yaml.comment("Runs that may be UNKNOWN.");
         yaml.field("unknown", policy.unknown());
         Map<String, String> limits = new LinkedHashMap<>();
         policy.limits().forEach((measure, limit) -> limits.put(measure.text(), YamlText.duration(limit)));
         if (!limits.isEmpty()) {
-            yaml.comment("How long the service may be away: twice what these runs measured.");
+            yaml.comment("The longest outage and recovery: twice what these runs measured, and at least 10s.");
             yaml.mapping("limits", limits);
         }
         yaml.comment("How much slower than in earlier runs the store may be.");

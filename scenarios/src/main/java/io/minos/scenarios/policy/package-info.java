@@ -1,4 +1,4 @@
-/** The YAML file of a gate's policy: read, and drafted from runs. */
+/** What a gate reads: the YAML file of its policy, which can be drafted from runs, and the evidence. */
 @NullMarked
 package io.minos.scenarios.policy;
 

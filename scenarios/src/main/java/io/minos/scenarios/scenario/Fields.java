@@ -115,7 +115,7 @@ public final class Fields {
     }
 
     /** Or another plain value. */
-    boolean isText(String name) {
+    public boolean isText(String name) {
         return node.path(name).isValueNode();
     }
 

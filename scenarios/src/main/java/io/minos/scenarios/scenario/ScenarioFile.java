@@ -88,6 +88,11 @@ public final class ScenarioFile {
         return Fields.of(file, "", YamlTree.read(file, yaml), allowed);
     }
 
+    /** Returns the line of a field such as {@code limits.newLeader}, or of what should contain it; counted from 1. */
+    public static int line(String yaml, String path) {
+        return YamlTree.mark(yaml, path).map(mark -> mark.getLine() + 1).orElse(1);
+    }
+
     public static Scenario scenario(Fields fields) {
         return fields.made(top -> new Scenario(
                 top.text("name"),

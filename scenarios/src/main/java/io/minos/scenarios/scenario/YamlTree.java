@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
@@ -47,13 +48,17 @@ final class YamlTree {
 
     /** Returns {@code line 5, column 12} of a field or, if it is missing, of what should contain it. */
     static Optional<String> place(String yaml, String path) {
+        return mark(yaml, path).map(YamlSource::place);
+    }
+
+    static Optional<Mark> mark(String yaml, String path) {
         YamlTree tree = new YamlTree("", path);
         try {
             tree.tree(yaml);
         } catch (ScenarioException e) {
             return Optional.empty(); // the complaint is about another text
         }
-        return tree.found.map(node -> YamlSource.place(node.getStartMark()));
+        return tree.found.map(Node::getStartMark);
     }
 
     private JsonNode tree(String yaml) {

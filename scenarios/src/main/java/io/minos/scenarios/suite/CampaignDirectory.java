@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -29,6 +30,7 @@ public final class CampaignDirectory implements AutoCloseable {
     public static final String FAILURE = "failure.log";
 
     private static final String LOCK = ".lock";
+    private static final int DEPTH_MAX = 8;
 
     private final Path directory;
     private final FileChannel lock;
@@ -62,6 +64,28 @@ public final class CampaignDirectory implements AutoCloseable {
         } catch (IOException e) {
             throw new ScenarioException("nothing can be written to " + FileProblem.in(e).orElseGet(() -> directory + ": " + e.getMessage()) + "; give another --out");
         }
+    }
+
+    /** Returns the campaigns at any place below a directory, in the order of their paths. */
+    static List<Path> below(Path directory) throws IOException {
+        return below(directory, DEPTH_MAX);
+    }
+
+    private static List<Path> below(Path directory, int depth) throws IOException {
+        List<Path> found = new ArrayList<>();
+        boolean isCampaign = Files.exists(directory.resolve(CampaignState.FILE));
+        if (isCampaign) {
+            found.add(directory);
+        }
+        if (depth > 0 && Files.isDirectory(directory)) {
+            boolean isRun = Files.exists(directory.resolve(Reports.HISTORY));
+            for (Path entry : entries(directory).stream().filter(Files::isDirectory).sorted().toList()) {
+                if (!(isCampaign && entry.endsWith(RUNS)) && !(isRun && entry.endsWith("nodes"))) {
+                    found.addAll(below(entry, depth - 1));
+                }
+            }
+        }
+        return found;
     }
 
     private static FileChannel lock(Path directory) throws IOException {

@@ -71,6 +71,12 @@ public record CampaignState(int formatVersion, String suite, String suiteSha256,
         return suiteSha256.equals(other.suiteSha256) && shard.equals(other.shard);
     }
 
+    /** Jackson leaves null what a file lacks. */
+    private boolean isWhole() {
+        return suiteSha256 != null && shard != null && !runs.isEmpty() && runs.stream().allMatch(run ->
+                run.name() != null && run.name().indexOf('\0') < 0 && run.target() != null && run.ending() != null);
+    }
+
     String toJson() {
         try {
             return JSON.writeValueAsString(this) + "\n";
@@ -85,6 +91,9 @@ public record CampaignState(int formatVersion, String suite, String suiteSha256,
             CampaignState campaign = BoundedJson.read(JSON, file, CampaignState.class);
             if (campaign.formatVersion != FORMAT_VERSION) {
                 throw new HarnessFailure(file + " has campaign format " + campaign.formatVersion + "; this Minos reads " + FORMAT_VERSION + ".");
+            }
+            if (!campaign.isWhole()) {
+                throw new HarnessFailure(file + " is no record of a campaign: it lacks its suite or its runs.");
             }
             return campaign;
         } catch (JsonProcessingException e) {

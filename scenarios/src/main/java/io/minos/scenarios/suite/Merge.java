@@ -20,14 +20,12 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Joins what the parts of one campaign have recorded into a campaign of the whole suite, which could go on like any other. What
  * does not count is named.
  */
 public final class Merge {
-    private static final int DEPTH_MAX = 8;
     /** An INVALID stays one, however often the same run has passed elsewhere. */
     private static final Comparator<RecordedRun> WORST_FIRST = Comparator.<RecordedRun, Ending>comparing(run -> Ending.of(run.judgement().verdict())).reversed()
             .thenComparing(run -> run.fact("started")).thenComparing(RecordedRun::directory);
@@ -79,28 +77,16 @@ public final class Merge {
         }
     }
 
-    /** A campaign lies anywhere below; within it there is no other. */
     private void find(Path directory) throws IOException {
-        int before = sources.size() + unusable.size();
-        find(directory, DEPTH_MAX);
-        if (sources.size() + unusable.size() == before) {
+        List<Path> found = CampaignDirectory.below(directory);
+        if (found.isEmpty()) {
             unusable.add(directory + ": there is no campaign in it.");
         }
-    }
-
-    private void find(Path directory, int depth) throws IOException {
-        Path file = directory.resolve(CampaignState.FILE);
-        if (Files.exists(file)) {
+        for (Path campaign : found) {
             try {
-                sources.add(new Source(directory, CampaignState.read(file)));
+                sources.add(new Source(campaign, CampaignState.read(campaign.resolve(CampaignState.FILE))));
             } catch (HarnessFailure e) {
                 unusable.add(e.getMessage());
-            }
-        } else if (depth > 0 && Files.isDirectory(directory)) {
-            try (Stream<Path> entries = Files.list(directory)) {
-                for (Path below : entries.filter(Files::isDirectory).sorted().toList()) {
-                    find(below, depth - 1);
-                }
             }
         }
     }

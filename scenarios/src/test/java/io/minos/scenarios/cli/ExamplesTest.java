@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.minos.reports.Reports;
+import io.minos.scenarios.policy.PolicyFile;
 import io.minos.scenarios.scenario.RealRun;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
@@ -13,7 +14,9 @@ import io.minos.scenarios.suite.SuiteFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,7 +25,7 @@ import picocli.CommandLine;
 /** The files in {@code examples}: what they start exists, and what they say twice is the same. */
 class ExamplesTest {
     private static final Path EXAMPLES = Manual.ROOT.resolve("examples");
-    private static final Pattern COMMAND = Pattern.compile("(?<![\\w/])(?:\\./)?minos ((?:campaign|merge|run) [^\"|\n]*)");
+    private static final Pattern COMMAND = Pattern.compile("(?<![\\w/])(?:\\./)?minos ((?:campaign|merge|run|gate) [^\"|\n]*)");
 
     private static JsonNode yaml(String file) throws Exception {
         return new YAMLMapper().readTree(EXAMPLES.resolve(file).toFile());
@@ -31,6 +34,14 @@ class ExamplesTest {
     @Test
     void the_suite_is_one() {
         assertThat(SuiteFile.read(EXAMPLES.resolve("suite.yaml")).runs()).hasSize(40);
+    }
+
+    @Test
+    void the_policy_demands_the_runs_of_the_suite() {
+        Map<String, Integer> planned = SuiteFile.read(EXAMPLES.resolve("suite.yaml")).runs().stream()
+                .collect(Collectors.toMap(run -> run.scenario().name(), run -> 1, Integer::sum));
+
+        assertThat(PolicyFile.read(EXAMPLES.resolve("policy.yaml")).scenarios()).isEqualTo(planned);
     }
 
     @ParameterizedTest

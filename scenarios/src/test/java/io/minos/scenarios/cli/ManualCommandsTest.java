@@ -95,7 +95,8 @@ class ManualCommandsTest {
     private static final Map<String, String> FILES = Map.of(
             "small.yaml", "name: small\nduration: 2s\nseed: 7\nworkloads: [{kind: register}]\nfaults: [{kind: kill, at: 500ms, for: 500ms}]\n",
             "policy.yaml", "scenarios: [small]\n",
-            "judged/run/result.json", "{\"formatVersion\": 1, \"verdict\": \"valid\", \"reason\": \"\", \"run\": {\"scenario\": \"small\"}, \"availability\": {}, \"counts\": {}}",
+            "judged/run/result.json", "{\"formatVersion\": 1, \"verdict\": \"valid\", \"reason\": \"\", \"run\": {\"scenario\": \"small\"}, "
+                    + "\"checks\": [{\"check\": \"set\", \"promise\": \"\", \"verdict\": \"valid\", \"reason\": \"\"}], \"availability\": {}, \"counts\": {}}",
             "registers.edn", "{:process 0, :type :invoke, :f :write, :value 1}\n{:process 0, :type :ok, :f :write, :value 1}\n",
             "lists.edn", "{:process 0, :type :ok, :f :txn, :value [[:append :x 1] [:r :x [1]]]}\n",
             "registers.json", "[{\"process\": 0, \"type\": \"ok\", \"f\": \"txn\", \"value\": [[\"w\", \"x\", 1], [\"r\", \"x\", 1]]}]\n",

@@ -82,6 +82,13 @@ class PolicyFileTest {
             performance: {baseline: none, p50: 20%}                      ~ line 2, column 15: performance.baseline must be a directory    ~ no directory none
             performance: {baseline: .}                                   ~ line 2, column 1: performance must say how much worse          ~ p50: 20%
             performance: {baseline: ., p50: 20}                          ~ line 2, column 28: performance.p50 must be a percentage        ~ not "20"
+            targets: [etcd@abc]                                          ~ line 2, column 1: targets cannot have "etcd@abc"               ~ digits of a SHA-256
+            scenarios: {mine@: 2}                                        ~ line 2, column 1: scenarios cannot have "mine@"                ~ digits of a SHA-256
+            maxAge: 7                                                    ~ line 2, column 1: maxAge must be an age such as 14d            ~ not "7"
+            maxAge:                                                      ~ line 2, column 1: maxAge has no value                          ~ remove the field
+            minDuration:                                                 ~ line 2, column 1: minDuration has no value                     ~ remove the field
+            minDuration: {kills: 30s}                                    ~ line 2, column 1: minDuration must be a duration               ~ names no scenarios
+            {scenarios: [kills], minDuration: {kils: 30s}}               ~ line 2, column 36: minDuration.kils is not a field             ~ (did you mean kills?)
             bugs: {confidence: 95%}                                      ~ line 2, column 1: bugs.oneRunIn is missing                     ~ missing
             bugs: {oneRunIn: 9, confidence: 100%}                        ~ line 2, column 21: bugs.confidence must be above 0%            ~ certain
             waivers: [{fingerprint: watch}]                              ~ line 2, column 12: waivers[0].fingerprint must be promise/     ~ not "watch"

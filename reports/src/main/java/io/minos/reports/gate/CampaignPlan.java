@@ -1,0 +1,27 @@
+package io.minos.reports.gate;
+
+import io.minos.reports.runs.RecordedRun;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What one campaign directory says was to be run, and which of these runs the gate was given.
+ *
+ * @param suiteSha256 the same for all shards of a suite, and for their merge
+ * @param runs of the whole suite, whichever shard this is
+ * @param unreadable why its record cannot be read; empty if it can
+ */
+public record CampaignPlan(Path directory, String suiteSha256, List<Slot> runs, String unreadable) {
+    public CampaignPlan {
+        runs = List.copyOf(runs);
+    }
+
+    /**
+     * One run of the suite.
+     *
+     * @param target as the suite names it
+     * @param violationLost whether the campaign recorded it as invalid, and the gate was not given that run
+     */
+    public record Slot(String name, String target, Optional<RecordedRun> run, boolean violationLost) {}
+}

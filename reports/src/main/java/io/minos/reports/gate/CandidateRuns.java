@@ -1,0 +1,146 @@
+package io.minos.reports.gate;
+
+import io.minos.checker.verdict.Verdict;
+import io.minos.reports.gate.Policy.RunLimits;
+import io.minos.reports.plot.Units;
+import io.minos.reports.runs.Candidate;
+import io.minos.reports.runs.Provenance;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A candidate's own runs, and which of them count towards the demands. What speaks against the candidate is taken from
+ * all its runs: a violation stays one although its run is old, short or repeated.
+ */
+final class CandidateRuns {
+    /** The clocks of the machines that ran and of the one that decides may differ. */
+    private static final Duration CLOCK_SKEW_MAX = Duration.ofHours(1);
+    /** Of runs with one seed, the one counts that makes the statistics least favourable, then the longest. */
+    private static final Comparator<WeighedRun> PREFERRED = Comparator.comparing(WeighedRun::clean)
+            .thenComparing(run -> run.provenance().duration().orElse(Duration.ZERO), Comparator.reverseOrder());
+
+    private final Candidate candidate;
+    private final List<WeighedRun> all;
+    private final List<WeighedRun> own;
+    private final List<WeighedRun> counted;
+    private final List<WeighedRun> undecided;
+    private final Map<WeighedRun, String> excluded = new IdentityHashMap<>();
+
+    /** @param all the runs of every build */
+    CandidateRuns(Candidate candidate, List<WeighedRun> all, RunLimits limits, ScenarioNames names, Instant now) {
+        this.candidate = candidate;
+        this.all = all;
+        this.own = all.stream().filter(run -> isOwn(run.provenance())).toList();
+        for (WeighedRun run : own) {
+            age(run.provenance(), limits, now).or(() -> length(run.provenance(), limits))
+                    .ifPresent(why -> excluded.put(run, why));
+        }
+        this.undecided = own.stream().filter(run -> !run.decided() && !excluded.containsKey(run)).toList();
+        undecided.forEach(run -> excluded.put(run, "It is undecided: " + run.undecided().says()));
+        excludeRepeats(names);
+        this.counted = own.stream().filter(run -> !excluded.containsKey(run)).toList();
+    }
+
+    Candidate candidate() {
+        return candidate;
+    }
+
+    List<WeighedRun> own() {
+        return own;
+    }
+
+    /** Returns the runs that are decided, recent and long enough, each scenario and seed once. */
+    List<WeighedRun> counted() {
+        return counted;
+    }
+
+    /** Returns the runs that would count if they were decided. */
+    List<WeighedRun> undecided() {
+        return undecided;
+    }
+
+    /** Returns why one of the candidate's own runs does not count; empty if it does. */
+    Optional<String> exclusion(WeighedRun run) {
+        return Optional.ofNullable(excluded.get(run));
+    }
+
+    boolean isOwn(Provenance run) {
+        return run.plantedBug().isEmpty() && !run.isMixed() && run.candidate().equals(candidate);
+    }
+
+    /** Returns the runs in which the candidate's program has or may have taken part. */
+    Stream<WeighedRun> involved() {
+        return all.stream().filter(run -> {
+            Provenance other = run.provenance();
+            return isOwn(other) || (other.plantedBug().isEmpty() && !other.isSimulated() && mayInvolve(other));
+        });
+    }
+
+    /** Returns the INVALID ones among them that are not its own. */
+    List<WeighedRun> suspects() {
+        return involved().filter(run -> run.verdict() == Verdict.INVALID && !isOwn(run.provenance())).toList();
+    }
+
+    private boolean mayInvolve(Provenance run) {
+        Candidate build = run.candidate();
+        if (build.name().equals(candidate.name()) && !run.isMixed()) {
+            return build.sha256().isEmpty() || candidate.sha256().isEmpty();
+        }
+        return build.store().isEmpty() || (build.store().equals(candidate.store())
+                && (run.isMixed() || build.version().isEmpty() || run.upgradedTo().contains(candidate.version())));
+    }
+
+    private static Optional<String> age(Provenance run, RunLimits limits, Instant now) {
+        return limits.maxAge().flatMap(maxAge -> {
+            if (run.started().isEmpty()) {
+                return Optional.of("It does not say when it started, and the policy has a maxAge.");
+            }
+            Duration age = Duration.between(run.started().get(), now);
+            if (age.plus(CLOCK_SKEW_MAX).isNegative()) {
+                return Optional.of("It started in the future, so its age is unknown. Check the clocks.");
+            }
+            return age.compareTo(maxAge) <= 0 ? Optional.empty()
+                    : Optional.of("It is " + Times.span(age) + " old; maxAge is " + Times.span(maxAge) + ".");
+        });
+    }
+
+    private static Optional<String> length(Provenance run, RunLimits limits) {
+        return limits.minDuration(run.run().scenario()).flatMap(least -> {
+            if (run.duration().isEmpty()) {
+                return Optional.of("It does not say how long it was, and the policy has a minDuration.");
+            }
+            return run.duration().filter(duration -> duration.toMillis() < least.toMillis())
+                    .map(duration -> "Its load lasted " + Units.millis(duration.toMillis()) + "; minDuration is "
+                            + Units.millis(least.toMillis()) + ".");
+        });
+    }
+
+    /** An upgrade makes another run of the same scenario and seed. */
+    private void excludeRepeats(ScenarioNames names) {
+        Map<List<Object>, WeighedRun> first = new HashMap<>();
+        List<WeighedRun> seeded = own.stream()
+                .filter(run -> !excluded.containsKey(run) && !run.run().seed().isEmpty()).sorted(PREFERRED).toList();
+        for (WeighedRun run : seeded) {
+            Provenance provenance = run.provenance();
+            String content = provenance.scenarioSha256();
+            WeighedRun same = null;
+            // A renamed copy of a file has the same content, and a run without a digest has only its name.
+            for (String scenario : content.isEmpty() ? List.of(names.label(run.run()))
+                    : List.of(names.label(run.run()), content)) {
+                WeighedRun earlier = first.putIfAbsent(
+                        List.of(scenario, run.run().seed(), provenance.initial(), provenance.upgradedTo()), run);
+                same = same == null ? earlier : same;
+            }
+            if (same != null) {
+                excluded.put(run, "It repeats the scenario and seed of " + same.run().directory() + ".");
+            }
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package io.minos.reports.gate;
+
+import static java.util.stream.Collectors.joining;
+
+import io.minos.reports.plot.Units;
+import io.minos.reports.runs.Candidate;
+import io.minos.reports.runs.Provenance;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * What is known of one candidate, for the top of the reports.
+ *
+ * @param files the names of the files that its digest covers; empty if no run says
+ * @param tested when its counted runs started; empty if none says
+ * @param clean its counted runs without any violation, waived or not
+ * @param notes sentences on what the decision cannot vouch for, such as facts that older runs lack
+ */
+public record CandidateSummary(Candidate candidate, String files, Optional<Period> tested, Coverage coverage,
+        Sensitivity clean, List<String> notes) {
+    /** Without a maxAge, runs from this age on get a note. */
+    private static final Duration OLD = Duration.ofDays(30);
+
+    public CandidateSummary {
+        notes = List.copyOf(notes);
+    }
+
+    /** The starts of the first and the last run. */
+    public record Period(Instant first, Instant last) {}
+
+    static CandidateSummary of(CandidateRuns runs, Policy policy, Evidence evidence, Instant now) {
+        List<Instant> starts = runs.counted().stream().flatMap(run -> run.provenance().started().stream()).sorted()
+                .toList();
+        Optional<Period> tested = starts.stream().findFirst()
+                .map(first -> new Period(first, starts.get(starts.size() - 1)));
+        String files = runs.own().stream().filter(run -> run.provenance().initial().equals(runs.candidate()))
+                .map(run -> run.run().fact(Provenance.FILES)).filter(names -> !names.isEmpty()).findFirst().orElse("");
+        Coverage coverage = Coverage.of(runs.counted(), policy, new ScenarioNames(evidence.builtIn()));
+        List<String> notes = new ArrayList<>(missingFacts(runs));
+        tested.map(period -> Duration.between(period.first(), now))
+                .filter(age -> policy.runLimits().maxAge().isEmpty() && age.compareTo(OLD) > 0).ifPresent(age ->
+                        notes.add("The oldest counted run is " + Times.span(age) + " old; the policy has no maxAge."));
+        if (!runs.counted().isEmpty() && coverage.faults().isEmpty()) {
+            notes.add("No counted run had a fault that took effect.");
+        }
+        if (!runs.candidate().sha256().isEmpty()
+                && evidence.baseline().stream().anyMatch(run -> runs.isOwn(new Provenance(run)))) {
+            notes.add("The performance baseline has runs of the candidate itself.");
+        }
+        return new CandidateSummary(runs.candidate(), files, tested, coverage,
+                new Sensitivity(runs.counted().stream().filter(WeighedRun::clean).count()), notes);
+    }
+
+    private static List<String> missingFacts(CandidateRuns runs) {
+        List<String> notes = new ArrayList<>();
+        if (runs.counted().stream().anyMatch(run -> run.provenance().isSimulated())) {
+            return List.of("The runs are simulated: they test the reference node's logic, and no program.");
+        }
+        String clusters = runs.counted().stream().map(run -> run.run().fact("attached"))
+                .filter(endpoints -> !endpoints.isEmpty()).distinct().collect(joining("; "));
+        if (!clusters.isEmpty()) {
+            notes.add("Minos cannot read the program of an existing cluster (" + clusters
+                    + "), so the build is known only by the version that it reports.");
+        }
+        note(notes, runs, run -> runs.candidate().sha256().isEmpty() && !run.isAttached(),
+                "The program's SHA-256 is not recorded in %s, so builds with one version cannot be told apart.");
+        note(notes, runs, run -> run.scenarioSha256().isEmpty(),
+                "The scenario's SHA-256 is not recorded in %s, so its name and its kinds of faults stand for it.");
+        note(notes, runs, run -> run.started().isEmpty(), "The start time is not recorded in %s.");
+        note(notes, runs, run -> run.run().seed().isEmpty(),
+                "The seed is not recorded in %s, so repeats cannot be recognised.");
+        note(notes, runs, run -> !run.isAttached() && !run.run().fact("hosts").isEmpty(),
+                "The nodes of %s ran with --hosts. The SHA-256 is that of the program on the machine of Minos.");
+        return notes;
+    }
+
+    private static void note(List<String> notes, CandidateRuns runs, Predicate<Provenance> applies, String sentence) {
+        long count = runs.counted().stream().map(WeighedRun::provenance).filter(applies).count();
+        if (count > 0) {
+            notes.add(sentence.replace("%s", Units.count(count, "counted run")));
+        }
+    }
+
+    /** Returns {@code 2026-12-21 14:05 to 16:40 UTC}. */
+    public String testedText() {
+        return tested.map(period -> {
+            String first = Times.minute(period.first());
+            String last = Times.minute(period.last());
+            String day = first.substring(0, first.indexOf(' ') + 1);
+            return first + (first.equals(last) ? "" : " to " + last.replace(day, "")) + " UTC";
+        }).orElse(coverage.runs() == 0 ? "no run counts" : "not recorded");
+    }
+
+    /** Returns {@code 12 runs (11 clean), 130,214 operations, 48 faults}. */
+    public String countedText() {
+        return Units.count(coverage.runs(), "run") + " (" + Units.count(clean.runs()) + " clean), "
+                + Units.count(coverage.rows().stream().mapToLong(Coverage.Row::operations).sum(), "operation") + ", "
+                + Units.count(coverage.rows().stream().flatMap(row -> row.faults().values().stream())
+                        .mapToLong(Long::longValue).sum(), "fault");
+    }
+}

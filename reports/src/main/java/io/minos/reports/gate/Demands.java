@@ -1,0 +1,218 @@
+package io.minos.reports.gate;
+
+import static java.util.stream.Collectors.joining;
+
+import io.minos.checker.verdict.Distribution;
+import io.minos.checker.verdict.Fingerprint;
+import io.minos.checker.verdict.Measure;
+import io.minos.checker.verdict.Verdict;
+import io.minos.reports.gate.Finding.Place;
+import io.minos.reports.gate.Policy.Bugs;
+import io.minos.reports.plot.Units;
+import io.minos.reports.runs.Provenance;
+import io.minos.reports.runs.RecordedRun;
+import io.minos.reports.runs.RecordedRuns.Unusable;
+import io.minos.reports.runs.Violation;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Holds every demand of a policy against the runs of one candidate. What is missing is never a pass. */
+final class Demands {
+    private final Policy policy;
+    private final Evidence evidence;
+    private final CandidateRuns runs;
+    private final List<WeighedRun> counted;
+    private final ScenarioNames names;
+    private final LocalDate today;
+    private final List<Finding> findings = new ArrayList<>();
+
+    private record Occurrence(WeighedRun run, Violation violation) {}
+
+    private Demands(Policy policy, Evidence evidence, CandidateRuns runs, LocalDate today) {
+        this.policy = policy;
+        this.evidence = evidence;
+        this.runs = runs;
+        this.counted = runs.counted();
+        this.names = new ScenarioNames(evidence.builtIn());
+        this.today = today;
+    }
+
+    static List<Finding> findings(Policy policy, Evidence evidence, CandidateRuns runs, LocalDate today) {
+        return new Demands(policy, evidence, runs, today).all();
+    }
+
+    private List<Finding> all() {
+        violations();
+        suspects();
+        counted();
+        undecided();
+        findings.addAll(Campaigns.findings(evidence.campaigns(), runs.candidate()));
+        policy.scenarios().forEach(this::scenario);
+        policy.targets().forEach((target, least) -> {
+            if (CandidatePattern.parse(target).matches(runs.candidate())) {
+                atLeast("targets", target, counted.size(), least, "");
+            }
+        });
+        policy.checks().forEach((check, least) -> atLeast("checks", check, counted.stream()
+                .filter(run -> run.checks().stream().anyMatch(check::equalsIgnoreCase)).count(), least, ""));
+        policy.least().forEach(this::amount);
+        policy.limits().forEach(this::limit);
+        if (policy.performance() != null) {
+            findings.addAll(Slowdown.of(policy.performance(), baseline(),
+                    counted.stream().map(WeighedRun::run).toList()));
+        }
+        if (policy.bugs() != null) {
+            bugs(policy.bugs());
+        }
+        return findings;
+    }
+
+    /** One is enough, whatever the other runs say. */
+    private void violations() {
+        Map<Fingerprint, List<Occurrence>> violations = new LinkedHashMap<>();
+        runs.own().forEach(run -> run.violations().forEach(violation -> violations
+                .computeIfAbsent(violation.fingerprint(), first -> new ArrayList<>())
+                .add(new Occurrence(run, violation))));
+        violations.forEach(this::violation);
+        if (violations.isEmpty() && !counted.isEmpty()) {
+            findings.add(new Finding(Finding.VIOLATIONS, "", Verdict.VALID, "No run has a violation."));
+        }
+    }
+
+    private void violation(Fingerprint fingerprint, List<Occurrence> occurrences) {
+        boolean waived = policy.waives(fingerprint, today);
+        boolean expired = !waived && policy.waivers().stream().anyMatch(each -> each.fingerprint().equals(fingerprint));
+        long total = occurrences.stream().mapToLong(each -> each.violation().count()).sum();
+        String says = (waived ? "Waived: " : "") + Units.count(total, "violation") + " in "
+                + Units.count(occurrences.size(), "run") + " of " + runs.own().size() + "."
+                + (expired ? " Its waiver ran out. " : " ") + occurrences.get(0).violation().summary();
+        findings.add(new Finding(Finding.VIOLATIONS, fingerprint.toString(), waived ? Verdict.VALID : Verdict.INVALID,
+                says, occurrences.stream()
+                        .map(each -> each.run().place(Units.count(each.violation().count(), "violation"))).toList()));
+    }
+
+    private void suspects() {
+        List<Place> places = runs.suspects().stream()
+                .map(run -> run.place(run.unwaived().get(0).toString())).toList();
+        if (!places.isEmpty()) {
+            findings.add(new Finding("attribution", "", Verdict.UNKNOWN, "The candidate may have taken part in "
+                    + Units.count(places.size(), "INVALID run") + " that cannot be attributed to one build. Waive "
+                    + "the violation, or remove the run if it is of another build.", places));
+        }
+    }
+
+    private void counted() {
+        List<Place> excluded = !counted.isEmpty() ? List.of()
+                : runs.own().stream().map(run -> run.place(runs.exclusion(run).orElse(""))).toList();
+        findings.add(new Finding(Finding.RUNS, "", counted.isEmpty() ? Verdict.UNKNOWN : Verdict.VALID,
+                "The gate counts " + Units.count(counted.size()) + " of the candidate's "
+                        + Units.count(runs.own().size(), "run") + ".", excluded));
+    }
+
+    /** A run that cannot be read may be any candidate's. */
+    private void undecided() {
+        List<Place> undecided = Stream.concat(runs.undecided().stream().map(WeighedRun::undecided),
+                evidence.runs().unusable().stream().filter(Unusable::isRun)
+                        .map(run -> new Place(run.directory().toString(), run.why()))).toList();
+        String says = undecided.isEmpty() ? "No run is UNKNOWN or unusable."
+                : Units.count(undecided.size(), "run") + (undecided.size() == 1 ? " is" : " are")
+                        + " UNKNOWN or unusable; the policy allows " + policy.unknown() + ".";
+        findings.add(new Finding("unknown", "", undecided.size() > policy.unknown() ? Verdict.UNKNOWN : Verdict.VALID,
+                says, undecided));
+    }
+
+    private void scenario(String demand, int least) {
+        List<WeighedRun> meeting = counted.stream().filter(run -> names.meets(run.run(), demand)).toList();
+        List<String> contents = meeting.stream().filter(run -> !run.provenance().scenarioSha256().isEmpty())
+                .map(run -> names.label(run.run())).distinct().sorted().toList();
+        if (contents.size() > 1) {
+            findings.add(new Finding("scenarios", demand, Verdict.UNKNOWN, "Different scenarios have this name: "
+                    + String.join(", ", contents) + ". Write one of these in the policy."));
+            return;
+        }
+        List<WeighedRun> namesakes = runs.own().stream()
+                .filter(run -> run.run().scenario().equalsIgnoreCase(ScenarioNames.name(demand))).toList();
+        long others = namesakes.stream().filter(run -> !names.meets(run.run(), demand)).count();
+        long excluded = namesakes.size() - others - meeting.size();
+        String hint = (others == 0 ? "" : " Another content has this name in " + Units.count(others, "run")
+                + ": a different file, or one that was run with --workload, fewer nodes or skipped faults.")
+                + (excluded == 0 ? "" : " The list of runs says why the gate does not count " + excluded + " more.");
+        if (namesakes.isEmpty() && !counted.isEmpty()) {
+            hint = " The candidate has run only " + counted.stream().map(run -> names.label(run.run())).distinct()
+                    .sorted().collect(joining(", ")) + ".";
+        }
+        atLeast("scenarios", demand, meeting.size(), least, hint);
+    }
+
+    /** @param hint sentences that are added if there are too few */
+    private void atLeast(String rule, String subject, long count, int least, String hint) {
+        findings.add(new Finding(rule, subject, count < least ? Verdict.UNKNOWN : Verdict.VALID,
+                Units.count(count, "counted run") + demands(least) + (count < least ? hint : "")));
+    }
+
+    private void amount(Amount amount, long least) {
+        long count = counted.stream().mapToLong(run -> amount.in(run.run().judgement())).sum();
+        findings.add(new Finding(amount.text(), "", count < least ? Verdict.UNKNOWN : Verdict.VALID,
+                amount.words(count) + demands(least)));
+    }
+
+    private static String demands(long least) {
+        return "; the policy demands " + Units.count(least) + ".";
+    }
+
+    /** Any of the candidate's runs can exceed a limit, and only a counted one can show that it is kept. */
+    private void limit(Measure measure, Duration limit) {
+        Optional<WeighedRun> worst = runs.own().stream()
+                .filter(run -> longest(run, measure) > limit.toMillis()
+                        || (longest(run, measure) >= 0 && runs.exclusion(run).isEmpty()))
+                .max(Comparator.comparingLong(run -> longest(run, measure)));
+        String allowed = "; the policy allows " + Units.duration(limit.toNanos()) + ".";
+        if (worst.isPresent()) {
+            long millis = longest(worst.get(), measure);
+            Verdict verdict = millis > limit.toMillis() ? Verdict.INVALID : Verdict.VALID;
+            findings.add(new Finding("limits", measure.text(), verdict,
+                    "The longest was " + Units.millis(millis) + allowed, List.of(worst.get().place(""))));
+        } else if (measure == Measure.WITHOUT_SUCCESS && !counted.isEmpty()) {
+            findings.add(new Finding("limits", measure.text(), Verdict.VALID,
+                    "No counted run had an outage of a second" + allowed));
+        } else {
+            findings.add(new Finding("limits", measure.text(), Verdict.UNKNOWN,
+                    "No counted run measured it: that takes faults that disturb the service."));
+        }
+    }
+
+    /** Negative: it was never seen. */
+    private static long longest(WeighedRun run, Measure measure) {
+        Distribution seen = run.run().judgement().availability().distributions().get(measure);
+        return seen == null ? -1 : seen.maxMillis();
+    }
+
+    /** A run that is compared with itself is never slower, and one with a planted bug is no standard. */
+    private List<RecordedRun> baseline() {
+        Set<String> own = runs.own().stream().map(run -> run.run().identity()).collect(Collectors.toSet());
+        return evidence.baseline().stream()
+                .filter(run -> !own.contains(run.identity()) && new Provenance(run).plantedBug().isEmpty()).toList();
+    }
+
+    private void bugs(Bugs bugs) {
+        Sensitivity clean = new Sensitivity(counted.stream().filter(WeighedRun::clean).count());
+        long missing = clean.missing(bugs.oneRunIn(), bugs.confidence());
+        String says = String.format(Locale.ROOT,
+                "%s would have shown a bug that shows in one run of %,d with a probability of %s; "
+                        + "the policy demands %s.%s",
+                Units.count(clean.runs(), "clean run"), bugs.oneRunIn(),
+                Sensitivity.percent(clean.seen(bugs.oneRunIn())), Sensitivity.percent(bugs.confidence()),
+                missing == 0 ? "" : " That takes " + Units.count(missing) + " more, with new seeds.");
+        findings.add(new Finding("bugs", "", missing > 0 ? Verdict.UNKNOWN : Verdict.VALID, says));
+    }
+}

@@ -1,0 +1,37 @@
+package io.minos.scenarios.policy;
+
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.reports.gate.Evidence;
+import io.minos.reports.gate.Evidence.BuiltInScenario;
+import io.minos.reports.runs.RecordedRun;
+import io.minos.reports.runs.RecordedRuns;
+import io.minos.scenarios.catalogue.Catalogue;
+import io.minos.scenarios.cluster.Sha256;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioContent;
+import io.minos.scenarios.suite.CampaignPlans;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Gathers what a gate decides from: runs, the campaigns that planned them, and the built-in scenarios. */
+public final class GateEvidence {
+    private GateEvidence() {}
+
+    public static Evidence in(List<Path> directories, List<RecordedRun> baseline) {
+        RecordedRuns runs = RecordedRuns.asFound(directories);
+        Set<String> named = runs.runs().stream().map(run -> run.scenario().toLowerCase(Locale.ROOT))
+                .collect(Collectors.toSet());
+        Map<String, BuiltInScenario> builtIn = Catalogue.names().stream().filter(named::contains)
+                .collect(Collectors.toMap(name -> name, name -> builtIn(Catalogue.scenario(name))));
+        return new Evidence(runs, CampaignPlans.of(directories, runs), baseline, builtIn);
+    }
+
+    private static BuiltInScenario builtIn(Scenario scenario) {
+        return new BuiltInScenario(Sha256.ofText(ScenarioContent.of(scenario, scenario)),
+                scenario.faultKinds().stream().map(FaultKind::text).collect(Collectors.toSet()));
+    }
+}

@@ -1,0 +1,85 @@
+package io.minos.scenarios.suite;
+
+import io.minos.checker.history.HarnessFailure;
+import io.minos.reports.FileProblem;
+import io.minos.reports.gate.CampaignPlan;
+import io.minos.reports.gate.CampaignPlan.Slot;
+import io.minos.reports.runs.RecordedRun;
+import io.minos.reports.runs.RecordedRuns;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Finds the campaigns that a gate must check: those below its directories, and those that its runs lie in, so that
+ * naming a campaign's {@code runs} directory, or some of the runs, does not hide the others.
+ */
+public final class CampaignPlans {
+    private final Map<Path, RecordedRun> runsByPlace = new HashMap<>();
+    /** When the runs started, by which a run is known wherever it lies. */
+    private final Set<String> starts = new HashSet<>();
+    /** By their real paths. */
+    private final Map<Path, Path> campaigns = new LinkedHashMap<>();
+
+    private CampaignPlans() {}
+
+    /** @throws HarnessFailure one line, if a directory cannot be read */
+    public static List<CampaignPlan> of(List<Path> directories, RecordedRuns runs) {
+        try {
+            return new CampaignPlans().find(directories, runs);
+        } catch (IOException e) {
+            throw new HarnessFailure(FileProblem.in(e).orElseGet(() -> "the runs cannot be read: " + e.getMessage()), e);
+        }
+    }
+
+    private List<CampaignPlan> find(List<Path> directories, RecordedRuns runs) throws IOException {
+        for (Path directory : directories) {
+            for (Path campaign : CampaignDirectory.below(directory)) {
+                campaigns.putIfAbsent(campaign.toRealPath(), campaign);
+            }
+        }
+        for (RecordedRun run : Stream.concat(runs.runs().stream(), runs.copied().stream()).toList()) {
+            Path place = run.directory().toRealPath();
+            runsByPlace.put(place, run);
+            starts.add(run.fact("started"));
+            Path parent = place.getParent();
+            if (parent != null && parent.endsWith(CampaignDirectory.RUNS)
+                    && Files.exists(parent.resolveSibling(CampaignState.FILE))) {
+                campaigns.putIfAbsent(parent.getParent(), parent.getParent());
+            }
+        }
+        List<CampaignPlan> plans = new ArrayList<>();
+        for (Path campaign : campaigns.values()) {
+            plans.add(plan(campaign));
+        }
+        return plans;
+    }
+
+    private CampaignPlan plan(Path directory) throws IOException {
+        Path file = directory.resolve(CampaignState.FILE);
+        CampaignState campaign;
+        try {
+            campaign = CampaignState.read(file);
+        } catch (HarnessFailure e) {
+            return new CampaignPlan(directory, "", List.of(), String.valueOf(e.getMessage()));
+        }
+        List<Slot> slots = new ArrayList<>();
+        for (CampaignRun planned : campaign.runs()) {
+            Path place = directory.resolve(CampaignDirectory.RUNS).resolve(planned.name());
+            Optional<RecordedRun> run = Files.exists(place) ? Optional.ofNullable(runsByPlace.get(place.toRealPath()))
+                    : Optional.empty();
+            slots.add(new Slot(planned.name(), planned.target(), run,
+                    planned.ending() == Ending.INVALID && !starts.contains(planned.started())));
+        }
+        return new CampaignPlan(directory, campaign.suiteSha256(), slots, "");
+    }
+}

@@ -1,0 +1,259 @@
+package io.minos.scenarios.cli;
+
+import static java.util.function.UnaryOperator.identity;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.checker.verdict.Verdict;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.suite.Shard;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A gate decides about one candidate, from that candidate's own runs. */
+class GateCandidateTest extends GateFixture {
+    private static final Scenario TWO_SECONDS =
+            ScenarioFile.parse("kills", "{name: kills, duration: 2s, workloads: [{kind: register}]}");
+
+    @Test
+    void an_honest_campaign_ships_and_the_reports_begin_with_what_is_shipped() throws IOException {
+        campaign("runs/nightly", Shard.WHOLE, identity());
+        run("kills", 1).of("3.4.23", REBUILD).verdict(Verdict.INVALID).in("runs/last-year");
+
+        assertThat(gate("""
+                targets: [etcd 3.6]
+                scenarios: {kills: 2, smoke: 2}
+                maxAge: 2d
+                minDuration: {kills: 42s}
+                checks: [watch]
+                faults: 8
+                limits: {withoutSuccess: 5s}
+                bugs: {oneRunIn: 2, confidence: 90%}
+                """, "runs")).isEqualTo(SHIP);
+
+        assertThat(printed).contains("is complete, with 4 runs").doesNotContain("note:");
+        assertThat(report("gate.html")).containsSubsequence("SHIP</h1>", "etcd 3.6.17", "Tested", " UTC", BUILD,
+                "What was tested", ">watch<", ">kill<", ">kills<", ">42 s<", ">8<", "Counted: 4 runs",
+                "Not counted: 1 run", "It tested etcd 3.4.23@bbbbbbbbbbbb, which is not a candidate.", "Met");
+        assertThat(report("gate.md")).containsSubsequence("## ✓ SHIP\n", "etcd 3.6.17", BUILD, "Tested: ",
+                "| Scenario | kills | smoke |", "| fault kill | 8 | · |", "| check watch | 2 | 2 |", "Counted: 4 runs",
+                "last-year | INVALID | etcd 3.4.23@");
+        assertThat(json("gate.json").at("/candidates/0/sha256").asText()).isEqualTo(BUILD);
+        assertThat(json("gate.json").path("runs").findValuesAsText("counted"))
+                .containsExactly("true", "true", "true", "true", "false");
+    }
+
+    @Test
+    void runs_of_another_version_meet_no_demand() {
+        run("kills", 1).of("3.4.23", REBUILD).in("runs/a");
+        run("kills", 2).of("3.4.23", REBUILD).in("runs/b");
+        run("smoke", 1).in("runs/c");
+
+        assertThat(gate("{targets: [etcd 3.6], scenarios: {kills: 2}, faults: 8}", "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(printed).contains("kills: 0 counted runs", "0 faults with evidence; the policy demands 8");
+        assertThat(gate("{targets: [etcd 3.4], scenarios: {kills: 2}, faults: 8}", "runs")).isEqualTo(SHIP);
+    }
+
+    @Test
+    void each_of_several_targets_must_meet_each_demand() {
+        String policy = "{targets: [etcd 3.4, etcd 3.6], scenarios: [kills]}";
+        run("kills", 1).of("3.4.23", REBUILD).in("runs/a");
+        run("smoke", 1).in("runs/b");
+
+        assertThat(gate(policy, "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(printed).contains("kills on etcd 3.6: 0 counted runs", "kills on etcd 3.4: 1 counted run");
+        assertThat(gate(policy, "runs", "--candidate=etcd 3.4")).isEqualTo(NOT_ENOUGH);
+        run("kills", 1).in("runs/c");
+        assertThat(gate(policy, "runs")).isEqualTo(SHIP);
+    }
+
+    @Test
+    void a_merged_campaign_with_a_missing_shard_is_not_enough() {
+        campaign("shards/1", new Shard(1, 2), identity());
+        minos("merge", "shards", "--out=" + directory.resolve("whole"));
+
+        assertThat(gate("unknown: 9", "whole")).isEqualTo(NOT_ENOUGH);
+        assertThat(printed).contains("lacks 1 of its 4 runs", "2-kills-etcd-1");
+        campaign("shards/2", new Shard(2, 2), identity());
+        minos("merge", "shards", "--out=" + directory.resolve("whole"));
+        assertThat(gate("{}", "whole")).isEqualTo(SHIP);
+        assertThat(gate("scenarios: {kills: 3}", "whole", "shards")).isEqualTo(NOT_ENOUGH);
+    }
+
+    @Test
+    void of_two_programs_with_one_version_one_must_be_picked() {
+        run("kills", 1).in("runs/a");
+        run("kills", 2).of("3.6.17", REBUILD).in("runs/b");
+
+        assertThat(gate("targets: [etcd 3.6.17]", "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(printed).contains("Pick one, as in --candidate 'etcd 3.6.17@bbbbbbbbbbbb'.");
+        assertThat(gate("{}", "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("{}", "runs", "--candidate=etcd 3.6.17@bbbbbbbbbbbb")).isEqualTo(SHIP);
+        assertThat(gate("targets: [etcd@AAAAAAAA]", "runs")).isEqualTo(SHIP);
+        assertThat(gate("scenarios: {kills: 2}", "runs", "--candidate=@aaaaaaaa")).isEqualTo(NOT_ENOUGH);
+    }
+
+    @Test
+    void old_runs_do_not_count_under_a_max_age_and_are_pointed_out_without_one() {
+        run("kills", 1).daysAgo(730).in("runs/a");
+
+        assertThat(gate("maxAge: 14d", "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(printed).contains("It is 730 days old; maxAge is 14 days.");
+        assertThat(gate("{}", "runs")).isEqualTo(SHIP);
+        assertThat(printed).contains("note: The oldest counted run is 730 days old");
+    }
+
+    @Test
+    void runs_with_one_seed_and_copies_of_one_run_count_once() throws IOException {
+        List.of("a", "b", "c").forEach(name -> run("kills", 7).in("runs/" + name));
+        run("kills", 7).in("runs/d").in("runs/copy-of-d");
+
+        assertThat(gate("bugs: {oneRunIn: 2, confidence: 90%}", "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(printed).contains("1 clean run would", "of 50%", "It repeats the scenario and seed of", "a copy");
+        assertThat(json("gate.json").path("runs")).hasSize(5);
+        assertThat(gate("scenarios: {kills: 2}", "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("faults: 5", "runs")).isEqualTo(NOT_ENOUGH);
+    }
+
+    @Test
+    void a_file_that_shares_the_name_of_a_built_in_scenario_is_not_that_scenario() {
+        run(TWO_SECONDS, 1).in("runs/a");
+        run(TWO_SECONDS, 2).with("scenario", "Kills").in("runs/b");
+        run(TWO_SECONDS, 3).without("scenarioSha256").in("runs/of-an-older-minos");
+
+        assertThat(gate("scenarios: [kills]", "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(printed).contains("Another content has this name in 3 runs");
+    }
+
+    @Test
+    void a_shortened_run_counts_unless_the_policy_demands_a_length() throws IOException {
+        run("kills", 1).with("durationMillis", 8000).in("runs/a");
+
+        assertThat(gate("scenarios: [kills]", "runs")).isEqualTo(SHIP);
+        assertThat(report("gate.html")).contains(">8 s<");
+        assertThat(gate("{scenarios: [kills], minDuration: 8s}", "runs")).isEqualTo(SHIP);
+        assertThat(gate("{scenarios: [kills], minDuration: 30s}", "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("{scenarios: [kills], minDuration: {kills: 9s}}", "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(printed).contains("Its load lasted 8 s; minDuration is 9 s.");
+    }
+
+    @Test
+    void an_upgrade_run_counts_for_the_version_that_it_ends_on() {
+        run("kills", 1).of("3.5.36", REBUILD).with("upgradedTo", List.of("3.6.17")).with("finalTarget", "etcd")
+                .with("finalTargetVersion", "3.6.17").with("finalTargetSha256", BUILD).in("runs/upgrade");
+        run("kills", 1).in("runs/plain");
+        run("kills", 2).of("3.5.36", REBUILD).with("upgradedTo", List.of("3.6.17")).in("older/upgrade");
+
+        assertThat(gate("{targets: [etcd 3.6], scenarios: {kills: 2}}", "runs")).isEqualTo(SHIP);
+        assertThat(gate("targets: [etcd 3.5]", "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("targets: [etcd 3.5]", "older")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("targets: [etcd 3.6]", "older")).isEqualTo(SHIP);
+    }
+
+    @Test
+    void runs_with_a_planted_bug_count_neither_for_nor_against_the_clean_build() {
+        run("kills", 1).with("target", "reference").of("0.2.0 with the planted bug x", BUILD).in("runs/a");
+        run("kills", 2).with("target", "reference").of("0.2.0", BUILD).with("mutant", "x").in("runs/b");
+        run("kills", 3).with("target", "reference").of("0.2.0", BUILD).verdict(Verdict.INVALID)
+                .with("command", "./minos run --target 'reference:./minos --mutant x node'").in("runs/c");
+
+        assertThat(gate("targets: [reference 0.2.0]", "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("{}", "runs")).isEqualTo(NOT_ENOUGH);
+        run("smoke", 1).with("target", "reference").of("0.2.0", BUILD).in("runs/clean");
+        assertThat(gate("{}", "runs")).isEqualTo(SHIP);
+        assertThat(gate("scenarios: [kills]", "runs")).isEqualTo(NOT_ENOUGH);
+    }
+
+    @Test
+    void simulated_runs_count_only_where_the_simulator_is_asked_for() {
+        run("kills", 1).with("target", "simulator").with("version", "0.2.0 (abc)").in("runs/a");
+
+        assertThat(gate("{}", "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("targets: [simulator]", "runs")).isEqualTo(SHIP);
+        assertThat(printed).contains("note: The runs are simulated");
+    }
+
+    @Test
+    void an_existing_cluster_is_a_build_without_a_digest() {
+        run("smoke", 1).without("targetSha256").with("attached", "http://a:2379").in("runs/attached");
+
+        assertThat(gate("scenarios: [smoke]", "runs")).isEqualTo(SHIP);
+        assertThat(printed).contains("note: Minos cannot read the program of an existing cluster (http://a:2379)");
+        run("kills", 1).in("runs/started");
+        assertThat(gate("scenarios: [smoke, kills]", "runs", "--candidate=etcd@none")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("scenarios: [smoke]", "runs", "--candidate=etcd@none")).isEqualTo(SHIP);
+    }
+
+    @Test
+    void an_older_run_counts_and_the_gate_says_which_facts_it_lacks() throws IOException {
+        run("kills", 1).without("targetSha256", "scenarioSha256", "started").in("runs/a");
+
+        assertThat(gate("{scenarios: {kills: 1}, targets: {etcd: 1}, faults: 4}", "runs")).isEqualTo(SHIP);
+        assertThat(List.of(printed, report("gate.md"), report("gate.html"))).allSatisfy(text -> assertThat(text)
+                .containsSubsequence("program", "SHA-256 is not recorded in 1 counted run", "scenario",
+                        "SHA-256 is not recorded in 1 counted run", "The start time is not recorded"));
+        assertThat(gate("maxAge: 14d", "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("targets: [etcd@aaaaaaaa]", "runs")).isEqualTo(NOT_ENOUGH);
+    }
+
+    @Test
+    void the_drafted_policy_is_met_by_the_next_campaign_on_the_next_build_and_by_nothing_less() {
+        campaign("first", Shard.WHOLE, identity());
+        campaign("next", Shard.WHOLE, run -> run.of("3.6.18", REBUILD).measuring(800, 4));
+        campaign("short", Shard.WHOLE, run -> run.with("durationMillis", 2000));
+        campaign("other-line", Shard.WHOLE, run -> run.of("3.5.36", REBUILD));
+        campaign("stale", Shard.WHOLE, run -> run.daysAgo(60));
+
+        assertThat(minos("gate", "--init", "first")).isZero();
+        String policy = printed;
+
+        assertThat(gate(policy, "first")).isEqualTo(SHIP);
+        assertThat(gate(policy, "next")).isEqualTo(SHIP);
+        assertThat(List.of("short", "other-line", "stale"))
+                .allSatisfy(runs -> assertThat(gate(policy, runs)).isEqualTo(NOT_ENOUGH));
+    }
+
+    @Test
+    void a_policy_that_is_drafted_from_two_stores_is_met_by_each() {
+        run("kills", 1).in("runs/a");
+        run("smoke", 1).in("runs/b");
+        run("kills", 1).with("target", "redis").measuring(10, 30).in("runs/c");
+
+        assertThat(minos("gate", "--init", "runs")).isZero();
+        assertThat(gate(printed, "runs")).isEqualTo(SHIP);
+    }
+
+    @Test
+    void a_ship_that_rests_on_a_waiver_says_so_and_the_waived_run_is_not_clean() throws IOException {
+        run("kills", 1).in("runs/a");
+        run("kills", 2).verdict(Verdict.INVALID).in("runs/b");
+
+        assertThat(gate(WAIVER, "runs")).isEqualTo(SHIP);
+        assertThat(printed).contains("\nSHIP WITH 1 WAIVER: ", "2 runs (1 clean)");
+        assertThat(report("gate.html")).contains("SHIP WITH 1 WAIVER</h1>", ">WAIVED<");
+        assertThat(report("gate.md")).startsWith("## ✓ SHIP WITH 1 WAIVER\n").contains("1 held, 1 waived");
+        assertThat(json("gate.json").path("decision").asText()).isEqualTo("ship");
+        assertThat(json("gate.sarif").at("/runs/0/results")).isEmpty();
+        assertThat(gate(WAIVER + "bugs: {oneRunIn: 2, confidence: 70%}", "runs")).isEqualTo(NOT_ENOUGH);
+    }
+
+    @Test
+    void each_sarif_alert_has_its_own_rule_line_and_hash_which_outlast_a_new_build() throws IOException {
+        String policy = "# a policy\nscenarios:\n  kills: 2\n  pauses: 1\nfaults: 99\n";
+        run("kills", 1).verdict(Verdict.INVALID).in("old/a");
+        run("kills", 2).of("3.6.18", REBUILD).verdict(Verdict.INVALID).in("new/a");
+
+        gate(policy, "old");
+        JsonNode before = json("gate.sarif").at("/runs/0");
+        gate(policy, "new");
+        JsonNode after = json("gate.sarif").at("/runs/0");
+
+        assertThat(before.findValuesAsText("ruleId")).isEqualTo(before.findValuesAsText("id"))
+                .containsExactly("violations/watch/none/invalid", "scenarios/kills", "scenarios/pauses", "faults");
+        assertThat(before.findValuesAsText("startLine")).containsExactly("1", "3", "4", "5");
+        assertThat(before.findValuesAsText("primaryLocationLineHash")).hasSize(4).doesNotHaveDuplicates()
+                .isEqualTo(after.findValuesAsText("primaryLocationLineHash"));
+    }
+}

@@ -1,0 +1,210 @@
+package io.minos.scenarios.cli;
+
+import static java.util.function.UnaryOperator.identity;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minos.checker.verdict.Verdict;
+import io.minos.scenarios.cluster.Sha256;
+import io.minos.scenarios.cluster.Trees;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.suite.Shard;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Oversights in handling runs, policies and the command line, none of which may end in a SHIP. */
+class GateOversightsTest extends GateFixture {
+    private static Scenario own(String name, String faults) {
+        return ScenarioFile.parse("file", "{name: " + name + ", workloads: [{kind: set}], faults: [" + faults + "]}");
+    }
+
+    @Test
+    void a_copy_that_was_judged_before_does_not_hide_the_violation_of_a_recheck() {
+        run("kills", 1).in("runs/a-backup").verdict(Verdict.INVALID).in("runs/b-rechecked");
+
+        assertThat(gate("{}", "runs")).isEqualTo(DO_NOT_SHIP);
+    }
+
+    @Test
+    void a_run_in_the_directory_of_another_run_is_seen() {
+        run("smoke", 1).in("runs");
+        run("kills", 1).verdict(Verdict.INVALID).in("runs/later");
+
+        assertThat(gate("{}", "runs")).isEqualTo(DO_NOT_SHIP);
+    }
+
+    @Test
+    void an_invalid_run_that_is_deleted_from_a_campaign_is_missed_although_a_rerun_passes() throws IOException {
+        campaign("all/first", Shard.WHOLE, run -> run.verdict(Verdict.INVALID));
+        for (Path run : runsOf("all/first")) {
+            Trees.delete(run);
+        }
+        campaign("all/again", Shard.WHOLE, identity());
+
+        assertThat(gate("{}", "all")).isEqualTo(NOT_ENOUGH);
+        assertThat(printed).contains("the campaign recorded it as invalid, and that run is not here");
+    }
+
+    @Test
+    void a_part_of_a_campaign_is_not_the_campaign() throws IOException {
+        campaign("shards/1", new Shard(1, 2), identity());
+        campaign("shards/2", new Shard(2, 2), identity());
+
+        assertThat(gate("{}", "shards")).isEqualTo(SHIP);
+        assertThat(gate("{}", "shards/1")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("{}", "shards/1/runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("{}", "shards/2", runsOf("shards/1").get(0).toString())).isEqualTo(NOT_ENOUGH);
+    }
+
+    @Test
+    void a_campaign_whose_record_is_damaged_is_not_known_to_be_complete() {
+        campaign("nightly", Shard.WHOLE, identity());
+
+        assertThat(List.of("{\"formatVersion\": 1, \"ru", "{\"formatVersion\": 1}")).allSatisfy(record -> {
+            write(directory.resolve("nightly/campaign.json"), record);
+            assertThat(gate("unknown: 9", "nightly")).isEqualTo(NOT_ENOUGH);
+        });
+    }
+
+    @Test
+    void the_runs_of_the_build_before_do_not_complete_a_campaign() throws IOException {
+        campaign("resumed", Shard.WHOLE, identity());
+        Trees.delete(runsOf("resumed").get(3));
+        campaign("resumed", Shard.WHOLE, run -> run.of("3.6.17", REBUILD));
+        campaign("nights/monday", Shard.WHOLE, identity());
+        campaign("nights/tuesday", new Shard(1, 2), run -> run.of("3.6.17", REBUILD));
+
+        assertThat(gate("{}", "resumed", "--candidate=@bbbbbbbb")).isEqualTo(NOT_ENOUGH);
+        assertThat(printed).contains("lacks 3 of its 4 runs", "it was run on another build");
+        assertThat(gate("{}", "nights", "--candidate=@bbbbbbbb")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("{}", "nights", "--candidate=@aaaaaaaa")).isEqualTo(SHIP);
+    }
+
+    @Test
+    void a_directory_without_runs_is_not_one_run_that_may_be_unknown() {
+        run("kills", 1).in("first-job/a");
+        write(directory.resolve("second-job/download.log"), "failed");
+
+        assertThat(gate("unknown: 1", "first-job", "second-job")).isEqualTo(NOT_ENOUGH);
+    }
+
+    @Test
+    void a_scenario_file_that_was_edited_between_runs_is_two_scenarios() throws IOException {
+        run(own("mine", "{kind: kill, at: 1s}"), 1).in("runs/a");
+        run(own("mine", ""), 2).in("runs/b");
+
+        assertThat(gate("scenarios: {mine: 2}", "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(printed).contains("Different scenarios have this name: mine@");
+        String pinned = json("gate.json").at("/runs/0/scenario").asText();
+        assertThat(gate("scenarios: {" + pinned + ": 2}", "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("scenarios: {" + pinned + ": 1}", "runs")).isEqualTo(SHIP);
+    }
+
+    @Test
+    void a_renamed_scenario_file_with_the_same_seed_is_no_new_evidence() {
+        run(own("mine", ""), 1).in("runs/a");
+        run(own("mine-2", ""), 1).in("runs/b");
+
+        assertThat(gate("bugs: {oneRunIn: 2, confidence: 70%}", "runs")).isEqualTo(NOT_ENOUGH);
+    }
+
+    @Test
+    void a_violation_counts_although_its_run_is_old_short_or_repeated() {
+        run("kills", 1).in("good");
+        run("kills", 2).daysAgo(30).verdict(Verdict.INVALID).in("old");
+        run("kills", 3).with("durationMillis", 1000).verdict(Verdict.INVALID).in("short");
+        run("kills", 1).verdict(Verdict.INVALID).in("same-seed");
+
+        assertThat(List.of("old", "short", "same-seed")).allSatisfy(other ->
+                assertThat(gate("{maxAge: 7d, minDuration: 30s}", "good", other)).isEqualTo(DO_NOT_SHIP));
+    }
+
+    @Test
+    void a_violation_that_may_be_the_candidates_is_not_dropped_by_picking_a_digest() {
+        run("kills", 1).in("good");
+        run("kills", 2).without("targetSha256").verdict(Verdict.INVALID).in("no-digest");
+        run("kills", 2).of("3.5.36", REBUILD).with("upgradedTo", List.of("3.6.17")).with("finalTarget", "etcd")
+                .with("finalTargetVersion", "3.5.36").verdict(Verdict.INVALID).in("rolled-back");
+        run("kills", 2).of("3.6.17", REBUILD).verdict(Verdict.INVALID).in("before-the-fix");
+
+        assertThat(gate("targets: [etcd@aaaaaaaa]", "good", "no-digest")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("targets: [etcd@aaaaaaaa]", "good", "rolled-back")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("targets: [etcd@aaaaaaaa]", "good", "before-the-fix")).isEqualTo(SHIP);
+        assertThat(gate("targets: [etcd@aaaaaaaa]" + WAIVER, "good", "no-digest")).isEqualTo(SHIP);
+        assertThat(printed).contains("SHIP WITH 1 WAIVER");
+    }
+
+    @Test
+    void a_waiver_does_not_make_a_whole_run_of_one_that_ended_early() {
+        run("kills", 1).verdict(Verdict.INVALID).with("command", "./minos run kills --fail-fast --seed 1").in("fast");
+        run("kills", 1).verdict(Verdict.INVALID).aborted().in("aborted");
+
+        assertThat(gate(WAIVER, "fast")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate(WAIVER, "aborted")).isEqualTo(NOT_ENOUGH);
+    }
+
+    @Test
+    void a_cluster_of_two_versions_counts_for_neither() {
+        run("smoke", 1).with("mixedVersions", "true").in("runs/a");
+
+        assertThat(gate("targets: [etcd 3.6]", "runs")).isEqualTo(NOT_ENOUGH);
+    }
+
+    @Test
+    void a_run_from_a_machine_whose_clock_is_ahead_does_not_stay_recent() {
+        run("kills", 1).daysAgo(-400).in("runs/a");
+
+        assertThat(gate("maxAge: 7d", "runs")).isEqualTo(NOT_ENOUGH);
+    }
+
+    @Test
+    void a_baseline_that_holds_the_candidates_own_runs_compares_nothing() {
+        run("kills", 1).in("all/new/a");
+        String policy = "performance: {baseline: '" + directory.resolve("all") + "', p50: 10%}";
+
+        assertThat(gate(policy, "all/new")).isEqualTo(NOT_ENOUGH);
+        run("kills", 1).of("3.6.16", REBUILD).in("all/old/a");
+        assertThat(gate(policy, "all/new")).isEqualTo(SHIP);
+    }
+
+    @Test
+    void a_program_that_was_built_again_after_the_runs_does_not_ship() {
+        Path program = write(directory.resolve("bin/etcd"), "tested");
+        run("kills", 1).of("3.6.17", Sha256.ofText("tested")).in("runs/a");
+
+        assertThat(gate("targets: [etcd]", "runs", "--candidate=" + program)).isEqualTo(SHIP);
+        write(program, "built again");
+        assertThat(gate("targets: [etcd]", "runs", "--candidate=" + program)).isEqualTo(NOT_ENOUGH);
+    }
+
+    @Test
+    void a_candidate_that_is_empty_or_not_the_policys_does_not_ship_whatever_is_there() {
+        run("kills", 1).in("runs/a");
+        run("kills", 1).of("3.4.23", REBUILD).in("runs/b");
+
+        assertThat(gate("targets: [etcd 3.6]", "runs", "--candidate=etcd 3.4")).isEqualTo(NOT_ENOUGH);
+        assertThat(List.of("", "etcd 3.6@", "@aaa")).allSatisfy(unset -> {
+            assertThat(gate("targets: [etcd 3.6]", "runs", "--candidate=" + unset)).isEqualTo(Main.USAGE);
+            assertThat(printed).contains("--candidate must be").hasLineCount(1);
+        });
+    }
+
+    @Test
+    void a_gate_that_fails_does_not_leave_the_last_ship_in_its_reports() {
+        run("kills", 1).in("runs/a");
+
+        assertThat(gate("{}", "runs")).isEqualTo(SHIP);
+        assertThat(gate("scenarioz: [kills]", "runs")).isEqualTo(Main.USAGE);
+        assertThat(directory.resolve("out")).isEmptyDirectory();
+    }
+
+    @Test
+    void no_policy_is_drafted_from_runs_that_do_not_count_because_it_would_demand_nothing() {
+        run("kills", 1).verdict(Verdict.UNKNOWN).in("runs/a");
+
+        assertThat(minos("gate", "--init", "runs")).isEqualTo(Main.USAGE);
+        assertThat(printed).contains("--init found no run that counts").hasLineCount(1);
+    }
+}
