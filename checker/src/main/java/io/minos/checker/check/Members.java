@@ -3,6 +3,8 @@ package io.minos.checker.check;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Action.Administration;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
@@ -13,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -112,11 +115,33 @@ public final class Members implements Check {
             long lists = 0;
             for (Operation list : history.operations(Administration.MemberList.class)) {
                 if (((Administration.MemberList) list.action()).members() == null) continue;
+                if (mayBeReplaying(list, history)) continue;
                 lists++;
                 Operation before = lastByNode.put(String.valueOf(list.node()), list);
                 if (before != null) compare(before, list);
             }
             return lists;
+        }
+
+        /**
+         * A node lists the members that it has applied, and after a restart it applies its log again. It has caught up
+         * when it has acknowledged a write.
+         */
+        private static boolean mayBeReplaying(Operation list, History history) {
+            OptionalLong exited = history.notes(F.NODE_STATE).stream()
+                    .filter(note -> note.index() < list.completed() && note.value() != null
+                            && note.value().path("node").asText().equals(list.node())
+                            && note.value().path("state").asText().equals("exited"))
+                    .mapToLong(Event::index).max();
+            return exited.isPresent() && history.operations().stream().noneMatch(write -> write.ok()
+                    && write.index() > exited.getAsLong() && write.completed() < list.index()
+                    && Objects.equals(write.node(), list.node()) && goesThroughTheLog(write.action()));
+        }
+
+        private static boolean goesThroughTheLog(Action action) {
+            return action instanceof Action.OfKey && !(action instanceof Action.Read)
+                    || action instanceof Action.Txn txn && txn.writes() || action instanceof Administration.MemberAdd
+                    || action instanceof Administration.MemberRemove || action instanceof Administration.MemberPromote;
         }
 
         private void compare(Operation before, Operation list) {

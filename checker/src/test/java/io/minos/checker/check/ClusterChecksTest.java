@@ -171,6 +171,9 @@ class ClusterChecksTest {
             several-at-once;  9 member-add voter c | log n1 commit 3 1a 1b 1c members=1:a,b members=3:a,c
             several-at-once;  9 member-add voter c | log n1 commit 3 1a 1b 1c members=1:a,b members=3:a,b,c,d*
             valid;            9 member-add voter c | log n1 commit 3 1a 1b 1c members=1:a,b,c* members=3:a,b,c
+            valid;            9 member-list a b | 9 member-remove b | 9 member-list a | node n1 exited | 9 member-list a b | 0 w x 1 | 9 member-list a
+            reused;           9 member-list a b | 9 member-remove b | 9 member-list a | node n1 exited | 0 w x 1 | 9 member-list a b
+            reused;           9 member-list a b | 9 member-remove b | 9 member-list a | node n2 exited | 9 member-list a b
             unknown;          9! member-add voter c | 9 member-list a b
             unknown;          9 member-add voter c
             """)
