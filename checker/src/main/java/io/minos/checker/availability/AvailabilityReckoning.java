@@ -51,7 +51,8 @@ public final class AvailabilityReckoning {
         for (Event active : history.notes(F.FAULT_ACTIVE)) {
             if (active.value() != null) inForceNanos.putIfAbsent(active.value().path("id").asText(), active.timeNanos());
         }
-        this.asked = history.operations().stream().filter(Operation::ofLoad).toList();
+        long resumed = history.resumedIndex();
+        this.asked = history.operations().stream().filter(operation -> operation.ofLoad() && operation.index() < resumed).toList();
         this.successes = asked.stream().filter(Operation::ok).sorted(Comparator.comparingLong(Operation::completedNanos)).toList();
         this.succession = new Succession(history, successes);
         this.loadEndNanos = end(operation -> true).orElse(0);

@@ -133,6 +133,16 @@ public final class History {
         return notes(F.RUN).stream().map(Event::value).filter(Objects::nonNull).findFirst().orElse(MissingNode.getInstance());
     }
 
+    /**
+     * Returns the index at which the load resumed after the heal; {@link Long#MAX_VALUE} if it did not. Clients send
+     * nothing while faults are healed, so rates and outages are measured before it.
+     */
+    public long resumedIndex() {
+        return notes(F.PHASE).stream()
+                .filter(phase -> phase.value() != null && phase.value().path("name").asText().equals("resumed"))
+                .mapToLong(Event::index).findFirst().orElse(Long.MAX_VALUE);
+    }
+
     /** Whether the run names its nodes, as every run of a scenario does: then each is expected to have told revisions and its last state. */
     public boolean namesNodes() {
         return !run().path("nodes").isEmpty();

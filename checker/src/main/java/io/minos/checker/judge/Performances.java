@@ -20,16 +20,19 @@ public final class Performances {
     /** Most frequent first. */
     public static List<Performance> of(History history) {
         Map<String, List<Operation>> byKind = history.operations().stream().filter(operation -> !operation.f().equals(F.WATCH)).collect(Collectors.groupingBy(Operation::f));
-        return byKind.entrySet().stream().map(kind -> of(kind.getKey(), kind.getValue()))
+        long resumed = history.resumedIndex();
+        return byKind.entrySet().stream().map(kind -> of(kind.getKey(), kind.getValue(), resumed))
                 .sorted(Comparator.comparingLong(Performance::operations).reversed().thenComparing(Performance::f)).toList();
     }
 
-    private static Performance of(String f, List<Operation> operations) {
+    private static Performance of(String f, List<Operation> operations, long resumed) {
         List<Operation> ok = operations.stream().filter(Operation::ok).toList();
         long failed = operations.stream().filter(Operation::failed).count();
         long[] latencies = ok.stream().mapToLong(operation -> operation.completedNanos() - operation.invokedNanos()).sorted().toArray();
-        long nanos = ok.stream().mapToLong(Operation::completedNanos).max().orElse(0) - operations.get(0).invokedNanos();
-        double perSecond = nanos > 0 ? Math.round(ok.size() * SECOND * TENTHS / nanos) / TENTHS : 0;
+        boolean ofLoad = operations.get(0).index() < resumed;
+        List<Operation> paced = ok.stream().filter(operation -> !ofLoad || operation.index() < resumed).toList();
+        long nanos = paced.stream().mapToLong(Operation::completedNanos).max().orElse(0) - operations.get(0).invokedNanos();
+        double perSecond = nanos > 0 ? Math.round(paced.size() * SECOND * TENTHS / nanos) / TENTHS : 0;
         return new Performance(f, operations.size(), ok.size(), failed, operations.size() - ok.size() - failed, perSecond,
                 Distribution.rank(latencies, 50), Distribution.rank(latencies, 99), Distribution.rank(latencies, 100));
     }

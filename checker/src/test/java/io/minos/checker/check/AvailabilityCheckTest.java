@@ -17,6 +17,7 @@ class AvailabilityCheckTest {
     @CsvSource(delimiter = ';', textBlock = """
             valid;             limits withoutSuccess=1001 | 0 w x 1 | +999 | 0 w x 2
             without-success;   limits withoutSuccess=1000 | 0 w x 1 | +999 | 0 w x 2
+            valid;             limits withoutSuccess=1000 | 0 w x 1 | 0 w x 2 | phase heal | +9000 | phase resumed | 0 w x 3
             without-success;   limits withoutSuccess=300 | 0 w x 1 | +400 | 0 w x 2
             without-success;   limits withoutSuccess=1000 | 0 w x 1 | +1000 | 0! w x 2
             without-success;   limits withoutSuccess=1000 | (0 w x 1 | +1000 | 0) | 0 w x 2
