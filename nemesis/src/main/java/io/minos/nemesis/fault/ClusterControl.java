@@ -84,7 +84,8 @@ public interface ClusterControl {
     int kill(String node) throws IOException;
 
     /**
-     * Starts the node again on the data it has and waits until it answers. Does nothing when it runs.
+     * Starts the node again on the data it has and waits until it answers. Does nothing when it runs. While a
+     * fault may keep the node from a majority, it waits a few seconds only, and the node may not answer yet.
      *
      * @throws IOException it did not answer within the cluster's deadline; the message says what its log said last
      */

@@ -205,6 +205,12 @@ public final class Nemesis {
         return List.copyOf(faults);
     }
 
+    /** Returns whether a fault is in force that may keep a running node from reaching a majority. */
+    public boolean maySeparateNodes() {
+        return unhealed().stream().map(active -> active.spec().kind())
+                .anyMatch(kind -> kind.needsPacketFilter() || kind == FaultKind.PAUSE);
+    }
+
     private List<ActiveFault> unhealed() {
         return faults.stream().filter(active -> !active.healed()).toList();
     }

@@ -46,6 +46,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -60,6 +61,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterUnderTest implements SystemUnderTest, ClusterControl {
     private static final Duration READY_WITHIN = Duration.ofSeconds(90);
+    private static final Duration READY_UNDER_FAULT_WITHIN = Duration.ofSeconds(5);
     private static final Duration ANSWER_WITHIN = Duration.ofMillis(700);
     /** Where no workload writes. */
     private static final String BALLAST = "ballast/";
@@ -104,6 +106,7 @@ public final class ClusterUnderTest implements SystemUnderTest, ClusterControl {
     private final Tryout tryout = new Tryout(this::recorded);
     private final Thread atShutdown = new Thread(this::abandon, "cluster-shutdown");
     private volatile @Nullable Recorder recorder;
+    private volatile BooleanSupplier mayBeIsolated = () -> false;
     private volatile @Nullable Journal journal;
     private boolean closed;
 
@@ -155,7 +158,9 @@ public final class ClusterUnderTest implements SystemUnderTest, ClusterControl {
 
     /** What breaks this cluster. */
     public Nemesis nemesis(Recorder to, RandomGenerator random) {
-        return site.nemesis(this, to, random);
+        Nemesis nemesis = site.nemesis(this, to, random);
+        mayBeIsolated = nemesis::maySeparateNodes;
+        return nemesis;
     }
 
     private Map<String, Long> pids() {
@@ -341,8 +346,16 @@ public final class ClusterUnderTest implements SystemUnderTest, ClusterControl {
     public void start(String node) throws IOException {
         Member member = roster.member(node);
         launch(member);
-        if (roster.majorityRuns()) {
-            awaitAnswer(member, List.of(member), System.nanoTime() + READY_WITHIN.toNanos(), one -> store.answers(one, ANSWER_WITHIN));
+        if (!roster.majorityRuns()) {
+            return;
+        }
+        // etcd answers only after it has reached a majority, and the fault that prevents it is healed by this thread.
+        boolean isolated = mayBeIsolated.getAsBoolean();
+        long startNanos = System.nanoTime();
+        BooleanSupplier givenUp = () -> isolated && System.nanoTime() - startNanos > READY_UNDER_FAULT_WITHIN.toNanos();
+        awaitAnswer(member, List.of(member), startNanos + READY_WITHIN.toNanos(),
+                one -> givenUp.getAsBoolean() || store.answers(one, ANSWER_WITHIN));
+        if (!givenUp.getAsBoolean()) {
             record(node, "ready", "");
         }
     }

@@ -84,6 +84,27 @@ class RealEtcdTest {
     }
 
     @Test
+    void a_node_that_restarts_behind_a_partition_does_not_hold_up_the_heal() throws Exception {
+        Path scenario = Files.writeString(directory.resolve("behind.yaml"), """
+                name: behind
+                workloads: [{kind: register}]
+                rate: 50
+                duration: 4s
+                faults:
+                  - {kind: partition, target: n3, at: 200ms, for: 3s}
+                  - {kind: kill, target: n3, at: 300ms, for: 100ms}
+                """);
+        Path run = directory.resolve("run");
+
+        execute("run", scenario.toString(), "--target", "etcd", "--out", run.toString());
+
+        assertThat(JudgementFile.read(run.resolve("result.json")).faults()).hasSize(2)
+                .allSatisfy(fault -> assertThat(fault.evidence()).noneMatch(seen -> seen.startsWith("heal-failed")));
+        assertThat(run.resolve("history.jsonl")).content()
+                .containsSubsequence("fault-healed\",\"value\":{\"id\":\"f2", "fault-heal\",\"value\":{\"id\":\"f1");
+    }
+
+    @Test
     void the_bench_prints_a_line_for_each_measurement_and_leaves_nothing() throws Exception {
         assertThat(execute("bench", "etcd", "--nodes", "1", "--clients", "2", "--rounds", "1", "--round", "300ms", "--warm-up", "100ms", "--out",
                 directory.toString())).as(err.toString()).isZero();
