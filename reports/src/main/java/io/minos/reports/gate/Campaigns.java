@@ -49,7 +49,9 @@ final class Campaigns {
         }
         Set<String> ownTargets = shards.stream().flatMap(plan -> plan.runs().stream()).filter(this::isOwn)
                 .map(Slot::target).collect(toSet());
-        Map<String, List<Slot>> byName = all.stream().flatMap(plan -> plan.runs().stream())
+        // Without a run of the candidate, the runs of other builds say nothing of what it has yet to do.
+        Map<String, List<Slot>> byName = (ownTargets.isEmpty() ? shards : all).stream()
+                .flatMap(plan -> plan.runs().stream())
                 .collect(groupingBy(Slot::name, LinkedHashMap::new, toList()));
         Set<String> lost = shards.stream().flatMap(plan -> plan.runs().stream()).filter(Slot::violationLost)
                 .map(Slot::name).collect(toSet());

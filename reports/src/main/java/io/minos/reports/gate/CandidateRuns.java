@@ -77,10 +77,11 @@ final class CandidateRuns {
 
     /** Returns the runs in which the candidate's program has or may have taken part. */
     Stream<WeighedRun> involved() {
-        return all.stream().filter(run -> {
-            Provenance other = run.provenance();
-            return isOwn(other) || (other.plantedBug().isEmpty() && !other.isSimulated() && mayInvolve(other));
-        });
+        return all.stream().filter(run -> isInvolved(run.provenance()));
+    }
+
+    boolean isInvolved(Provenance run) {
+        return isOwn(run) || (run.plantedBug().isEmpty() && !run.isSimulated() && mayInvolve(run));
     }
 
     /** Returns the INVALID ones among them that are not its own. */
@@ -112,7 +113,7 @@ final class CandidateRuns {
     }
 
     private static Optional<String> length(Provenance run, RunLimits limits) {
-        return limits.minDuration(run.run().scenario()).flatMap(least -> {
+        return limits.minDuration(run.fact("scenario")).flatMap(least -> {
             if (run.duration().isEmpty()) {
                 return Optional.of("It does not say how long it was, and the policy has a minDuration.");
             }

@@ -71,9 +71,9 @@ public record CandidateSummary(Candidate candidate, String files, Optional<Perio
         note(notes, runs, run -> run.scenarioSha256().isEmpty(),
                 "The scenario's SHA-256 is not recorded in %s, so its name and its kinds of faults stand for it.");
         note(notes, runs, run -> run.started().isEmpty(), "The start time is not recorded in %s.");
-        note(notes, runs, run -> run.run().seed().isEmpty(),
+        note(notes, runs, run -> run.fact("seed").isEmpty(),
                 "The seed is not recorded in %s, so repeats cannot be recognised.");
-        note(notes, runs, run -> !run.isAttached() && !run.run().fact("hosts").isEmpty(),
+        note(notes, runs, run -> !run.isAttached() && !run.fact("hosts").isEmpty(),
                 "The nodes of %s ran with --hosts. The SHA-256 is that of the program on the machine of Minos.");
         return notes;
     }

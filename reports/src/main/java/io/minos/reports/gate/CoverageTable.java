@@ -25,9 +25,22 @@ final class CoverageTable {
             table(page, coverage.rows(), coverage.checks(), List.of());
             table(page, coverage.rows(), List.of(), coverage.faults());
         }
-        page.leaf("p", "A check's cell counts the runs in which it held; ✗ counts those that violated it, and ! those "
-                + "whose violation is waived. A fault's cell counts the faults that took effect. · is none.",
-                "class", "legend-text");
+        page.open("p", "class", "key");
+        key(page, "held", "2", "runs in which the check held");
+        List<Cell> cells = coverage.rows().stream().flatMap(row -> row.checks().values().stream()).toList();
+        if (cells.stream().anyMatch(cell -> cell.violated() > 0)) {
+            key(page, "violated", "✗1", "runs that violated it");
+        }
+        if (cells.stream().anyMatch(cell -> cell.waived() > 0)) {
+            key(page, "waived", "!1", "runs with a waived violation");
+        }
+        key(page, "hit", "4", "faults that took effect");
+        key(page, "none", "·", "not tested");
+        page.close();
+    }
+
+    private static void key(Markup page, String css, String sample, String meaning) {
+        page.open("span").leaf("b", sample, "class", css).text(" " + meaning).close();
     }
 
     private static void table(Markup page, List<Row> rows, List<String> checks, List<String> faults) {

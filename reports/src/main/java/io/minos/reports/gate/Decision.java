@@ -69,8 +69,8 @@ public record Decision(String policy, LocalDate day, List<Finding> findings, Lis
         String names = candidates.isEmpty() ? "this release" : candidates.stream()
                 .map(summary -> summary.candidate().name()).collect(Collectors.joining(" and "));
         return switch (verdict()) {
-            case VALID -> "The runs of " + names + " meet all that the policy demands"
-                    + (restsOnWaivers() ? ", but only because violations are waived." : ".");
+            case VALID -> "The runs of " + names + (restsOnWaivers()
+                    ? " meet the policy only because violations are waived." : " meet all that the policy demands.");
             case INVALID -> Units.count(count, "finding") + (count == 1 ? " speaks" : " speak") + " against "
                     + (candidates.size() > 1 ? "this release" : names) + ".";
             case UNKNOWN -> candidates.isEmpty() ? "The gate has no candidate to decide about."

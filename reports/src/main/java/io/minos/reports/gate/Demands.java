@@ -11,7 +11,6 @@ import io.minos.reports.gate.Policy.Bugs;
 import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Provenance;
 import io.minos.reports.runs.RecordedRun;
-import io.minos.reports.runs.RecordedRuns.Unusable;
 import io.minos.reports.runs.Violation;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -119,10 +118,10 @@ final class Demands {
                         + Units.count(runs.own().size(), "run") + ".", excluded));
     }
 
-    /** A run that cannot be read may be any candidate's. */
+    /** A run that cannot be read is the candidate's, unless its history says that it is of another build. */
     private void undecided() {
         List<Place> undecided = Stream.concat(runs.undecided().stream().map(WeighedRun::undecided),
-                evidence.runs().unusable().stream().filter(Unusable::isRun)
+                evidence.runs().unusable().stream().filter(run -> run.isRun() && runs.isInvolved(run.provenance()))
                         .map(run -> new Place(run.directory().toString(), run.why()))).toList();
         String says = undecided.isEmpty() ? "No run is UNKNOWN or unusable."
                 : Units.count(undecided.size(), "run") + (undecided.size() == 1 ? " is" : " are")

@@ -15,7 +15,6 @@ import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -84,12 +83,7 @@ public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate>
                 .map(build -> new CandidateRuns(build, runs, RunLimits.NONE, names, Instant.EPOCH))
                 .filter(build -> !build.counted().isEmpty())
                 .collect(groupingBy(build -> releaseLine(build.candidate()), TreeMap::new, toList())).values().stream()
-                .map(line -> line.stream().max(Comparator.comparing(Draft::lastStart)).orElseThrow()).toList();
-    }
-
-    private static Instant lastStart(CandidateRuns runs) {
-        return runs.counted().stream().flatMap(run -> run.provenance().started().stream())
-                .max(Comparator.naturalOrder()).orElse(Instant.MIN);
+                .map(line -> line.get(0)).toList();
     }
 
     /** Returns {@code etcd 3.6} for etcd 3.6.17. */

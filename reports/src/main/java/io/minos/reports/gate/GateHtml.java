@@ -77,23 +77,32 @@ final class GateHtml {
     }
 
     private void candidate(CandidateSummary summary) {
-        long uncounted = decision.runs().stream().filter(run -> !run.counted()).count();
         page.open("dl", "class", "candidate");
         page.open("div", "class", "build").leaf("dt", "Candidate").leaf("dd", summary.candidate().name()).close();
-        page.open("div").leaf("dt", "Tested").leaf("dd", summary.testedText()).close();
-        page.open("div").leaf("dt", "Counted").open("dd").text(summary.countedText());
-        if (uncounted > 0 && decision.candidates().size() == 1) {
-            page.text("; ").leaf("a", Units.count(uncounted, "run") + " not counted", "href", "#not-counted");
-        }
-        page.close().close().open("div", "class", "digest")
+        page.open("div", "class", "digest")
                 .leaf("dt", "SHA-256 of " + (summary.files().isEmpty() ? "its program" : summary.files())).open("dd");
         if (summary.candidate().sha256().isEmpty()) {
             page.text("not recorded");
         } else {
             page.leaf("code", summary.candidate().sha256());
         }
+        page.close().close().open("div").leaf("dt", "Tested").leaf("dd", summary.testedText()).close();
+        page.open("div").leaf("dt", "Counted").open("dd").text(summary.countedText());
+        if (decision.candidates().size() == 1) {
+            uncounted();
+        }
         page.close().close().close();
         summary.notes().forEach(note -> page.leaf("p", note, "class", "caveat"));
+    }
+
+    /** Whoever signs should know that INVALID runs were set aside, although they are of other builds. */
+    private void uncounted() {
+        List<ListedRun> runs = decision.runs().stream().filter(run -> !run.counted()).toList();
+        long invalid = runs.stream().filter(run -> run.outcome() == ListedRun.Outcome.INVALID).count();
+        if (!runs.isEmpty()) {
+            page.text("; ").leaf("a", Units.count(runs.size()) + " not counted"
+                    + (invalid == 0 ? "" : " (" + Units.count(invalid) + " INVALID)"), "href", "#not-counted");
+        }
     }
 
     private void findings(String title, Verdict verdict) {
@@ -157,13 +166,13 @@ final class GateHtml {
         for (WaiverUse use : waivers) {
             String fingerprint = use.waiver().fingerprint().toString();
             page.open("div", "class", "finding unknown").leaf("h3", fingerprint);
-            page.open("p").leaf("b", use.waiver().owner() + ": ").leaf("q", use.waiver().reason())
-                    .text(" " + use.says()).close();
             decision.findings().stream().filter(finding -> finding.isWaived() && finding.subject().equals(fingerprint))
                     .forEach(finding -> {
                         page.leaf("p", finding.says());
                         places(finding.places());
                     });
+            page.open("p").leaf("b", "Waiver of " + use.waiver().owner() + ". " + use.says()).text(" ")
+                    .leaf("q", use.waiver().reason()).close();
             page.close();
         }
         page.close();
@@ -181,7 +190,9 @@ final class GateHtml {
             page.open("details").leaf("summary", "Show them");
         }
         page.open("div", "class", "scroll").open("table", "class", "runs");
-        TableHead.write(page, "Run", "Verdict", "Scenario", ">Seed", ">Load", "Started, UTC", lastColumn);
+        boolean remarks = builds || runs.stream().anyMatch(run -> !run.why().isEmpty());
+        TableHead.write(page, "Run", "Verdict", "Scenario", ">Seed", ">Load", "Started, UTC",
+                remarks ? lastColumn : "");
         page.open("tbody");
         for (ListedRun run : runs) {
             page.open("tr").open("td");

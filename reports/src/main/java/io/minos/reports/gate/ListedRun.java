@@ -5,6 +5,7 @@ import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Provenance;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.RecordedRuns;
+import io.minos.reports.runs.RecordedRuns.Unusable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -45,8 +46,14 @@ public record ListedRun(String directory, String build, String scenario, String 
         }
         recorded.copied().forEach(copy -> listed.add(of(copy, names, Outcome.valueOf(copy.judgement().verdict().name()),
                 false, "It is a copy of another run in this list.")));
-        recorded.unusable().forEach(run -> listed.add(new ListedRun(run.directory().toString(), "", "", "",
-                Optional.empty(), Optional.empty(), Outcome.UNREADABLE, false, run.why())));
+        for (Unusable run : recorded.unusable()) {
+            Provenance begun = run.provenance();
+            boolean known = !begun.facts().isEmpty();
+            boolean foreign = known && candidates.stream().noneMatch(each -> each.isInvolved(begun));
+            listed.add(new ListedRun(run.directory().toString(), known ? begun.candidate().id() : "",
+                    begun.fact("scenario"), begun.fact("seed"), begun.started(), begun.duration(), Outcome.UNREADABLE,
+                    false, (foreign ? foreign(begun, candidates) + " " : "") + run.why()));
+        }
         listed.sort(Comparator.comparing(ListedRun::counted).reversed().thenComparing(ListedRun::outcome));
         return listed;
     }
@@ -72,7 +79,7 @@ public record ListedRun(String directory, String build, String scenario, String 
             return "Its nodes ran different builds when the load ended.";
         }
         String build = (run.upgradedTo().isEmpty() ? "It tested " : "It ended on ") + run.candidate().id();
-        return build + (candidates.isEmpty() ? ", and no candidate is picked." : ", which is not a candidate.");
+        return build + (candidates.isEmpty() ? "." : ", another build.");
     }
 
     private static String remarks(RecordedRun run, ScenarioNames names) {

@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Decides by its content which scenario a run has performed. A policy writes {@code kills}, or {@code mine@3fa1…}. */
+/** Decides by its content which scenario a run has performed: {@code kills}, or {@code mine@3fa1c2d4}. */
 record ScenarioNames(Map<String, BuiltInScenario> builtIn) {
     /** Returns the name of a demand without the digest that it pins. */
     static String name(String demand) {
@@ -48,15 +48,16 @@ record ScenarioNames(Map<String, BuiltInScenario> builtIn) {
     boolean isImpostor(RecordedRun run) {
         Provenance provenance = new Provenance(run);
         return builtIn(run.scenario()).filter(scenario -> provenance.scenarioSha256().isEmpty()
-                ? visiblyDiffers(provenance, scenario) : !provenance.scenarioSha256().equals(scenario.sha256()))
+                ? visiblyDiffers(run, scenario) : !provenance.scenarioSha256().equals(scenario.sha256()))
                 .isPresent();
     }
 
     /** Of a run without a digest, the kinds of its faults and its command line tell a little. */
-    private static boolean visiblyDiffers(Provenance run, BuiltInScenario scenario) {
-        List<String> kinds = run.plannedFaults().isEmpty()
-                ? run.run().judgement().faults().stream().map(FaultRecord::kind).toList() : run.plannedFaults();
-        return !kinds.containsAll(scenario.faultKinds()) || run.hasOption("--workload");
+    private static boolean visiblyDiffers(RecordedRun run, BuiltInScenario scenario) {
+        Provenance provenance = new Provenance(run);
+        List<String> kinds = provenance.plannedFaults().isEmpty()
+                ? run.judgement().faults().stream().map(FaultRecord::kind).toList() : provenance.plannedFaults();
+        return !kinds.containsAll(scenario.faultKinds()) || provenance.hasOption("--workload");
     }
 
     private Optional<BuiltInScenario> builtIn(String name) {

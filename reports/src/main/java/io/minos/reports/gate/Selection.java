@@ -3,10 +3,12 @@ package io.minos.reports.gate;
 import static java.util.stream.Collectors.joining;
 
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.RunFacts;
 import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Candidate;
 import io.minos.reports.runs.Provenance;
 import io.minos.reports.runs.RecordedRun;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -36,7 +38,8 @@ final class Selection {
                 .anyMatch(pattern -> pattern.name().regionMatches(true, 0, SIMULATOR, 0, SIMULATOR.length()));
         this.builds = runs.stream().map(Provenance::new)
                 .filter(run -> run.plantedBug().isEmpty() && !run.isMixed() && (simulator || !run.isSimulated()))
-                .map(Provenance::candidate).distinct().sorted(Comparator.comparing(Candidate::id)).toList();
+                .sorted(Comparator.comparing(run -> run.started().orElse(Instant.MIN), Comparator.reverseOrder()))
+                .map(Provenance::candidate).distinct().toList();
         this.picks = picks;
         List<CandidatePattern> all = wanted.isEmpty() ? List.of(CandidatePattern.ANY) : wanted;
         picks.forEach(pick -> check(pick, all));
@@ -55,7 +58,7 @@ final class Selection {
         return findings;
     }
 
-    /** Returns every build that could be a candidate. */
+    /** Returns every build that could be a candidate, the one that was tested last first. */
     List<Candidate> builds() {
         return builds;
     }
@@ -88,7 +91,8 @@ final class Selection {
                 chosen.putIfAbsent(first, picked.size() > 1 ? first.id() : target.toString());
             } else {
                 missing(CANDIDATE, target.toString(), "The runs are of " + Units.count(choice.size(), "build") + ": "
-                        + ids(choice) + ". Pick one, as in --candidate '" + choice.get(choice.size() - 1).id() + "'.");
+                        + ids(choice) + ". Pick one; the one tested last is --candidate "
+                        + RunFacts.quoted(first.id()) + ".");
             }
         }
     }

@@ -4,12 +4,13 @@ import io.minos.reports.RunFacts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads from a run's facts what it tested, when and for how long. Older runs lack some of these facts. */
-public record Provenance(RecordedRun run) {
+public record Provenance(Map<String, Object> facts) {
     /** The SHA-256 of the program that the nodes started with, and the names of the files that it covers. */
     public static final String SHA256 = "targetSha256";
     public static final String FILES = "targetFiles";
@@ -25,22 +26,31 @@ public record Provenance(RecordedRun run) {
     private static final String SIMULATOR = "simulator";
     private static final Pattern PLANTED_BUG = Pattern.compile("(?:with the planted bug|--mutant)[ =]([\\w-]+)");
 
+    public Provenance(RecordedRun run) {
+        this(run.judgement().run());
+    }
+
+    /** Returns an empty text if the run does not have this fact. */
+    public String fact(String name) {
+        return String.valueOf(facts.getOrDefault(name, ""));
+    }
+
     /** Returns the build that the run counts for: the one that its load ended on. */
     public Candidate candidate() {
         if (isSimulated()) {
-            return new Candidate(SIMULATOR, run.fact("version"), "");
+            return new Candidate(SIMULATOR, fact("version"), "");
         }
-        if (!run.fact(FINAL_TARGET).isEmpty()) {
-            return new Candidate(run.fact(FINAL_TARGET), run.fact(FINAL_VERSION), run.fact(FINAL_SHA256));
+        if (!fact(FINAL_TARGET).isEmpty()) {
+            return new Candidate(fact(FINAL_TARGET), fact(FINAL_VERSION), fact(FINAL_SHA256));
         }
         List<String> upgrades = upgradedTo();
         return upgrades.isEmpty() || isMixed() ? initial()
-                : new Candidate(run.fact("target"), upgrades.get(upgrades.size() - 1), "");
+                : new Candidate(fact("target"), upgrades.get(upgrades.size() - 1), "");
     }
 
     /** Returns the build that the nodes started with. */
     public Candidate initial() {
-        return new Candidate(run.fact("target"), run.fact("targetVersion"), run.fact(SHA256));
+        return new Candidate(fact("target"), fact("targetVersion"), fact(SHA256));
     }
 
     /** Returns the versions that nodes were upgraded to, whether or not they stayed on them. */
@@ -54,48 +64,48 @@ public record Provenance(RecordedRun run) {
     }
 
     public Optional<String> plantedBug() {
-        if (!run.fact("mutant").isEmpty()) {
-            return Optional.of(run.fact("mutant"));
+        if (!fact("mutant").isEmpty()) {
+            return Optional.of(fact("mutant"));
         }
         Matcher named = PLANTED_BUG.matcher(
-                String.join("\n", run.fact("targetVersion"), run.fact("version"), run.fact("command")));
+                String.join("\n", fact("targetVersion"), fact("version"), fact("command")));
         return named.find() ? Optional.of(named.group(1)) : Optional.empty();
     }
 
     public boolean isSimulated() {
-        return run.fact("target").equals(SIMULATOR);
+        return fact("target").equals(SIMULATOR);
     }
 
     public boolean isAttached() {
-        return !run.fact("attached").isEmpty();
+        return !fact("attached").isEmpty();
     }
 
     public boolean isMixed() {
-        return !run.fact(MIXED_VERSIONS).isEmpty();
+        return !fact(MIXED_VERSIONS).isEmpty();
     }
 
     /** Returns an empty text if the run did not record it. */
     public String scenarioSha256() {
-        return run.fact(SCENARIO_SHA256);
+        return fact(SCENARIO_SHA256);
     }
 
     public Optional<Instant> started() {
-        return RunFacts.began(run.judgement().run());
+        return RunFacts.began(facts);
     }
 
     /** Returns the planned length of the load. */
     public Optional<Duration> duration() {
-        return run.judgement().run().get("durationMillis") instanceof Number millis
+        return facts.get("durationMillis") instanceof Number millis
                 ? Optional.of(Duration.ofMillis(millis.longValue())) : Optional.empty();
     }
 
     /** Returns whether the run's command line has this option. */
     public boolean hasOption(String option) {
-        return (run.fact("command") + " ").contains(" " + option + " ");
+        return (fact("command") + " ").contains(" " + option + " ");
     }
 
     private List<String> texts(String fact) {
-        return run.judgement().run().get(fact) instanceof List<?> values
+        return facts.get(fact) instanceof List<?> values
                 ? values.stream().map(String::valueOf).toList() : List.of();
     }
 }

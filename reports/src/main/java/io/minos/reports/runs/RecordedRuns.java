@@ -1,6 +1,10 @@
 package io.minos.reports.runs;
 
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.history.HistoryReader;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.FileProblem;
@@ -32,14 +36,17 @@ public record RecordedRuns(List<RecordedRun> runs, List<Unusable> unusable, int 
                     .thenComparing(run -> Violation.of(run.judgement()).size());
     /** The directory of a run with the nodes' logs and data. */
     private static final String NODES = "nodes";
+    private static final Provenance UNKNOWN_PROVENANCE = new Provenance(Map.of());
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     /**
      * @param why a sentence
      * @param isRun false for a given directory that holds no run at all
+     * @param provenance what the first line of its history says; without facts if that cannot be read either
      */
-    public record Unusable(Path directory, String why, boolean isRun) {
+    public record Unusable(Path directory, String why, boolean isRun, Provenance provenance) {
         public Unusable(Path directory, String why) {
-            this(directory, why, true);
+            this(directory, why, true, UNKNOWN_PROVENANCE);
         }
     }
 
@@ -75,11 +82,12 @@ public record RecordedRuns(List<RecordedRun> runs, List<Unusable> unusable, int 
             List<Path> found = new ArrayList<>();
             find(directory, DEPTH_MAX, found);
             if (found.isEmpty()) {
-                unusable.add(new Unusable(directory, "There is no run in " + directory + ": a run's directory holds " + Reports.HISTORY + " or " + Reports.RESULT + ".", false));
+                unusable.add(new Unusable(directory, "There is no run in " + directory + ": a run's directory holds " + Reports.HISTORY + " or " + Reports.RESULT + ".",
+                        false, UNKNOWN_PROVENANCE));
             }
             for (Path run : found) {
                 if (!Files.exists(run.resolve(Reports.RESULT))) {
-                    unusable.add(new Unusable(run, "It has no " + Reports.RESULT + ": the run was not judged. Judge it with " + RunFacts.launcher() + " recheck."));
+                    unusable.add(unusable(run, "It has no " + Reports.RESULT + ": the run was not judged. Judge it with " + RunFacts.launcher() + " recheck."));
                     continue;
                 }
                 try {
@@ -94,11 +102,17 @@ public record RecordedRuns(List<RecordedRun> runs, List<Unusable> unusable, int 
                         }
                     }
                 } catch (HarnessFailure unreadable) {
-                    unusable.add(new Unusable(run, String.valueOf(unreadable.getMessage())));
+                    unusable.add(unusable(run, String.valueOf(unreadable.getMessage())));
                 }
             }
         }
         return new RecordedRuns(List.copyOf(runs.values()), unusable, copies, copied);
+    }
+
+    private static Unusable unusable(Path run, String why) {
+        return new Unusable(run, why, true, HistoryReader.run(run.resolve(Reports.HISTORY)).filter(JsonNode::isObject)
+                .map(facts -> new Provenance(JSON.convertValue(facts, new TypeReference<Map<String, Object>>() {})))
+                .orElse(UNKNOWN_PROVENANCE));
     }
 
     private static Path absolute(Path path) {

@@ -107,7 +107,8 @@ public final class PolicyFile {
             minDurations.put(RunLimits.EVERY_SCENARIO, top.duration(MIN_DURATION, Duration.ZERO));
         } else if (top.has(MIN_DURATION)) {
             if (scenarios.isEmpty()) {
-                throw top.complaint(MIN_DURATION, "must be a duration such as 30s, since the policy names no scenarios");
+                throw top.complaint(MIN_DURATION,
+                        "must be a duration such as 30s, since the policy names no scenarios");
             }
             List<String> names = scenarios.stream().map(demand -> demand.replaceFirst("@.*", "")).distinct().toList();
             Fields each = top.mapping(MIN_DURATION, names);

@@ -37,7 +37,8 @@ public final class CampaignPlans {
         try {
             return new CampaignPlans().find(directories, runs);
         } catch (IOException e) {
-            throw new HarnessFailure(FileProblem.in(e).orElseGet(() -> "the runs cannot be read: " + e.getMessage()), e);
+            throw new HarnessFailure(
+                    FileProblem.in(e).orElseGet(() -> "the runs cannot be read: " + e.getMessage()), e);
         }
     }
 

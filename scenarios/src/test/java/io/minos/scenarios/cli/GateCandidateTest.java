@@ -34,9 +34,10 @@ class GateCandidateTest extends GateFixture {
                 """, "runs")).isEqualTo(SHIP);
 
         assertThat(printed).contains("is complete, with 4 runs").doesNotContain("note:");
-        assertThat(report("gate.html")).containsSubsequence("SHIP</h1>", "etcd 3.6.17", "Tested", " UTC", BUILD,
+        assertThat(report("gate.html")).containsSubsequence("SHIP</h1>", "etcd 3.6.17", BUILD, "Tested", " UTC",
+                "1 not counted (1 INVALID)",
                 "What was tested", ">watch<", ">kill<", ">kills<", ">42 s<", ">8<", "Counted: 4 runs",
-                "Not counted: 1 run", "It tested etcd 3.4.23@bbbbbbbbbbbb, which is not a candidate.", "Met");
+                "Not counted: 1 run", "It tested etcd 3.4.23@bbbbbbbbbbbb, another build.", "Met");
         assertThat(report("gate.md")).containsSubsequence("## ✓ SHIP\n", "etcd 3.6.17", BUILD, "Tested: ",
                 "| Scenario | kills | smoke |", "| fault kill | 8 | · |", "| check watch | 2 | 2 |", "Counted: 4 runs",
                 "last-year | INVALID | etcd 3.4.23@");
@@ -54,6 +55,21 @@ class GateCandidateTest extends GateFixture {
         assertThat(gate("{targets: [etcd 3.6], scenarios: {kills: 2}, faults: 8}", "runs")).isEqualTo(NOT_ENOUGH);
         assertThat(printed).contains("kills: 0 counted runs", "0 faults with evidence; the policy demands 8");
         assertThat(gate("{targets: [etcd 3.4], scenarios: {kills: 2}, faults: 8}", "runs")).isEqualTo(SHIP);
+    }
+
+    @Test
+    void an_interrupted_run_holds_back_only_the_build_that_it_may_be_of() {
+        String first = """
+                {"index":0,"time":0,"process":"runner","type":"info","f":"run","value":{"historyVersion":1,%s}}
+                """;
+        run("kills", 1).in("good");
+        write(directory.resolve("redis/history.jsonl"), first.formatted("\"target\":\"redis\""));
+        write(directory.resolve("etcd/history.jsonl"), first.formatted("\"target\":\"etcd\""));
+        write(directory.resolve("torn/history.jsonl"), "{\"index\":0,");
+
+        assertThat(gate("targets: [etcd]", "good", "redis")).isEqualTo(SHIP);
+        assertThat(gate("targets: [etcd]", "good", "etcd")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("targets: [etcd]", "good", "torn")).isEqualTo(NOT_ENOUGH);
     }
 
     @Test
@@ -84,11 +100,11 @@ class GateCandidateTest extends GateFixture {
 
     @Test
     void of_two_programs_with_one_version_one_must_be_picked() {
-        run("kills", 1).in("runs/a");
         run("kills", 2).of("3.6.17", REBUILD).in("runs/b");
+        run("kills", 1).in("runs/a");
 
         assertThat(gate("targets: [etcd 3.6.17]", "runs")).isEqualTo(NOT_ENOUGH);
-        assertThat(printed).contains("Pick one, as in --candidate 'etcd 3.6.17@bbbbbbbbbbbb'.");
+        assertThat(printed).contains("Pick one; the one tested last is --candidate 'etcd 3.6.17@aaaaaaaaaaaa'.");
         assertThat(gate("{}", "runs")).isEqualTo(NOT_ENOUGH);
         assertThat(gate("{}", "runs", "--candidate=etcd 3.6.17@bbbbbbbbbbbb")).isEqualTo(SHIP);
         assertThat(gate("targets: [etcd@AAAAAAAA]", "runs")).isEqualTo(SHIP);

@@ -83,6 +83,17 @@ class GateOversightsTest extends GateFixture {
     }
 
     @Test
+    void a_campaign_that_broke_off_before_its_first_run_is_incomplete() throws IOException {
+        campaign("nights/monday", Shard.WHOLE, run -> run.of("3.6.16", REBUILD));
+        campaign("nights/tuesday", Shard.WHOLE, identity());
+        Trees.delete(directory.resolve("nights/tuesday/runs"));
+        run("smoke", 9).in("nights/by-hand");
+
+        assertThat(gate("targets: [etcd 3.6.17]", "nights")).isEqualTo(NOT_ENOUGH);
+        assertThat(printed).contains("lacks 4 of its 4 runs");
+    }
+
+    @Test
     void a_directory_without_runs_is_not_one_run_that_may_be_unknown() {
         run("kills", 1).in("first-job/a");
         write(directory.resolve("second-job/download.log"), "failed");

@@ -247,6 +247,7 @@ class RunTest {
         assertThat(history.notes(F.PHASE)).extracting(event -> event.value().get("name").asText())
                 .containsExactly("setup", "load", "heal", "recovery", "final", "done");
         assertThat(history.run().get("seed").asLong()).isEqualTo(42);
+        assertThat(history.run().get("scenarioSha256").asText()).matches("[0-9a-f]{64}");
         assertThat(history.watches().size()).isGreaterThan(6);
         assertEveryInfoRetiresItsProcess(history.events());
     }
