@@ -16,8 +16,10 @@ import java.util.TreeMap;
  * @param undecided how many broke no promise, as far as the checks could decide
  * @param failed how many could not be played, by a fault of the harness: these judge nothing
  * @param firstFailure of those, that of the smallest seed
+ * @param doubts the undecided seeds, by the first check that could not decide
  */
-public record Tally(long seeds, long simulatedNanos, long operations, SortedMap<String, Found> violations, long undecided, long failed, Optional<Failure> firstFailure) {
+public record Tally(long seeds, long simulatedNanos, long operations, SortedMap<String, Found> violations, long undecided, long failed, Optional<Failure> firstFailure,
+        SortedMap<String, Doubt> doubts) {
     /** One seed of so many may be undecided. */
     private static final int UNDECIDED_PART = 10;
 
@@ -34,10 +36,29 @@ public record Tally(long seeds, long simulatedNanos, long operations, SortedMap<
         }
     }
 
+    /**
+     * One check, undecided.
+     *
+     * @param seed the smallest of the seeds
+     * @param reason of that seed
+     */
+    public record Doubt(long seeds, long seed, String reason) {
+        private Doubt and(Doubt other) {
+            Doubt first = other.seed < seed ? other : this;
+            return new Doubt(seeds + other.seeds, first.seed, first.reason);
+        }
+    }
+
     public record Failure(long seed, Throwable cause) {}
 
     public Tally {
         violations = Collections.unmodifiableSortedMap(new TreeMap<>(violations));
+        doubts = Collections.unmodifiableSortedMap(new TreeMap<>(doubts));
+    }
+
+    public Tally(long seeds, long simulatedNanos, long operations, SortedMap<String, Found> violations, long undecided,
+            long failed, Optional<Failure> firstFailure) {
+        this(seeds, simulatedNanos, operations, violations, undecided, failed, firstFailure, new TreeMap<>());
     }
 
     public static Tally empty() {
@@ -48,12 +69,18 @@ public record Tally(long seeds, long simulatedNanos, long operations, SortedMap<
         SortedMap<String, Found> more = new TreeMap<>(violations);
         played.violation().ifPresent(violation -> more.merge(violation.promise(), new Found(1, played.seed(), violation), Found::and));
         int doubt = played.violation().isEmpty() && !played.doubts().isEmpty() ? 1 : 0;
-        return new Tally(seeds + 1, simulatedNanos + played.simulatedNanos(), operations + played.operations(), more, undecided + doubt, failed, firstFailure);
+        SortedMap<String, Doubt> doubted = new TreeMap<>(doubts);
+        if (doubt == 1) {
+            String[] checkAndReason = played.doubts().get(0).split(": ", 2);
+            doubted.merge(checkAndReason[0], new Doubt(1, played.seed(), checkAndReason[checkAndReason.length - 1]), Doubt::and);
+        }
+        return new Tally(seeds + 1, simulatedNanos + played.simulatedNanos(), operations + played.operations(), more, undecided + doubt, failed, firstFailure,
+                doubted);
     }
 
     Tally with(Failure failure) {
         Optional<Failure> first = firstFailure.filter(known -> known.seed() < failure.seed()).or(() -> Optional.of(failure));
-        return new Tally(seeds + 1, simulatedNanos, operations, violations, undecided, failed + 1, first);
+        return new Tally(seeds + 1, simulatedNanos, operations, violations, undecided, failed + 1, first, doubts);
     }
 
     /**

@@ -19,6 +19,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.LongFunction;
 
 /** What a person is told of failures, and the run directories they leave. */
@@ -96,6 +97,8 @@ final class SimulationFailures {
                 + harnessFailure(failure.cause(), failure.seed()).getMessage()));
         if (tally.undecided() > 0) {
             out.println("UNKNOWN  " + Quantity.of(tally.undecided(), "seed") + " of " + tally.seeds() + " showed a check too little to decide");
+            tally.doubts().forEach((check, doubt) -> out.printf(Locale.ROOT, "  %-24s %s, first %d: %s%n", check,
+                    Quantity.of(doubt.seeds(), "seed"), doubt.seed(), doubt.reason()));
         }
         if (tally.violations().isEmpty()) {
             out.println(tally.seeds() == tally.failed() ? "no seed was played to its end, so nothing was checked" : "no promise was broken");

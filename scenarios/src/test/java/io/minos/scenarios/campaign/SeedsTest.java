@@ -42,6 +42,7 @@ class SeedsTest {
         assertThat(violations).isEmpty();
         assertThat(tally.firstFailure()).isEmpty();
         assertThat(tally.seeds()).isEqualTo(count);
+        assertThat(tally.doubts().values().stream().mapToLong(Tally.Doubt::seeds).sum()).isEqualTo(tally.undecided());
         // One in six, as a rule, mostly of a quota that was hit too late to see it lifted; of a few seeds sometimes more.
         assertThat(tally.undecided()).as("of " + count + " seeds, those that showed a check too little").isLessThanOrEqualTo(count * 2 / 5);
     }
