@@ -24,7 +24,7 @@ public record CandidatePattern(String name, String sha256) {
         return new CandidatePattern(name, sha256);
     }
 
-    boolean matches(Candidate candidate) {
+    public boolean matches(Candidate candidate) {
         boolean digestFits = sha256.equals(Candidate.NO_DIGEST) ? candidate.sha256().isEmpty()
                 : candidate.sha256().startsWith(sha256);
         return digestFits && (name.isEmpty() || nameFits(candidate.name()));

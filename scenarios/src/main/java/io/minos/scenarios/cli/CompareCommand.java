@@ -26,16 +26,22 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  minos compare runs/old runs/new",
             "  minos compare runs/old runs/new --out comparison    with a page to look at",
+            "  minos compare nightly                               a campaign of two versions",
             "  minos compare --targets etcd:OLD,etcd:NEW smoke kills --seeds 1..5",
             "",
             "Exit codes: 0 B has no violation that A has not, 1 it has, 2 not enough evidence, 254 usage, 255 the harness failed."
         })
 final class CompareCommand extends Subcommand {
-    @Parameters(arity = "1..*", paramLabel = "A B | SCENARIO", description = "Two runs, or directories with runs at any place below, the old release first; with --targets, scenarios.")
+    @Parameters(arity = "1..*", paramLabel = "A B | DIR | SCENARIO", description = "Two runs, or directories with runs at any place below, the old release first; "
+            + "or one directory with runs of two builds; with --targets, scenarios.")
     private List<String> names = List.of();
 
     @Option(names = "--targets", split = ",", paramLabel = "A,B", description = "Run the scenarios on both of these, in turn, and compare: such as etcd:OLD,etcd:NEW.")
     private List<String> targets = List.of();
+
+    @Option(names = "--builds", split = ",", paramLabel = "OLD,NEW",
+            description = "With one directory: the two builds to compare, such as 'etcd 3.5,etcd 3.6'.")
+    private List<String> builds = List.of();
 
     @Option(names = "--seeds", paramLabel = "A..B", defaultValue = "1..5", description = "With --targets: run each scenario once with each of these seeds (default: ${DEFAULT-VALUE}).")
     private String seeds;
@@ -48,14 +54,29 @@ final class CompareCommand extends Subcommand {
 
     @Override
     public Integer call() throws IOException {
+        if (!builds.isEmpty() && (!targets.isEmpty() || names.size() != 1)) {
+            throw new ScenarioException("--builds picks from one directory with runs, and does not go with --targets");
+        }
         if (!targets.isEmpty()) {
             return inTurn();
         }
-        if (names.size() != 2) {
-            throw new ScenarioException("compare takes two directories with runs, A and B; to run scenarios, name --targets");
+        if (names.size() > 2 || names.size() == 1 && !Files.isDirectory(Path.of(names.get(0)))) {
+            throw new ScenarioException("compare takes two directories with runs, A and B, or one with runs of two builds; to run scenarios, name --targets");
         }
-        Comparison comparison = Comparison.of(runs(names.get(0)), runs(names.get(1)));
+        RecordedRuns first = runs(names.get(0));
+        RecordedRuns second = names.size() == 1 ? first : runs(names.get(1));
+        // A campaign that is named twice would otherwise be compared with itself.
+        boolean twice = names.size() == 2 && Files.isSameFile(Path.of(names.get(0)), Path.of(names.get(1)));
+        Comparison comparison = names.size() == 1 || twice && BuildPair.builds(first).size() > 1 ? byBuild(first)
+                : Comparison.of(first, second);
         return concluded(comparison, out == null ? Optional.empty() : Optional.of(Destination.empty(out)));
+    }
+
+    private Comparison byBuild(RecordedRuns runs) {
+        BuildPair pair = BuildPair.in(runs, builds);
+        terminal().println(PlainText.line("A is " + pair.a().id() + " and B is " + pair.b().id()
+                + (builds.isEmpty() ? "; --builds OLD,NEW chooses otherwise." : ".")));
+        return pair.compare(runs);
     }
 
     private int inTurn() throws IOException {

@@ -55,6 +55,48 @@ class CompareCommandTest {
         assertThat(err.toString()).isEmpty();
     }
 
+    private void runOf(String version, String sha256, int seed, int minute, boolean broken) throws IOException {
+        Path run = Files.createDirectories(directory.resolve("campaign/runs/" + version + sha256 + seed));
+        Files.writeString(run.resolve("result.json"), """
+                {"formatVersion": 1, "verdict": "%s", %s "availability": {}, "counts": {}, "run": {"scenario": "smoke",
+                 "target": "etcd", "targetVersion": "%s", "targetSha256": "%s", "seed": %d, "started": "2026-01-01T00:0%d:00Z"}}
+                """.formatted(broken ? "invalid" : "valid", broken ? BROKEN : "", version, sha256.repeat(64), seed, minute));
+    }
+
+    @Test
+    void a_campaign_of_two_versions_is_compared_from_the_older_to_the_newer() throws IOException {
+        runOf("3.5.10", "b", 1, 1, true);
+        runOf("3.5.9", "a", 1, 2, false);
+
+        assertThat(compare(at("campaign"))).isEqualTo(1);
+        assertThat(out.toString()).startsWith("A is etcd 3.5.9@aaaaaaaaaaaa and B is etcd 3.5.10@bbbbbbbbbbbb;");
+        assertThat(compare(at("campaign"), at("campaign"))).isEqualTo(1);
+        assertThat(compare(at("campaign"), "--builds", "etcd 3.5.10,etcd 3.5.9")).isZero();
+    }
+
+    @Test
+    void of_two_builds_of_one_version_the_one_that_ran_first_is_the_old_one() throws IOException {
+        runOf("3.6.0", "b", 1, 1, false);
+        runOf("3.6.0", "a", 1, 2, true);
+
+        assertThat(compare(at("campaign"))).isEqualTo(1);
+    }
+
+    @Test
+    void one_directory_must_make_clear_which_two_builds_are_meant() throws IOException {
+        runOf("3.5.9", "a", 1, 1, false);
+        assertThat(compare(at("campaign"))).isEqualTo(Main.USAGE);
+        runOf("3.6.0", "b", 1, 2, false);
+        runOf("3.6.1", "c", 1, 3, true);
+
+        assertThat(compare(at("campaign"))).isEqualTo(Main.USAGE);
+        assertThat(compare(at("campaign"), "--builds", "etcd 3.5,etcd 3.6")).isEqualTo(Main.USAGE);
+        assertThat(compare(at("campaign"), "--builds", "etcd 3.5,etcd 3.5.9")).isEqualTo(Main.USAGE);
+        assertThat(err.toString()).containsSubsequence("name a second directory", "pick two with --builds",
+                "fits several", "twice");
+        assertThat(compare(at("campaign"), "--builds", "etcd 3.5,@cccccccc")).isEqualTo(1);
+    }
+
     @Test
     void texts_from_files_stay_on_their_line_and_move_no_cursor() throws IOException {
         run("old/1", 1, "valid", "");

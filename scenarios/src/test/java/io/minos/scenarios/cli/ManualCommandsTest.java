@@ -56,6 +56,7 @@ class ManualCommandsTest {
             "./minos sim shrink ", "needs a seed that fails; ShrinkerTest",
             "./minos check history.edn --model cas-register --cross-check knossos", "Knossos is not part of the build; KnossosTest",
             "./minos compare --targets ", "runs stores for minutes; CompareCommandTest",
+            "./minos compare nightly", "needs a campaign of two versions; CompareCommandTest",
             "./minos serve", "waits for a browser; LauncherProcessTest",
             "./minos bench", "measures for minutes; RealEtcdTest, LinearBenchTest, TxnBenchTest, WitnessBenchTest",
             "MINOS_JAVA_OPTS=-Xmx4g ./minos bench ", "measures for minutes; WitnessBenchTest",
