@@ -18,10 +18,12 @@ import io.minos.checker.linear.witness.Witness;
 import io.minos.checker.linear.zones.UniqueValues;
 import io.minos.checker.model.Model;
 import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.Linearization;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -41,6 +43,9 @@ final class LinearJudge {
     private static final int SHRINKING = 20;
 
     private static final int PLAIN_MAX = 6;
+
+    /** So many contradictions get a longest valid order, each of which takes a short search. */
+    private static final int ORDERED_MAX = 20;
 
     /** Revisions leave it hardly a choice. */
     private final Engine byRevisions = new Wgl();
@@ -117,7 +122,10 @@ final class LinearJudge {
     private <S, A> void tell(Named<S, A> group, Testimony.Contradicted contradicted) {
         contradictionTold = true;
         Finding values = byValues.check(Reductions.apply(byValue(group.spans, group.model), group.model), group.model, budget.share(4));
-        ruling.anomaly(Contradiction.told(kind(values), group.name, contradicted, history));
+        Optional<Linearization> order = LongestOrder.stuckAt(contradicted.operations(), byValue(group.spans, group.model), group.model)
+                .or(() -> RevisionOrder.of(contradicted.operations(), history))
+                .or(() -> LongestOrder.stuckAt(contradicted.operations(), group.spans, group.model));
+        ruling.anomaly(Contradiction.told(kind(values), group.name, contradicted, history).ordered(order.orElse(null)));
         ruling.fact("contradiction", contradicted.kind());
     }
 
@@ -144,7 +152,14 @@ final class LinearJudge {
             Counterexample<A> plain = shrink(byValues, byValue, alone, model);
             if (plain.definite() <= Math.max(small.definite(), PLAIN_MAX)) small = plain;
         }
-        ruling.anomaly(Contradiction.told(kind(values), name, small, model, history));
+        Optional<Linearization> order = Optional.empty();
+        if (shrinks) {
+            order = LongestOrder.of(small.spans(), model);
+        } else if (contradicted <= ORDERED_MAX) {
+            List<Long> blocked = not.blocked().stream().map(Finding.Blocked::id).toList();
+            order = LongestOrder.stuckAt(blocked, byValue, model).or(() -> LongestOrder.of(values instanceof Finding.NotLinearizable ? byValue : spans, model));
+        }
+        ruling.anomaly(Contradiction.told(kind(values), name, small, model, history).ordered(order.orElse(null)));
     }
 
     private <S, A> Counterexample<A> shrink(Engine engine, List<Span<A>> spans, Finding.NotLinearizable found, Model<S, A> model) {

@@ -3,6 +3,7 @@ package io.minos.checker.history;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -95,6 +96,11 @@ final class EventLines {
             throw new HarnessFailure(
                     file + " line " + lines.number() + " is no event of a history: " + e.getMessage() + ".", e);
         }
+    }
+
+    /** Returns the bytes of the line that was read last. */
+    ByteBuffer bytes() {
+        return lines.bytes();
     }
 
     /** Returns the number of the line that was read last. */

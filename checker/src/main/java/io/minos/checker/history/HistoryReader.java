@@ -4,11 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -81,6 +83,18 @@ public final class HistoryReader {
      */
     public static Summary forEach(Path file, Consumer<Event> consumer) {
         return opened(file, stream -> new EventLines(file, stream).forEach(consumer));
+    }
+
+    /**
+     * As {@link #forEach}, and with each event its line in UTF-8, which is valid only during the call.
+     *
+     * @throws HarnessFailure as {@link #forEach}
+     */
+    public static Summary forEachWithLine(Path file, BiConsumer<Event, ByteBuffer> consumer) {
+        return opened(file, stream -> {
+            EventLines lines = new EventLines(file, stream);
+            return lines.forEach(event -> consumer.accept(event, lines.bytes()));
+        });
     }
 
     private interface Reading<T> {

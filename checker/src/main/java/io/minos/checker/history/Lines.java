@@ -2,6 +2,7 @@ package io.minos.checker.history;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -93,6 +94,11 @@ public final class Lines {
 
     int length() {
         return to - from;
+    }
+
+    /** Returns the line's bytes, which are valid until the next line is read. */
+    ByteBuffer bytes() {
+        return ByteBuffer.wrap(buffer, from, to - from);
     }
 
     /** As well as it can be read. */

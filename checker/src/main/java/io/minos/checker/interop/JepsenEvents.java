@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /**
  * Jepsen's events as maps, whatever they are written in. Needed are {@code type} and {@code value}; {@code process f key index time error node}
- * are taken, and the marks of final reads. What the nemesis did is passed over.
+ * are taken, and the marks of final reads. What the nemesis did is kept for the timeline and not judged.
  */
 final class JepsenEvents {
     private static final String NEMESIS = "nemesis";
@@ -20,7 +20,11 @@ final class JepsenEvents {
         if (!(event instanceof Datum.Fields)) throw pairs.wrong(line, "this is no event: " + event);
         try {
             String process = event.field("process").text();
-            if (NEMESIS.equals(process)) return;
+            if (NEMESIS.equals(process)) {
+                String time = event.field("time").toString();
+                pairs.nemesis(time.matches("\\d{1,18}") ? Long.parseLong(time) : 0, event.field("f").toString(), event.field("value").toString());
+                return;
+            }
             pairs.accept(new Line(line, event.field("index").number(-1), process, need(event, "type"), f(event), event.field("key").text(), event.field("value"), event.field("error"),
                     event.field("time").number(0), event.field("node") instanceof Datum.Scalar node ? node.text() : null, isFinal(event)));
         } catch (IllegalArgumentException e) {

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 /**
  * What Jepsen logs of a run: {@code INFO [2023-01-30 20:00:09,733] jepsen worker 3 - jepsen.util 0 :invoke :cas [1 2]}, as
  * {@code jepsen.log} had and has it, and without all that comes before the process, as {@code history.txt} has it. A collector may have put
- * words of its own before it, or the whole into a field of a JSON object. Other lines are passed over, and so is the nemesis. The value is
+ * words of its own before it, or the whole into a field of a JSON object. Other lines are passed over; the nemesis is kept for the timeline. The value is
  * EDN; what comes after it is the error.
  */
 public final class JepsenLog {
@@ -31,6 +31,7 @@ public final class JepsenLog {
     @SuppressWarnings("unchecked")
     private static final NamedModel<Cell, Register.Action> MODEL_NAMED = (NamedModel<Cell, Register.Action>) Models.named("cas-register");
     private static final Pattern EVENT = Pattern.compile("(?:.*\\bjepsen\\.(?:util|print)(?:\\s*[-:])?\\s+)?(\\d+)\\s+:(invoke|ok|fail|info)\\s+:([\\w./?!-]+)\\s*(.*)", Pattern.DOTALL);
+    private static final Pattern NEMESIS = Pattern.compile("(?:.*\\bjepsen\\.(?:util|print)(?:\\s*[-:])?\\s+)?:nemesis\\s+:\\w+\\s+:([\\w./?!-]+)\\s*(.*)", Pattern.DOTALL);
     /** Begins as Jepsen's events do, with a process, a tab and a keyword. */
     private static final Pattern LIKE_AN_EVENT = Pattern.compile("(?:.*\\bjepsen\\.(?:util|print)(?:\\s*[-:])?\\s+)?\\d+\\t:.*", Pattern.DOTALL);
     /** The first lines of a log, which may go on for long before its first event. */
@@ -70,7 +71,13 @@ public final class JepsenLog {
             if (event.isPresent()) accept(number, event.get(), cutOff, pairs);
             else if (cutOff && !line.isBlank()) pairs.remark("its last line has no line end and is no event; what came before is judged");
             else if (LIKE_AN_EVENT.matcher(line).matches()) throw pairs.wrong(number, "this event is damaged: it needs a process, a type, an f and a value");
+            else if (line.contains(":nemesis")) nemesis(line, pairs);
         }
+    }
+
+    private static void nemesis(String line, Pairs pairs) {
+        Matcher event = NEMESIS.matcher(line.strip());
+        if (event.matches()) pairs.nemesis(0, event.group(1), event.group(2));
     }
 
     private static Optional<Matcher> event(String line) {

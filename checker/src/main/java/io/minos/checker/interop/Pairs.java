@@ -30,6 +30,8 @@ final class Pairs {
     /** An operation is held, told in words and searched, which takes several times the memory of reading it. */
     private static final int HEAP_BYTES_PER_OPERATION = 1_500;
 
+    private static final int NEMESIS_EVENTS_MAX = 10_000;
+
     private final String file;
     private final long operationsMax;
     private final Map<String, Open> open = new HashMap<>();
@@ -37,6 +39,7 @@ final class Pairs {
     private final Map<String, Long> retired = new HashMap<>();
     private final List<Recorded> operations = new ArrayList<>();
     private final List<String> remarks = new ArrayList<>();
+    private final List<NemesisEvent> nemesis = new ArrayList<>();
     private final Completions completions = new Completions();
     private long index = -1;
     private long nanos;
@@ -60,6 +63,13 @@ final class Pairs {
 
     List<String> remarks() {
         return List.copyOf(remarks);
+    }
+
+    /** Keeps an event of the nemesis for the timeline. It takes no index of its own. */
+    void nemesis(long eventNanos, String f, String value) {
+        if (nemesis.size() < NEMESIS_EVENTS_MAX) {
+            nemesis.add(new NemesisEvent(index, Math.max(nanos, eventNanos), Recording.shortened(f), Recording.shortened(value)));
+        }
     }
 
     /** Counts an event that is paired elsewhere. */
@@ -145,6 +155,6 @@ final class Pairs {
         }
         operations.sort(Comparator.comparingLong(Recorded::index));
         List<String> nodes = operations.stream().map(Recorded::node).filter(Objects::nonNull).distinct().sorted().toList();
-        return new Recording(file, format, operations, remarks, nodes);
+        return new Recording(file, format, operations, remarks, nodes, nemesis);
     }
 }

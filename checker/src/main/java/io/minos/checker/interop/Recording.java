@@ -28,8 +28,9 @@ import org.jspecify.annotations.Nullable;
  * @param operations by invocation
  * @param remarks what whoever reads the verdict should know of the file, one line each
  * @param nodes of the cluster; empty: the history does not name them
+ * @param nemesis what the nemesis did, in order
  */
-public record Recording(String file, Format format, List<Recorded> operations, List<String> remarks, List<String> nodes) {
+public record Recording(String file, Format format, List<Recorded> operations, List<String> remarks, List<String> nodes, List<NemesisEvent> nemesis) {
     /** Whether values are pairs of a key and a value, as of Jepsen's independent keys. */
     public enum Keys {
         /** If every value can be such a pair. */
@@ -46,6 +47,11 @@ public record Recording(String file, Format format, List<Recorded> operations, L
         operations = List.copyOf(operations);
         remarks = List.copyOf(remarks);
         nodes = List.copyOf(nodes);
+        nemesis = List.copyOf(nemesis);
+    }
+
+    public Recording(String file, Format format, List<Recorded> operations, List<String> remarks, List<String> nodes) {
+        this(file, format, operations, remarks, nodes, List.of());
     }
 
     public Recording(String file, Format format, List<Recorded> operations, List<String> remarks) {
@@ -58,7 +64,7 @@ public record Recording(String file, Format format, List<Recorded> operations, L
 
     /** The same with other operations. */
     public Recording with(List<Recorded> others) {
-        return new Recording(file, format, others, remarks, nodes);
+        return new Recording(file, format, others, remarks, nodes, nemesis);
     }
 
     /** The same with each {@code final-read} as a {@code read} that is marked as final. */

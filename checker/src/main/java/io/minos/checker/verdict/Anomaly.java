@@ -20,10 +20,12 @@ import org.jspecify.annotations.Nullable;
  * @param impossible what of it cannot be; null: no operation shows it
  * @param cycle of transactions, each before the next and the last before the first; empty: it is none
  * @param prelude what happened to the cluster before it was seen; null: nothing did, or its time is not known
+ * @param linearization a longest valid order with its states; null if the violation is of another kind, or none was found
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Anomaly(String kind, String summary, @Nullable String key, List<Long> operations, List<String> steps, @Nullable Impasse impasse, List<Call> calls,
-        @Nullable String shape, @Nullable KnownBug looksLike, @Nullable Impossible impossible, List<Precedence> cycle, @Nullable Prelude prelude) {
+        @Nullable String shape, @Nullable KnownBug looksLike, @Nullable Impossible impossible, List<Precedence> cycle, @Nullable Prelude prelude,
+        @Nullable Linearization linearization) {
     /** The prefix of the keys with which Minos itself probes a cluster. No workload uses it. */
     public static final String PROBE_PREFIX = "p/";
 
@@ -33,6 +35,11 @@ public record Anomaly(String kind, String summary, @Nullable String key, List<Lo
         steps = Brief.each(steps);
         calls = Parts.list(calls);
         cycle = Parts.list(cycle);
+    }
+
+    public Anomaly(String kind, String summary, @Nullable String key, List<Long> operations, List<String> steps, @Nullable Impasse impasse, List<Call> calls,
+            @Nullable String shape, @Nullable KnownBug looksLike, @Nullable Impossible impossible, List<Precedence> cycle, @Nullable Prelude prelude) {
+        this(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude, null);
     }
 
     public Anomaly(String kind, String summary, @Nullable String key, List<Long> operations, List<String> steps, @Nullable Impasse impasse, List<Call> calls,
@@ -50,7 +57,7 @@ public record Anomaly(String kind, String summary, @Nullable String key, List<Lo
 
     /** The same, with its operations as they are to be drawn. */
     public Anomaly with(List<Call> calls) {
-        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude);
+        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude, linearization);
     }
 
     /** Returns whether a probe of Minos shows it. That is usually a consequence of something that happened to the load's keys. */
@@ -60,31 +67,36 @@ public record Anomaly(String kind, String summary, @Nullable String key, List<Lo
 
     /** Returns the same anomaly with this key. */
     public Anomaly about(@Nullable String key) {
-        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude);
+        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude, linearization);
     }
 
     /** The same, of this shape. */
     public Anomaly shaped(@Nullable String shape) {
-        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude);
+        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude, linearization);
     }
 
     /** The same, with what it looks like. */
     public Anomaly like(KnownBug bug) {
-        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, bug, impossible, cycle, prelude);
+        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, bug, impossible, cycle, prelude, linearization);
     }
 
     /** The same, and what of it cannot be. */
     public Anomaly with(@Nullable Impossible impossible) {
-        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude);
+        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude, linearization);
     }
 
     /** The same, with the cycle that it is. */
     public Anomaly around(List<Precedence> cycle) {
-        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude);
+        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude, linearization);
+    }
+
+    /** Returns the same with a longest valid order. */
+    public Anomaly ordered(@Nullable Linearization linearization) {
+        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude, linearization);
     }
 
     /** Returns the same with what happened before it. */
     public Anomaly after(Prelude prelude) {
-        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude);
+        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude, linearization);
     }
 }
