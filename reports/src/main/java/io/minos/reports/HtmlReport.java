@@ -7,10 +7,12 @@ import io.minos.reports.plot.Patterns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** {@code report.html}: one file that needs no network, no script and no font of its own. The verdict first, then why. */
 final class HtmlReport {
     private final RunReport report;
+    private final Optional<String> noTimeline;
     private final Markup page = new Markup();
 
     /** A part of the page that its navigation leads to. */
@@ -20,12 +22,14 @@ final class HtmlReport {
         }
     }
 
-    private HtmlReport(RunReport report) {
+    private HtmlReport(RunReport report, Optional<String> noTimeline) {
         this.report = report;
+        this.noTimeline = noTimeline;
     }
 
-    static String of(RunReport report) {
-        return new HtmlReport(report).write();
+    /** @param noTimeline why there is no timeline to link to; empty if there is one */
+    static String of(RunReport report, Optional<String> noTimeline) {
+        return new HtmlReport(report, noTimeline).write();
     }
 
     private String write() {
@@ -35,6 +39,9 @@ final class HtmlReport {
         Patterns.define(page);
         page.open("nav", "aria-label", "Sections");
         sections.forEach(section -> page.leaf("a", section.title(), "href", "#" + section.id()));
+        if (noTimeline.isEmpty()) {
+            page.leaf("a", "Timeline →", "href", Reports.TIMELINE, "class", "explore");
+        }
         page.close();
         new VerdictHeader(page, report).write();
         page.open("main");
@@ -53,12 +60,12 @@ final class HtmlReport {
         Judgement judgement = report.judgement();
         List<Section> sections = new ArrayList<>();
         if (judgement.verdict() == Verdict.INVALID) {
-            sections.add(new Section("Violations", new ViolationsSection(page, report)::write));
+            sections.add(new Section("Violations", new ViolationsSection(page, report, noTimeline.isEmpty())::write));
         }
         sections.add(new Section("Run", new RunSection(page, report)::write));
         sections.add(new Section("Checks", new ChecksSection(page, judgement)::write));
         sections.add(new Section("Faults", new FaultsSection(page, judgement.faults(), report.facts().isForeign())::write));
-        sections.add(new Section("Over time", new OverTimeSection(page, report)::write));
+        sections.add(new Section("Over time", new OverTimeSection(page, report, noTimeline)::write));
         sections.add(new Section("Availability", new AvailabilitySection(page, judgement)::write));
         sections.add(new Section("Operations", new OperationsSection(page, report)::write));
         sections.add(new Section("Glossary", new GlossarySection(page)::write));

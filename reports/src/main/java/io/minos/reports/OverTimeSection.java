@@ -2,9 +2,10 @@ package io.minos.reports;
 
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.OverviewPlot;
+import java.util.Optional;
 
 /** The whole run on one axis of time. */
-record OverTimeSection(Markup page, RunReport report) {
+record OverTimeSection(Markup page, RunReport report, Optional<String> noTimeline) {
     void write() {
         report.historyFlaw().ifPresent(flaw -> page.open("p", "class", "flaw").leaf("strong", flaw).text(" What was read before is drawn.").close());
         if (report.series().isEmpty()) {
@@ -18,5 +19,7 @@ record OverTimeSection(Markup page, RunReport report) {
                         + "an octagon and a solid line mark an anomaly. Latency is drawn where an operation was invoked, throughput and errors "
                         + "where it completed. A black bar on the floor of the throughput: a span without one success.").close();
         page.close();
+        noTimeline.ifPresentOrElse(why -> page.leaf("p", why, "class", "flaw"),
+                () -> page.open("p").leaf("a", "Zoom into the operations and search them in the timeline →", "href", Reports.TIMELINE, "class", "explore").close());
     }
 }

@@ -1,14 +1,19 @@
 package io.minos.reports;
 
+import io.minos.checker.interop.Recording;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
+import io.minos.reports.timeline.TimelineData;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the reports of one run into its directory, which holds {@value #HISTORY}. What is written depends on that file, the
@@ -21,6 +26,7 @@ public final class Reports {
     public static final String SUMMARY = "summary.md";
     public static final String JUNIT = "junit.xml";
     public static final String HTML = "report.html";
+    public static final String TIMELINE = "timeline.html";
 
     private Reports() {}
 
@@ -28,7 +34,7 @@ public final class Reports {
     public record Files(Path result, Path summary, Path junit, Path html) {}
 
     /**
-     * Writes all four reports, each whole or not at all, in place of older ones. The judgement is always reported whole; a
+     * Writes all four reports and the timeline, each whole or not at all, in place of older ones. The judgement is always reported whole; a
      * history that is missing, or cannot be read to its end, is drawn as far as it goes, and the report says so.
      *
      * @throws IOException when a report cannot be written
@@ -43,20 +49,46 @@ public final class Reports {
      * @param logs the nodes' logs, line by line, by node; a stream is closed after use
      */
     public static Files write(Path runDirectory, Judgement judgement, Map<String, Supplier<Stream<String>>> logs) throws IOException {
+        return write(runDirectory, judgement, logs, null, TimelineData.Capacity.BROWSER);
+    }
+
+    /** The same for a history in another tool's terms, whose keys, values and nemesis the timeline takes from the recording. */
+    public static Files write(Path runDirectory, Judgement judgement, Recording recording) throws IOException {
+        return write(runDirectory, judgement, Map.of(), recording, TimelineData.Capacity.BROWSER);
+    }
+
+    static Files write(Path runDirectory, Judgement judgement, Map<String, Supplier<Stream<String>>> logs, @Nullable Recording recording,
+            TimelineData.Capacity capacity) throws IOException {
         Files files = new Files(runDirectory.resolve(RESULT), runDirectory.resolve(SUMMARY), runDirectory.resolve(JUNIT), runDirectory.resolve(HTML));
         replace(files.result(), JudgementFile.toJson(judgement));
         replace(files.summary(), Summary.markdown(judgement));
         replace(files.junit(), JunitXml.of(judgement));
-        RunReport report = RunReport.of(judgement, runDirectory.toString(), new HistoryFile(runDirectory.resolve(HISTORY)), logs);
-        replace(files.html(), HtmlReport.of(report));
+        RunReport report;
+        Optional<String> noTimeline;
+        try (TimelineFile timeline = new TimelineFile(runDirectory.resolve(TIMELINE), judgement, recording, capacity)) {
+            report = RunReport.of(judgement, runDirectory.toString(), new HistoryFile(runDirectory.resolve(HISTORY)), logs, timeline::event);
+            noTimeline = timeline.write(report);
+        }
+        replace(files.html(), HtmlReport.of(report, noTimeline));
         return files;
     }
 
     /** Writes a file whole or not at all, in place of an older one. */
     public static void replace(Path file, String content) throws IOException {
+        replace(file, out -> out.write(content.getBytes(StandardCharsets.UTF_8))); // a lone surrogate becomes a question mark, no failure
+    }
+
+    /** The content of a file that may be larger than the memory. */
+    interface Content {
+        void writeTo(OutputStream out) throws IOException;
+    }
+
+    static void replace(Path file, Content content) throws IOException {
         Path aside = file.resolveSibling("." + file.getFileName() + ".new");
         try {
-            java.nio.file.Files.write(aside, content.getBytes(StandardCharsets.UTF_8)); // a lone surrogate becomes a question mark, no failure
+            try (OutputStream out = java.nio.file.Files.newOutputStream(aside)) {
+                content.writeTo(out);
+            }
             java.nio.file.Files.move(aside, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             java.nio.file.Files.deleteIfExists(aside); // a part of a report, when the disk is full

@@ -1,5 +1,6 @@
 package io.minos.reports;
 
+import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.Judgement;
@@ -7,10 +8,12 @@ import io.minos.checker.verdict.Prelude;
 import io.minos.reports.series.Pairing;
 import io.minos.reports.series.Series;
 import io.minos.reports.series.SeriesCollector;
+import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -24,14 +27,15 @@ import java.util.stream.Stream;
  * @param words of the nodes' logs; empty: there are none, or nobody knows when they were written
  */
 record RunReport(Judgement judgement, String directory, Optional<String> historyFlaw, Series series, List<Exhibit> exhibits, HistoryLines lines, Optional<NodeWords> words) {
-    /** Reads the history once. */
-    static RunReport of(Judgement judgement, String directory, HistoryFile file, Map<String, Supplier<Stream<String>>> logs) {
+    /** Reads the history once, and gives each event with its line to {@code also}. */
+    static RunReport of(Judgement judgement, String directory, HistoryFile file, Map<String, Supplier<Stream<String>>> logs, BiConsumer<Event, ByteBuffer> also) {
         List<Exhibit> exhibits = Exhibit.of(judgement);
         HistoryLines lines = new HistoryLines(exhibits);
         SeriesCollector series = new SeriesCollector();
         Pairing calls = new Pairing(series::call);
         Map<String, Long> firstStarts = new HashMap<>();
-        Optional<String> flaw = file.forEach(event -> {
+        Optional<String> flaw = file.forEach((event, line) -> {
+            also.accept(event, line);
             series.event(event);
             lines.event(event);
             calls.accept(event);

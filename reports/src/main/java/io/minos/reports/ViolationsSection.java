@@ -12,7 +12,7 @@ import io.minos.reports.text.Sighting;
 import java.util.List;
 
 /** What was broken: a card for each fingerprint, the one that the head of the page tells of first. */
-record ViolationsSection(Markup page, RunReport report) {
+record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
     private static final int CARDS_MAX = 12;
     /** What a node logged longer before does not belong to it. */
     private static final long LOGGED_BEFORE_NANOS = 2_000_000_000L;
@@ -40,6 +40,10 @@ record ViolationsSection(Markup page, RunReport report) {
         }
         if (!anomaly.calls().isEmpty()) {
             new Intervals(page, report, exhibit).write();
+        }
+        if (hasTimeline) {
+            String view = TimelineViolations.link(report.exhibits().indexOf(exhibit));
+            page.open("p").leaf("a", "Open this violation in the timeline →", "href", view, "class", "explore").close();
         }
         if (anomaly.looksLike() != null) {
             page.open("p").text(anomaly.looksLike().sentence() + " ").leaf("a", anomaly.looksLike().link(), "href", anomaly.looksLike().link()).close();

@@ -3,6 +3,7 @@ package io.minos.reports;
 import io.minos.reports.SampleRuns.Sample;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,7 +24,7 @@ class GoldenReportsTest {
         Histories.write(directory, sample.events());
         Golden.check(name + ".summary.md", Summary.markdown(sample.judgement()));
         Golden.check(name + ".junit.xml", JunitXml.of(sample.judgement()));
-        RunReport report = RunReport.of(sample.judgement(), "runs/" + name, new HistoryFile(directory.resolve(Reports.HISTORY)), Map.of());
-        Golden.check(name + ".report.html", HtmlReport.of(report));
+        RunReport report = RunReport.of(sample.judgement(), "runs/" + name, new HistoryFile(directory.resolve(Reports.HISTORY)), Map.of(), (event, line) -> { });
+        Golden.check(name + ".report.html", HtmlReport.of(report, Optional.empty()));
     }
 }

@@ -71,7 +71,7 @@ class HtmlReportTest {
         Document page = Xml.parse(html);
         assertThat(Xml.all(page, "script")).isEmpty();
         assertThat(Xml.all(page, "img")).isEmpty();
-        Xml.all(page, "a").forEach(a -> assertThat(a.getAttribute("href")).startsWith("#"));
+        Xml.all(page, "a").forEach(a -> assertThat(a.getAttribute("href")).matches("#.+|timeline\\.html(#violation=\\d+)?"));
         Xml.all(page, "link").forEach(link -> assertThat(link.getAttribute("href")).isEqualTo("data:,"));
         assertThat(html.replace("xmlns=\"http://www.w3.org/1999/xhtml\"", "")).doesNotContain("http:", "https:", "@import", "src=");
     }
@@ -80,7 +80,7 @@ class HtmlReportTest {
     void every_section_that_is_linked_to_is_there() throws Exception {
         Document page = Xml.parse(html(SampleRuns.smallInvalid()));
         List<String> ids = Xml.all(page, "section").stream().map(s -> s.getAttribute("id")).toList();
-        assertThat(Xml.all(page, "a")).hasSize(8).allSatisfy(a -> assertThat(ids).contains(a.getAttribute("href").substring(1)));
+        assertThat(Xml.all(page, "a")).filteredOn(a -> a.getAttribute("href").startsWith("#")).hasSize(8).allSatisfy(a -> assertThat(ids).contains(a.getAttribute("href").substring(1)));
     }
 
     @Test

@@ -17,11 +17,12 @@ class ReportsTest {
     private final Sample sample = SampleRuns.smallInvalid();
 
     @Test
-    void writes_the_four_files_and_leaves_nothing_else() throws Exception {
+    void writes_the_five_files_and_leaves_nothing_else() throws Exception {
         Histories.write(directory, sample.events());
         Reports.Files files = Reports.write(directory, sample.judgement());
         try (Stream<Path> all = Files.list(directory)) {
-            assertThat(all).containsExactlyInAnyOrder(directory.resolve(Reports.HISTORY), files.result(), files.summary(), files.junit(), files.html());
+            assertThat(all).containsExactlyInAnyOrder(directory.resolve(Reports.HISTORY), files.result(), files.summary(), files.junit(), files.html(),
+                    directory.resolve(Reports.TIMELINE));
         }
     }
 
@@ -30,9 +31,11 @@ class ReportsTest {
         Histories.write(directory, sample.events());
         Reports.Files files = Reports.write(directory, sample.judgement());
         byte[] html = Files.readAllBytes(files.html());
+        byte[] timeline = Files.readAllBytes(directory.resolve(Reports.TIMELINE));
         byte[] result = Files.readAllBytes(files.result());
         Reports.write(directory, sample.judgement());
         assertThat(Files.readAllBytes(files.html())).isEqualTo(html);
+        assertThat(directory.resolve(Reports.TIMELINE)).hasBinaryContent(timeline);
         assertThat(Files.readAllBytes(files.result())).isEqualTo(result);
     }
 
@@ -41,6 +44,16 @@ class ReportsTest {
         Reports.write(directory, SampleRuns.smallUnknown().judgement());
         Reports.Files files = Reports.write(directory, sample.judgement());
         assertThat(JudgementFile.toJson(JudgementFile.read(files.result()))).isEqualTo(JudgementFile.toJson(sample.judgement()));
+    }
+
+    @Test
+    void a_timeline_that_cannot_be_written_costs_neither_the_verdict_nor_the_report() throws Exception {
+        Histories.write(directory, sample.events());
+        Reports.write(directory, SampleRuns.smallUnknown().judgement());
+        Files.createDirectory(directory.resolve(".timeline.lazy"));
+        Reports.Files files = Reports.write(directory, sample.judgement());
+        assertThat(Files.readString(files.html())).contains("INVALID", "timeline.html could not be written: ").doesNotContain("href=\"timeline");
+        assertThat(directory.resolve(Reports.TIMELINE)).as("the timeline of the older judgement").doesNotExist();
     }
 
     @Test

@@ -2,16 +2,18 @@ package io.minos.reports.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.reports.SharedBrowser;
+import io.minos.reports.browser.Chromium;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The pages as a browser has them; skipped without Chromium. */
 @Timeout(120)
-@EnabledIf("hasBrowser")
+@ExtendWith(SharedBrowser.class)
 class BrowserTest {
     private static final String FITS = "document.documentElement.scrollWidth <= innerWidth";
     private static final String PAPER = "getComputedStyle(document.body).backgroundColor";
@@ -19,17 +21,13 @@ class BrowserTest {
     @TempDir
     private Path temporary;
 
-    static boolean hasBrowser() {
-        return Chromium.program().isPresent();
-    }
-
     @Test
-    void pages_fit_phones_and_screens_by_day_and_night_work_by_keyboard_and_follow_a_run_to_its_report() throws Exception {
+    void pages_fit_phones_and_screens_by_day_and_night_work_by_keyboard_and_follow_a_run_to_its_report(Chromium browser) throws Exception {
         SomeRuns runs = new SomeRuns(Files.createDirectories(temporary.resolve("runs")));
         runs.judged("a-directory-with-quite-a-long-name/20261201-120000-smoke-1", "smoke", 1);
         runs.judged("b", "smoke", 2, SomeRuns.WATCH, "linearizable-register/read/a-very-long-name-of-a-violation-that-must-be-broken");
         runs.file("live/history.jsonl", SomeRuns.BEGIN);
-        try (ReportServer server = ReportServer.start(runs.root(), 0); Chromium browser = new Chromium(temporary.resolve("profile"))) {
+        try (ReportServer server = ReportServer.start(runs.root(), 0)) {
             for (String address : new String[] {"trends", "compare?run=a-directory-with-quite-a-long-name%2F20261201-120000-smoke-1&run=b", "runs/b/", "runs/live/", ""}) {
                 browser.open(server.uri().resolve(address));
                 browser.look(1280, false);

@@ -56,7 +56,7 @@ import picocli.CommandLine.Parameters;
             "  minos check history.jsonl                         our own format: everything that applies",
             "  minos check store/latest                          a run's directory of Minos, Maelstrom or etcd's robustness tests",
             "  minos check store/*/history.edn.gz --model list-append",
-            "  minos check history.edn --model register --out report    with report.html, junit.xml, …",
+            "  minos check history.edn --model register --out report    with report.html, timeline.html, …",
             "  minos check jepsen.log --model cas-register --cross-check knossos --knossos-classpath 'knossos/*'",
             "  minos check --to json history.edn > history.json  the same for another tool",
             "  minos check --models                              the models and their operations",
@@ -209,7 +209,8 @@ final class CheckCommand extends Subcommand {
             if (out != null) {
                 Path report = destination(path);
                 Files.copy(file, report.resolve(Reports.HISTORY));
-                report(report, judgement, logs);
+                Run.report(report, judgement, logs);
+                reported(report);
             }
             return CheckedFile.whole(file, judgement);
         } catch (HarnessFailure e) {
@@ -240,7 +241,8 @@ final class CheckCommand extends Subcommand {
             if (out != null) {
                 Path report = destination(file);
                 HistoryWriter.write(report.resolve(Reports.HISTORY), history.events());
-                report(report, judgement, Map.of());
+                Reports.write(report, judgement, recording);
+                reported(report);
             }
             return CheckedFile.of(recording, judgement, files.size() == 1 ? SubjectOptions.hint(model, judgement) : Optional.empty());
         } catch (HarnessFailure e) {
@@ -250,8 +252,7 @@ final class CheckCommand extends Subcommand {
         }
     }
 
-    private void report(Path directory, Judgement judgement, Map<String, Supplier<Stream<String>>> logs) throws IOException {
-        Reports.write(directory, judgement, logs);
+    private void reported(Path directory) {
         if (!json) {
             terminal().println("report " + directory.resolve(Reports.HTML));
         }

@@ -91,7 +91,7 @@ record MaelstromSession(String name, Workload workload, String program, Plan pla
             HistoryWriter.write(directory.resolve(Reports.HISTORY), result.events());
             Judgement judgement = MaelstromJudge.judge(result.events(),
                     new Judge(Runnable::run, RunCommand.TIME_PER_CHECK));
-            Reports.write(directory, judgement);
+            Reports.write(directory, judgement, result.recording());
             Conclusion.print(terminal, judgement, directory);
             terminal.printf(Locale.ROOT, "messages between nodes: %,d, %.1f for each request%n", result.messages(),
                     perRequest);

@@ -121,10 +121,20 @@ public final class Run {
         ExecutorService threads = Executors.newFixedThreadPool(Math.max(1, Runtime.getRuntime().availableProcessors()));
         try {
             Judgement judgement = judge(directory, directory.resolve(Reports.HISTORY), logs, new Judge(threads, timePerCheck));
-            Reports.write(directory, judgement, logs);
+            report(directory, judgement, logs);
             return judgement;
         } finally {
             threads.shutdownNow();
+        }
+    }
+
+    /** Writes the reports of the history in a run directory. A Maelstrom run's history is decoded for its timeline. */
+    public static void report(Path directory, Judgement judgement, Map<String, Supplier<Stream<String>>> logs) throws IOException {
+        Path file = directory.resolve(Reports.HISTORY);
+        if (HistoryReader.run(file).filter(MaelstromHistory::isDescribedBy).isPresent()) {
+            Reports.write(directory, judgement, MaelstromHistory.of(file.toString(), HistoryReader.read(file).events()).recording());
+        } else {
+            Reports.write(directory, judgement, logs);
         }
     }
 

@@ -59,6 +59,9 @@ public record RunPage(Shelved run, List<Listed> files, Optional<JudgedRun> befor
         if (has(Reports.HTML)) {
             page.leaf("a", "Report", "href", Links.file(run.path(), Reports.HTML), "class", "principal", "data-report", "");
         }
+        if (has(Reports.TIMELINE)) {
+            page.leaf("a", "Timeline", "href", Links.file(run.path(), Reports.TIMELINE));
+        }
         page.leaf("a", "All files as a zip", "href", Links.zip(run.path()), "download", "download");
         if (run instanceof JudgedRun judged) {
             before.ifPresent(other -> page.leaf("a", "Compare with the run before", "href", Links.compare(other.path(), judged.path())));

@@ -1,0 +1,52 @@
+// A violation in terms of rows.
+
+/**
+ * @typedef {object} Evidence
+ * @property {import('./run.js').Violation} violation
+ * @property {number[]} core the operations that contradict each other
+ * @property {number[]} rows these, and the steps of the order
+ * @property {number[]} impossible the operations whose responses cannot be
+ * @property {import('./order.js').Order} [order]
+ * @property {{from: number, to: number, label: string, because: string}[]} cycle
+ * @property {number} [time] when it was seen
+ */
+
+/** @param {import('./run.js').Run} run @param {import('./run.js').Violation} violation @returns {Evidence} */
+export function evidenceOf({ operations, originNanos }, violation) {
+  const { anomaly } = violation;
+  const rowsOf = (/** @type {(number | undefined)[]} */ indices) =>
+    [...new Set(indices.map(index => (index === undefined ? -1 : operations.rowOf(index))))].filter(row => row >= 0);
+  /** @template {{operation: number}} T @param {T[]} all */
+  const withRows = (all = []) =>
+    all.map(one => ({ ...one, row: operations.rowOf(one.operation) })).filter(one => one.row >= 0);
+  const recorded = anomaly.linearization;
+  const order = recorded && { ...recorded, steps: withRows(recorded.steps), blocked: withRows(recorded.blocked) };
+  const culprit = rowsOf([anomaly.impossible?.line ?? anomaly.impossible?.operation]);
+  const blocked = order?.blocked.map(next => next.row) ?? [];
+  const impossible = culprit.length ? culprit : blocked;
+  const core = [
+    ...new Set([
+      ...rowsOf([...(anomaly.operations ?? []), ...(anomaly.calls?.map(call => call.index) ?? [])]),
+      ...impossible,
+    ]),
+  ].sort((a, b) => operations.index[a] - operations.index[b]);
+  const cycle = (anomaly.cycle ?? [])
+    .map(({ from, to, dependency, because }) => ({
+      from: operations.rowOf(from),
+      to: operations.rowOf(to),
+      label: dependency,
+      because,
+    }))
+    .filter(arrow => arrow.from >= 0 && arrow.to >= 0);
+  const seen = impossible[0] ?? core.at(-1);
+  const time = seen === undefined ? anomaly.prelude && anomaly.prelude.seenNanos - originNanos : operations.end[seen];
+  return {
+    violation,
+    core,
+    rows: [...core, ...blocked, ...(order?.steps.map(step => step.row) ?? [])],
+    impossible,
+    order,
+    cycle,
+    time,
+  };
+}
