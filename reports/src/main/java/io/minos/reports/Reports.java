@@ -1,6 +1,5 @@
 package io.minos.reports;
 
-import io.minos.checker.interop.Recording;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.timeline.TimelineData;
@@ -52,12 +51,12 @@ public final class Reports {
         return write(runDirectory, judgement, logs, null, TimelineData.Capacity.BROWSER);
     }
 
-    /** The same for a history in another tool's terms, whose keys, values and nemesis the timeline takes from the recording. */
-    public static Files write(Path runDirectory, Judgement judgement, Recording recording) throws IOException {
-        return write(runDirectory, judgement, Map.of(), recording, TimelineData.Capacity.BROWSER);
+    /** The same for a history in another tool's terms. */
+    public static Files write(Path runDirectory, Judgement judgement, ForeignHistory foreign) throws IOException {
+        return write(runDirectory, judgement, Map.of(), foreign, TimelineData.Capacity.BROWSER);
     }
 
-    static Files write(Path runDirectory, Judgement judgement, Map<String, Supplier<Stream<String>>> logs, @Nullable Recording recording,
+    static Files write(Path runDirectory, Judgement judgement, Map<String, Supplier<Stream<String>>> logs, @Nullable ForeignHistory foreign,
             TimelineData.Capacity capacity) throws IOException {
         Files files = new Files(runDirectory.resolve(RESULT), runDirectory.resolve(SUMMARY), runDirectory.resolve(JUNIT), runDirectory.resolve(HTML));
         replace(files.result(), JudgementFile.toJson(judgement));
@@ -65,7 +64,7 @@ public final class Reports {
         replace(files.junit(), JunitXml.of(judgement));
         RunReport report;
         Optional<String> noTimeline;
-        try (TimelineFile timeline = new TimelineFile(runDirectory.resolve(TIMELINE), judgement, recording, capacity)) {
+        try (TimelineFile timeline = new TimelineFile(runDirectory.resolve(TIMELINE), judgement, foreign, capacity)) {
             report = RunReport.of(judgement, runDirectory.toString(), new HistoryFile(runDirectory.resolve(HISTORY)), logs, timeline::event);
             noTimeline = timeline.write(report);
         }

@@ -1,7 +1,6 @@
 package io.minos.reports;
 
 import io.minos.checker.history.Event;
-import io.minos.checker.interop.Recording;
 import io.minos.checker.logs.LogClock;
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.plot.Markup;
@@ -29,18 +28,18 @@ import org.jspecify.annotations.Nullable;
 final class TimelineFile implements AutoCloseable {
     private final Path file;
     private final List<TimelineViolations.Entry> violations;
-    private final @Nullable Recording recording;
+    private final @Nullable ForeignHistory foreign;
     private @Nullable TimelineData data;
     private @Nullable IOException failure;
 
-    /** @param recording null if the history is in Minos's own terms */
-    TimelineFile(Path file, Judgement judgement, @Nullable Recording recording, TimelineData.Capacity capacity) {
+    /** @param foreign null if the history is in Minos's own terms */
+    TimelineFile(Path file, Judgement judgement, @Nullable ForeignHistory foreign, TimelineData.Capacity capacity) {
         this.file = file;
         this.violations = TimelineViolations.of(judgement);
-        this.recording = recording;
+        this.foreign = foreign;
         try {
             data = new TimelineData(file.toAbsolutePath().getParent(), TimelineViolations.events(violations),
-                    recording == null ? List.of() : recording.operations(), capacity);
+                    foreign == null ? List.of() : foreign.recording().operations(), capacity);
         } catch (IOException e) {
             failure = e;
         }
@@ -94,7 +93,8 @@ final class TimelineFile implements AutoCloseable {
         RunFacts.began(judgement.run()).map(Instant::toString).ifPresent(started -> run.put("started", started));
         report.historyFlaw().ifPresent(flaw -> run.put("flaw", flaw));
         run.put("faults", judgement.faults());
-        run.put("nemesis", recording == null ? List.of() : recording.nemesis());
+        run.put("nemesis", foreign == null ? List.of() : foreign.recording().nemesis());
+        run.put("orders", foreign == null ? List.of() : foreign.orders());
         run.put("violations", violations);
         return run;
     }

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.minos.checker.check.LinearizableRegister;
+import io.minos.checker.check.told.NamedCheck;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.Event.Type;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.judge.Judge;
+import io.minos.checker.judge.ModelSpec;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.TimelineTab.Pixel;
@@ -205,7 +207,7 @@ class TimelineBrowserTest {
         browser.open(stale.resolve(Reports.HTML).toUri());
         tab.click("article a.explore");
         tab.awaitOpen();
-        tab.awaitText("#explanation", "#" + at(330) + " write x=2\nthen x is 2 or x is 3");
+        tab.awaitText("#explanation", "#" + at(330) + " write x=2\nthen x is 2 or 3");
         assertThat(tab.text("#explanation .blocked")).contains("#" + at(400), "cannot be: x is 2");
         assertThat(tab.shown()).contains(at(330), at(400)).doesNotContain(at(20), at(600));
         assertThat(browser.evaluate("(s => s.points.steps.every((point, i, all) => point.at > s.axis.start[point.row]"
@@ -213,7 +215,7 @@ class TimelineBrowserTest {
                 .as("each step lies within its operation and after the one before").isEqualTo("true");
         assertThat(tab.colour(tab.operation(at(400)))).as("the impossible read").isEqualTo("#fde3e1");
         Pixel write = tab.operation(at(330));
-        assertThat(tab.colour(new Pixel(tab.scene("s.x(s.points.steps.at(-1).at)"), write.y() + 21)))
+        assertThat(tab.colour(new Pixel(tab.scene("s.x(s.points.steps.at(-1).at)"), write.y() + 19)))
                 .as("the last step's dot").isEqualTo("#16191d");
         tab.click(write);
         tab.awaitText("#details", "State before\nx is 1");
@@ -352,10 +354,7 @@ class TimelineBrowserTest {
                 {:process 2 :type :invoke :f :read :value nil}
                 {:process 2 :type :ok :f :read :value 2}
                 """);
-        Recording recording = io.minos.checker.interop.HistoryFile.read(file, null);
-        History history = recording.history(Map.of("file", "history.edn"));
-        HistoryWriter.write(run.resolve(Reports.HISTORY), history.events());
-        Reports.write(run, JUDGE.judge(history, List.of()), recording);
+        check(file, "cas-register");
 
         tab.open(run, "#key=object");
         assertThat(tab.operation(0).x()).isLessThan(tab.operation(2).x());
@@ -365,6 +364,33 @@ class TimelineBrowserTest {
         assertThat(tab.text("#details")).contains("Events\n#4 to #5", "Request\nnil", "Response\n2", "line 7 of the original");
         tab.click(new Pixel(tab.scene("s.xOfTime(2.5)"), tab.strip("faults", 0).y()));
         tab.awaitText("#details h2", "start cut off n1");
+    }
+
+    private static void check(Path file, String model) throws Exception {
+        ModelSpec spec = new ModelSpec(model, null, List.of(), NamedCheck.Terms.NONE, Recording.Keys.NONE, null);
+        Recording recording = spec.prepare(io.minos.checker.interop.HistoryFile.read(file, null));
+        History history = recording.history(Map.of("file", "history.edn"));
+        HistoryWriter.write(file.resolveSibling(Reports.HISTORY), history.events());
+        Reports.write(file.getParent(), JUDGE.judge(history, List.of(spec.check(recording))),
+                new ForeignHistory(recording, spec.orders(recording)));
+    }
+
+    @Test
+    void a_valid_history_of_any_model_shows_its_linearization() throws Exception {
+        Path run = Files.createDirectory(runs.resolve("queue"));
+        check(Files.writeString(run.resolve("history.edn"), """
+                {:process 0 :type :invoke :f :enqueue :value 1}
+                {:process 1 :type :invoke :f :enqueue :value 2}
+                {:process 0 :type :ok :f :enqueue :value 1}
+                {:process 1 :type :ok :f :enqueue :value 2}
+                {:process 0 :type :invoke :f :dequeue :value nil}
+                {:process 0 :type :ok :f :dequeue :value 2}
+                """), "fifo-queue");
+        tab.open(run, "#op=4");
+        tab.awaitText("#details .writer", "#1 enqueue 2");
+        assertThat(browser.evaluate("timeline.scene.points.steps.map(step => timeline.scene.run.operations.index[step.row])"))
+                .isEqualTo("1,0,4");
+        assertThat(tab.text("#details")).containsPattern("State before\n.*2.*1.*\nState after\n[^2]*1[^2]*\n");
     }
 
     @Test
@@ -381,7 +407,7 @@ class TimelineBrowserTest {
 
         tab.open(run, "");
         Pixel failure = tab.operation(10_001);
-        assertThat(tab.colour(new Pixel(Math.floor(failure.x()), failure.y() + 18))).isEqualTo("#d55e00");
+        assertThat(tab.colour(new Pixel(Math.floor(failure.x()), failure.y() + 16))).isEqualTo("#d55e00");
         tab.enter("text", "=v7 ");
         assertThat(tab.shown()).isEmpty();
         tab.enter("text", "k7=v7");

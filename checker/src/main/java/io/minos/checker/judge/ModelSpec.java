@@ -2,10 +2,12 @@ package io.minos.checker.judge;
 
 import io.minos.checker.check.Check;
 import io.minos.checker.check.ModelCheck;
+import io.minos.checker.check.ObjectOrders;
 import io.minos.checker.check.RecordedCheck;
 import io.minos.checker.check.TxnsCheck;
 import io.minos.checker.check.told.NamedCheck;
 import io.minos.checker.check.told.NamedChecks;
+import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.interop.Refusals;
 import io.minos.checker.interop.Transactions;
@@ -16,6 +18,7 @@ import io.minos.checker.linear.zones.UniqueValues;
 import io.minos.checker.model.named.Models;
 import io.minos.checker.model.named.NamedModel;
 import io.minos.checker.txn.ConsistencyModel;
+import io.minos.checker.verdict.Linearization;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,7 +98,23 @@ public record ModelSpec(String model, @Nullable String initial, List<Consistency
 
     private <S, A> Check search(NamedModel<S, A> named, Recording recording, Engine engine, Optional<Engine> second,
             Crew crew) {
-        Refusals refusals = refused == null ? Refusals.byDefault(recording.format()) : Refusals.of(refused);
-        return new ModelCheck<>(named, recording.spans(named, refusals), engine, second, crew);
+        return new ModelCheck<>(named, recording.spans(named, refusals(recording)), engine, second, crew);
+    }
+
+    private Refusals refusals(Recording recording) {
+        return refused == null ? Refusals.byDefault(recording.format()) : Refusals.of(refused);
+    }
+
+    /** Returns orders of the objects to draw in a timeline, as far as a short search finds them. */
+    public List<Linearization> orders(Recording prepared) {
+        try {
+            return isSearched() ? orders(Models.named(model), prepared) : List.of();
+        } catch (HarnessFailure malformedResponse) {
+            return List.of(); // the check reports it
+        }
+    }
+
+    private <S, A> List<Linearization> orders(NamedModel<S, A> named, Recording recording) {
+        return ObjectOrders.of(named, recording.spans(named, refusals(recording)));
     }
 }

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 
 /**
- * The end of a longest valid order of a violation's operations, with the states that are possible at each step.
+ * A valid order of operations, or its end, with the states that are possible at each step.
  *
  * @param omitted how many earlier steps of the order are not listed
  * @param before the state before the first step that is listed
- * @param blocked the operations that would have to come next, and why they cannot
+ * @param blocked the operations that would have to come next, and why they cannot; empty if it is complete
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Linearization(long omitted, String before, List<Step> steps, List<Impasse.Next> blocked) {

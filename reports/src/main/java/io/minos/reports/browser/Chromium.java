@@ -61,6 +61,7 @@ public final class Chromium implements AutoCloseable {
         command.add("about:blank");
         Path log = profile.resolve("chromium.log");
         process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        Runtime.getRuntime().addShutdownHook(new Thread(this::kill)); // an interrupted command leaves no browser
         try {
             socket = done(HttpClient.newHttpClient().newWebSocketBuilder().buildAsync(address(profile, log), new Inbox()));
             JsonNode tab = request(null, "Target.createTarget", Map.of("url", "about:blank")).path("targetId");

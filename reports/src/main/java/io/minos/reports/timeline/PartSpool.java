@@ -10,7 +10,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Base64;
+import java.util.concurrent.CompletableFuture;
 import java.util.zip.Deflater;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A temporary file of the page's data elements. Each holds one part, deflated and in Base64, so that no text of a store
@@ -20,17 +22,31 @@ final class PartSpool implements AutoCloseable {
     private final FileChannel file;
     private final Deflater deflater = new Deflater(Deflater.BEST_SPEED);
     private long bytes;
+    private String pendingId = "";
+    private @Nullable CompletableFuture<ByteBuffer> pending;
 
     PartSpool(Path path) throws IOException {
         file = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING,
                 StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
     }
 
-    /** @throws UncheckedIOException if the file cannot be written */
+    /**
+     * Compresses a part on another thread, while the caller prepares the next.
+     *
+     * @throws UncheckedIOException if the part before cannot be written
+     */
     void add(String id, byte[] content) {
-        write(ascii("<script type=\"text/plain\" id=\"" + id + "\">"));
-        write(Base64.getEncoder().encode(deflated(content)));
+        writePending();
+        pendingId = id;
+        pending = CompletableFuture.supplyAsync(() -> Base64.getEncoder().encode(deflated(content)));
+    }
+
+    private void writePending() {
+        if (pending == null) return;
+        write(ascii("<script type=\"text/plain\" id=\"" + pendingId + "\">"));
+        write(pending.join().duplicate());
         write(ascii("</script>\n"));
+        pending = null;
     }
 
     private ByteBuffer deflated(byte[] content) {
@@ -64,11 +80,13 @@ final class PartSpool implements AutoCloseable {
     }
 
     void copyTo(OutputStream out) throws IOException {
+        writePending();
         Channels.newInputStream(file.position(0)).transferTo(out);
     }
 
     @Override
     public void close() throws IOException {
+        if (pending != null) pending.join();
         deflater.end();
         file.close();
     }

@@ -125,7 +125,7 @@ async function operationDetails(explorer, row) {
       ...statesAround(scene.order, row),
     ]),
     ...seenValues(explorer, row, seen),
-    element('div.buttons', ...keys.map(key => button('', () => explorer.showKey(key), `Follow ${key}`))),
+    element('div.buttons', ...keys.map(key => button('', () => explorer.showKey(key), `Follow key ${key}`))),
     ...part('Request', recorded?.[0] ?? JSON.stringify(request?.value)),
     ...part('Response', lines.length === 1 && !isEvent ? 'None was recorded.' : answer),
     ...part('Lines of history.jsonl', lines.join('\n') || 'They are not in this page.'),

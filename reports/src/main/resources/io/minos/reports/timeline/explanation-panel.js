@@ -2,28 +2,27 @@
 import { operationEntry, whenAndWhere } from './details-panel.js';
 import { button, byId, closeButton, element, fill } from './dom.js';
 import { counted } from './format.js';
+import { eitherOf } from './order.js';
 
 /** @typedef {import('./explorer.js').Explorer} Explorer */
 
 const STEPS_LISTED_MAX = 60;
 const STEPS_UNFOLDED_MAX = 6;
 const KEY_RESULTS = {
-  complete: 'This order explains every value that was read from the key.',
-  stuck: 'No order explains all values that were read from the key. This is a longest one.',
+  complete: 'This order explains every value that was read.',
+  stuck: 'No order explains all values that were read. This is a longest one.',
   undecided: 'The search gave up. This is the longest order that it found.',
 };
 
 /** @param {Explorer} explorer */
 export function showExplanation(explorer) {
   const { evidence, keyResult, view, violations } = explorer.scene;
+  const caveat = 'This page found it from the values alone, without ranges and serializable reads. It is no verdict.';
   const keyPart = keyResult
     ? [
-        element('h2', `A linearization of ${view.key}`),
+        element('h2', view.key ? `A linearization of ${view.key}` : 'A linearization'),
         element('p', KEY_RESULTS[keyResult]),
-        element(
-          'p.remark',
-          'This page found it from the values alone, without ranges and serializable reads. It is no verdict.',
-        ),
+        explorer.effects && element('p.remark', caveat),
         ...orderPart(explorer),
       ]
     : [];
@@ -50,28 +49,12 @@ function violationPart(explorer, { violation, core, impossible, cycle, order }) 
   const { scene } = explorer;
   const { anomaly } = violation;
   const { index } = scene.run.operations;
-  const possible = anomaly.impossible?.possible;
-  const entries = core
-    .slice(-STEPS_LISTED_MAX)
-    .map(row =>
-      impossible.includes(row)
-        ? operationEntry(explorer, row, '.blocked', `Impossible${possible ? `; possible was: ${possible}` : ''}`)
-        : operationEntry(explorer, row, '', whenAndWhere(scene, row)),
-    );
-  const keys = element('span');
-  // The anomaly's own key may be the name of a model or of a group of keys.
-  if (core.length)
-    scene.run.operations.words(impossible[0] ?? core[0]).then(([, accesses]) => {
-      const key = (accesses.find(access => access[1] === anomaly.key) ?? accesses.find(([type]) => type !== 'p'))?.[1];
-      const followed = accesses.some(([type, prefix]) => type === 'p' && anomaly.key?.startsWith(prefix))
-        ? anomaly.key
-        : key;
-      if (followed)
-        fill(
-          keys,
-          button('', () => explorer.showKey(followed), `Follow ${followed}`),
-        );
-    });
+  const entries = core.slice(-STEPS_LISTED_MAX).map(row => {
+    if (!impossible.includes(row)) return operationEntry(explorer, row, '', whenAndWhere(scene, row));
+    const { operation, line, possible } = anomaly.impossible ?? {};
+    const instead = possible && index[row] === (line ?? operation) ? `; possible was: ${possible}` : '';
+    return operationEntry(explorer, row, '.blocked', `Impossible${instead}`);
+  });
   const ownOrder = order && !scene.keyResult;
   return [
     closeButton(() => explorer.showAll()),
@@ -83,7 +66,7 @@ function violationPart(explorer, { violation, core, impossible, cycle, order }) 
         scene.view.scope === 'all'
           ? button('', () => explorer.openViolation(scene.view.violation), 'Only its operations')
           : button('', () => explorer.showContext(), 'Among all operations'),
-        keys,
+        followButton(explorer, impossible[0] ?? core[0], anomaly.key),
       ),
     ...(ownOrder ? [element('h3', 'A longest valid order, with the possible states'), ...orderPart(explorer)] : []),
     cycle.length > 0 && element('h3', 'The cycle'),
@@ -95,7 +78,9 @@ function violationPart(explorer, { violation, core, impossible, cycle, order }) 
         because,
       ),
     ),
-    ...(entries.length ? [element('h3', 'The counterexample'), ...entries] : []),
+    ...(ownOrder
+      ? [element('details', element('summary', 'The counterexample'), ...entries)]
+      : [entries.length > 0 && element('h3', 'The counterexample'), ...entries]),
     !!anomaly.steps &&
       element(
         'details',
@@ -103,6 +88,22 @@ function violationPart(explorer, { violation, core, impossible, cycle, order }) 
         element('pre', [anomaly.summary, ...anomaly.steps].join('\n')),
       ),
   ];
+}
+
+/**
+ * A violation's own key may be the name of a model or of a group of keys, so the key is taken from an operation.
+ * @param {Explorer} explorer
+ * @param {number} row
+ * @param {string | undefined} named by the violation
+ */
+function followButton(explorer, row, named) {
+  const place = element('span');
+  explorer.scene.run.operations.words(row).then(([, accesses]) => {
+    const touched = accesses.some(([type, name]) => name === named || (type === 'p' && named?.startsWith(name)));
+    const key = touched ? named : accesses.find(([type]) => type !== 'p')?.[1];
+    if (key) place.append(button('', () => explorer.showKey(key), `Follow key ${key}`));
+  });
+  return place;
 }
 
 /**
@@ -122,7 +123,7 @@ function orderPart(explorer) {
   const later = order.steps.length > end && element('p.remark', `${counted(order.steps.length - end, 'more step')}…`);
   const entries = [
     element('p.remark', `${omitted ? `After ${counted(omitted, 'step')}` : 'At first'} ${before}.`),
-    ...steps.map(({ row, states }) => operationEntry(explorer, row, '.step', `then ${states.join(' or ')}`)),
+    ...steps.map(({ row, states }) => operationEntry(explorer, row, '.step', `then ${eitherOf(states)}`)),
   ];
   const folded = steps.length > STEPS_UNFOLDED_MAX + 1 ? entries.splice(0, entries.length - STEPS_UNFOLDED_MAX) : [];
   const blocked = [...new Set(order.blocked.map(next => next.row))].map(row =>

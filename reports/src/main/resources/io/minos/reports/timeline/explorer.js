@@ -16,7 +16,7 @@ import { defaultView, formatView, NO_FILTER, NO_SELECTION, parseView } from './v
 /** @typedef {import('./view.js').View} View */
 
 /** On the axis of order, labels can be read in a window of this width. */
-const READABLE_SPAN = 44;
+const READABLE_SPAN = 32;
 const SETTLE_MILLIS = 150;
 
 export class Explorer {
@@ -88,7 +88,7 @@ export class Explorer {
     }
     this.computed = { filter, arrangement };
     this.chooseOrder(filtered);
-    if (filtered || scene.keyResult) showExplanation(this);
+    if (filtered || scene.keyResult || scene.objectOrders.length) showExplanation(this);
     frame();
     if (remember) history.pushState(null, '', this.address());
     this.display.showControls();
@@ -131,14 +131,27 @@ export class Explorer {
    */
   chooseOrder(filtered) {
     const { scene, effects } = this;
-    if (filtered || scene.keyResult === 'stuck') {
-      const found = effects && searchOrder(effects, scene.view.key, scene.selected);
-      scene.order = found?.order ?? scene.evidence?.order;
-      scene.keyResult = found?.result;
+    if (effects && (filtered || scene.keyResult === 'stuck')) {
+      const { order, result } = searchOrder(effects, scene.view.key, scene.selected);
+      Object.assign(scene, { order, keyResult: result });
+    } else if (!effects) {
+      const ofObject = scene.evidence && !scene.view.key ? undefined : this.objectOrder();
+      scene.order = ofObject ?? scene.evidence?.order;
+      scene.keyResult = ofObject && (ofObject.blocked.length ? 'stuck' : 'complete');
     }
     scene.points = scene.order
       ? pointsOf(scene.order, scene.axis, scene.layout, scene.run.operations.outcome)
       : { steps: [], blocked: [] };
+  }
+
+  /** Returns the recorded order of the selected operation's object, of the filter's key, or of the only object. */
+  objectOrder() {
+    const { objectOrders, selected, view, layout } = this.scene;
+    const through = (/** @type {(row: number) => boolean} */ wanted) =>
+      objectOrders.find(({ steps, blocked }) => [steps, blocked].some(part => part.some(({ row }) => wanted(row))));
+    if (view.scope !== 'all') return undefined;
+    if (objectOrders.length === 1) return objectOrders[0];
+    return through(row => row === selected) ?? (view.key ? through(row => layout.laneOf[row] >= 0) : undefined);
   }
 
   /** Sets the window to what the view is about. */
@@ -154,8 +167,9 @@ export class Explorer {
       this.frameViolation(evidence.core.filter(shown), evidence.impossible.find(shown));
     else if (mark) scene.setWindow(scene.axis.position(mark.from - 5e8), scene.axis.position(mark.to + 5e8));
     else if (time !== undefined) scene.setWindow(scene.axis.position(time - 5e8), scene.axis.position(time + 5e8));
-    else if (scene.keyResult === 'stuck' && scene.points.blocked.length) this.reveal(scene.points.blocked[0].row, true);
-    else if (scene.keyResult && view.axis === 'order') scene.setWindow(0, READABLE_SPAN);
+    else if (view.key && scene.keyResult === 'stuck' && scene.points.blocked.length)
+      this.reveal(scene.points.blocked[0].row, true);
+    else if (view.key && scene.keyResult && view.axis === 'order') scene.setWindow(0, READABLE_SPAN);
   }
 
   /** @param {number[]} rows @param {number | undefined} culprit */

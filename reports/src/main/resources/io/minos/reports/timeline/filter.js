@@ -58,7 +58,7 @@ export function scanKey(operations, key, visit, goOn) {
  */
 async function containing(table, text, goOn) {
   const found = new Uint8Array(table.size);
-  const pattern = new RegExp(`${literal(text)}|${literal(asInJson(text))}`, 'gi');
+  const pattern = new RegExp([...new Set([text, asInJson(text)])].map(literal).join('|'), 'gi');
   await table.scan(
     'words',
     pattern,

@@ -14,6 +14,28 @@ import { INFO } from './table.js';
 const LOOK_AHEAD = 16;
 
 /**
+ * @param {import('./table.js').Table} operations
+ * @param {import('./run.js').Linearization} recorded
+ * @returns {Order}
+ */
+export function orderOfRecord(operations, recorded) {
+  /** @template {{operation: number}} T @param {T[]} all */
+  const withRows = (all = []) =>
+    all.map(one => ({ ...one, row: operations.rowOf(one.operation) })).filter(one => one.row >= 0);
+  return { ...recorded, steps: withRows(recorded.steps), blocked: withRows(recorded.blocked) };
+}
+
+/**
+ * Joins states, and names their common subject once: "x is 1 or 2".
+ * @param {string[]} states
+ */
+export function eitherOf(states) {
+  const subject = /^\S+ is /.exec(states[0])?.[0] ?? '';
+  const common = states.every(state => state.startsWith(subject) && !state.includes(', '));
+  return states.map((state, i) => (i > 0 && common ? state.slice(subject.length) : state)).join(' or ');
+}
+
+/**
  * Places each step that is shown within its operation, and after the step before.
  * @param {Order} order
  * @param {import('./axis.js').Axis} axis
@@ -57,7 +79,7 @@ export function statesAround(order, row) {
   if (place < 0 && whys.length === 0) return [['Order', 'not among its steps']];
   const before = order.steps[(place < 0 ? order.steps.length : place) - 1]?.states ?? [order.before];
   return [
-    ['State before', before.join(' or ')],
-    place < 0 ? ['Impossible', whys.join('; ')] : ['State after', order.steps[place].states.join(' or ')],
+    ['State before', eitherOf(before)],
+    place < 0 ? ['Impossible', whys.join('; ')] : ['State after', eitherOf(order.steps[place].states)],
   ];
 }

@@ -1,7 +1,7 @@
 // Draws the axis, and below it the cluster: phases, faults, leaders, compactions, and each node with its log.
 import { roundStep } from './format.js';
 import { GUTTER } from './scene.js';
-import { firstWhere } from './sorted.js';
+import { clamp, firstWhere } from './sorted.js';
 
 /**
  * @typedef {import('./canvas.js').Pen} Pen
@@ -29,11 +29,11 @@ export const MARK_COLOURS = {
  */
 export function ticksOf(scene) {
   const step = roundStep(TICK_DISTANCE / scene.scale);
+  const span = scene.axis.time(scene.to) - scene.axis.time(scene.from);
+  const resolution = scene.view.axis === 'time' ? step : clamp(span / 100, 1e3, 1e6);
   const ticks = [];
   for (let i = Math.ceil(scene.from / step); i * step <= scene.to; i++) {
     const time = scene.axis.time(i * step);
-    const resolution =
-      scene.view.axis === 'time' ? step : Math.max(1e3, Math.min(1e6, scene.axis.time((i + 1) * step) - time));
     ticks.push({ x: Math.round(scene.x(i * step)), label: scene.timeText(time, resolution) });
   }
   return ticks;

@@ -1,6 +1,6 @@
 // Draws the operations. The work is bounded by the pixels: operations that share one are drawn together.
 import { MARK_COLOURS, ticksOf } from './paint-cluster.js';
-import { paintOverlay } from './paint-overlay.js';
+import { paintOrderLine, paintOverlay } from './paint-overlay.js';
 import { GUTTER } from './scene.js';
 import { firstWhere } from './sorted.js';
 import { INFO } from './table.js';
@@ -23,6 +23,7 @@ const OUTCOME_STYLES = [
 const STRIPE_COLOURS = ['info', 'ok-area', 'fail'];
 const BAR_WIDTH_MIN = 3;
 const LABEL_ROOM_MIN = 36;
+const LABEL_ROOM_ENOUGH = 110;
 
 /** @param {Pen} pen @param {Scene} scene @param {() => void} repaint is called when labels have been decoded */
 export function paintLanes(pen, scene, repaint) {
@@ -32,10 +33,13 @@ export function paintLanes(pen, scene, repaint) {
   const first = Math.max(0, Math.floor(scene.scrollTop / laneHeight) - 1);
   const last = Math.min(lanes.length, first + Math.ceil(height / laneHeight) + 2);
   paintBackground(pen, scene, first, last);
+  // Behind the operations the order's line strikes no label out, but in real time it would be lost among them.
+  if (scene.view.axis === 'order') paintOrderLine(pen, scene);
   for (let lane = first; lane < last; lane++) {
     paintTrack(pen, scene, lanes[lane].calls, scene.y(lane), repaint);
     paintEvents(pen, scene, lanes[lane].events, scene.y(lane));
   }
+  if (scene.view.axis === 'time') paintOrderLine(pen, scene);
   paintOverlay(pen, scene, repaint);
   pen.box('paper', 0, 0, GUTTER, height);
   for (let lane = first; lane < last; lane++) {
@@ -156,15 +160,16 @@ function paintBar(pen, scene, row, nextX, repaint) {
   const x = Math.max(left, GUTTER) + 5;
   const [within, beside] = [Math.min(right, scene.width) - x - 3, Math.min(nextX, scene.width) - right - 9];
   if (Math.max(within, beside) < LABEL_ROOM_MIN) return;
-  const label = sign + operations.labelNow(row, repaint);
-  if (beside > within && pen.fitted(label, Infinity).width > within) pen.text('ink', label, right + 4, y, beside);
+  const label = sign + operations.labelNow(row, repaint).replace(/read (\S+) → \1=/g, 'read $1 → ');
+  if (within < LABEL_ROOM_ENOUGH && beside > within && pen.fitted(label, Infinity).width > within)
+    pen.text('ink', label, right + 4, y, beside);
   else pen.text('ink', label, x, y, within);
 }
 
 /** @param {Pen} pen @param {Scene} scene @param {Track} track @param {number} y */
 function paintEvents(pen, scene, { rows }, y) {
   const { start } = scene.axis;
-  const height = Math.round(scene.barHeight / 3);
+  const height = Math.max(4, Math.round(scene.barHeight / 4));
   for (let i = firstWhere(0, rows.length, place => start[rows[place]] >= scene.from); start[rows[i]] <= scene.to;) {
     const x = Math.floor(scene.x(start[rows[i]]));
     const until = scene.position(x + 2);

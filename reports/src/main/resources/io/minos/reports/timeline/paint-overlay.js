@@ -1,5 +1,6 @@
 // Draws over the operations: the violation, the order with its states, the selection and what it read from.
-import { GUTTER } from './scene.js';
+import { eitherOf } from './order.js';
+import { GUTTER, LANE_HEIGHT_WITH_STATES } from './scene.js';
 import { firstWhere } from './sorted.js';
 import { EVENT, INFO } from './table.js';
 
@@ -7,10 +8,38 @@ import { EVENT, INFO } from './table.js';
  * @typedef {import('./canvas.js').Pen} Pen
  * @typedef {import('./canvas.js').Colour} Colour
  * @typedef {import('./scene.js').Scene} Scene
+ * @typedef {import('./order.js').Point} Point
  */
 
 /** With more steps in view, an order would hide the operations. */
-const POINTS_MAX = 600;
+const POINTS_MAX = 200;
+
+/** @param {Scene} scene @param {Point} point */
+function pixelOf(scene, point) {
+  return [scene.x(point.at), scene.y(scene.layout.laneOf[point.row]) + scene.barHeight / 2];
+}
+
+/**
+ * Returns the steps in the window and one on either side, or none if they are too many.
+ * @param {Scene} scene
+ */
+function stepsInView({ points: { steps }, from, to }) {
+  const first = Math.max(0, firstWhere(0, steps.length, i => steps[i].at >= from) - 1);
+  const end = firstWhere(first, steps.length, i => steps[i].at > to) + 1;
+  return end - first > POINTS_MAX ? [] : steps.slice(first, end);
+}
+
+/**
+ * Draws the line through the order's steps, and on to what cannot follow.
+ * @param {Pen} pen
+ * @param {Scene} scene
+ */
+export function paintOrderLine(pen, scene) {
+  const pixel = (/** @type {Point} */ point) => pixelOf(scene, point);
+  const last = scene.points.steps.at(-1);
+  pen.line('ink', stepsInView(scene).map(pixel), 1.25);
+  if (last) scene.points.blocked.forEach(point => pen.line('impossible', [last, point].map(pixel), 2, [5, 4]));
+}
 
 /** @param {Pen} pen @param {Scene} scene @param {() => void} repaint */
 export function paintOverlay(pen, scene, repaint) {
@@ -76,17 +105,11 @@ function outline(pen, scene, row, colour, margin) {
  * @param {Scene} scene
  */
 function paintOrder(pen, scene) {
-  const { steps, blocked } = scene.points;
-  const pixel = (/** @type {import('./order.js').Point} */ point) => [
-    scene.x(point.at),
-    scene.y(scene.layout.laneOf[point.row]) + scene.barHeight / 2,
-  ];
-  const first = Math.max(0, firstWhere(0, steps.length, i => steps[i].at >= scene.from) - 1);
-  const inView = steps.slice(first, firstWhere(first, steps.length, i => steps[i].at > scene.to) + 1);
-  if (inView.length <= POINTS_MAX) pen.line('ink', inView.map(pixel), 1.25);
+  const { blocked } = scene.points;
+  const pixel = (/** @type {Point} */ point) => pixelOf(scene, point);
+  const inView = stepsInView(scene);
   for (const point of blocked) {
     const [x, y] = pixel(point);
-    if (steps.length) pen.line('impossible', [pixel(steps[steps.length - 1]), [x, y]], 2, [5, 4]);
     pen.dot('impossible', x, y, 7);
     for (const side of [-3, 3])
       pen.line(
@@ -100,15 +123,14 @@ function paintOrder(pen, scene) {
     const { width } = pen.fitted('impossible', 99);
     pen.text('impossible', 'impossible', x - width / 2, y + 16, 99, 'paper');
   }
-  if (inView.length > POINTS_MAX) return;
   /** @type {Map<number, number>} where the label to the right begins, by lane */
   const taken = new Map(blocked.map(point => [pixel(point)[1], pixel(point)[0] - 36]));
   for (const point of inView.reverse()) {
     const [x, y] = pixel(point);
     const limit = (taken.get(y) ?? scene.width) - 8;
-    const { shown, width } = pen.fitted(point.states.join(' or '), Math.min(360, limit - x + 70));
+    const { shown, width } = pen.fitted(eitherOf(point.states), Math.min(360, limit - x + 70));
     const left = Math.min(x - width / 2, limit - width);
-    if (x > GUTTER && x < scene.width && shown && left + width > x) {
+    if (x > GUTTER && x < scene.width && shown && left + width > x && scene.laneHeight >= LANE_HEIGHT_WITH_STATES) {
       pen.text('ink', shown, Math.max(GUTTER + 4, left), y + 14, width + 1, 'grid');
       taken.set(y, left);
     }

@@ -16,12 +16,12 @@ let histogram = { counts: new Int32Array(0), most: 1 };
 /** @param {Scene} scene @param {number} bins */
 function histogramOf({ rows, run }, bins) {
   if (histogram.rows === rows && histogram.counts.length === 3 * bins) return histogram;
-  const { end, outcome } = run.operations;
+  const { start, outcome } = run.operations;
   const counts = new Int32Array(3 * bins);
   const scale = (bins - 0.001) / (run.last - run.first);
   for (let i = 0; i < rows.length; i++) {
     const row = rows[i];
-    if (outcome[row] !== EVENT) counts[3 * Math.floor((end[row] - run.first) * scale) + outcome[row]]++;
+    if (outcome[row] !== EVENT) counts[3 * Math.floor((start[row] - run.first) * scale) + outcome[row]]++;
   }
   let most = 1;
   for (let i = 0; i < counts.length; i += 3) most = Math.max(most, counts[i] + counts[i + 1] + counts[i + 2]);

@@ -42,6 +42,7 @@ import { Table } from './table.js';
  * @property {Fault[]} faults
  * @property {{index: number, nanos: number, f: string, value: string}[]} nemesis of another tool
  * @property {Violation[]} violations
+ * @property {Linearization[]} orders of the objects of another tool's history
  * @property {{time: number, f: string, value?: Record<string, string>, line: string}[]} notes of nemesis and runner
  * @property {Table} operations
  * @property {Table} logs

@@ -3,12 +3,14 @@ import { timeAxis } from './axis.js';
 import { grouped, seconds } from './format.js';
 import { layOut } from './lanes.js';
 import { marksOf, stripsOf } from './marks.js';
+import { orderOfRecord } from './order.js';
 import { clamp } from './sorted.js';
 import { defaultView } from './view.js';
 import { evidenceOf } from './violation.js';
 
 /** The width of the lanes' names, in pixels. */
 export const GUTTER = 104;
+export const LANE_HEIGHT_WITH_STATES = 46;
 const LANE_HEIGHT_MIN = 15;
 const LANE_HEIGHT_MAX = 72;
 
@@ -19,6 +21,7 @@ export class Scene {
     this.marks = marksOf(run);
     this.strips = stripsOf(run, this.marks);
     this.violations = run.violations.map(violation => evidenceOf(run, violation));
+    this.objectOrders = run.orders.map(order => orderOfRecord(run.operations, order));
     this.view = defaultView(0);
     /** @type {Int32Array} the operations that pass the filter */
     this.rows = new Int32Array(0);
@@ -30,7 +33,7 @@ export class Scene {
     this.layout = layOut(run.operations, this.rows, 'client');
     /** @type {import('./order.js').Order | undefined} */
     this.order = undefined;
-    /** @type {import('./key-order.js').KeyOrder['result'] | undefined} set if the order is that of the filter's key */
+    /** @type {import('./key-order.js').KeyOrder['result'] | undefined} set unless the order is a violation's */
     this.keyResult = undefined;
     /** @type {{steps: import('./order.js').Point[], blocked: import('./order.js').Point[]}} */
     this.points = { steps: [], blocked: [] };
@@ -54,13 +57,15 @@ export class Scene {
   get laneHeight() {
     return clamp(
       Math.floor((this.height - 8) / this.layout.lanes.length),
-      this.order ? 44 : LANE_HEIGHT_MIN,
+      this.view.axis === 'order' && (this.order || this.objectOrders.length)
+        ? LANE_HEIGHT_WITH_STATES
+        : LANE_HEIGHT_MIN,
       LANE_HEIGHT_MAX,
     );
   }
 
   get barHeight() {
-    return Math.min(24, this.laneHeight - 3);
+    return Math.min(22, this.laneHeight - 3);
   }
 
   /** Pixels for each unit of the axis. */

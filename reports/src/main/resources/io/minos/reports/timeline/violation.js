@@ -1,4 +1,5 @@
 // A violation in terms of rows.
+import { orderOfRecord } from './order.js';
 
 /**
  * @typedef {object} Evidence
@@ -16,14 +17,11 @@ export function evidenceOf({ operations, originNanos }, violation) {
   const { anomaly } = violation;
   const rowsOf = (/** @type {(number | undefined)[]} */ indices) =>
     [...new Set(indices.map(index => (index === undefined ? -1 : operations.rowOf(index))))].filter(row => row >= 0);
-  /** @template {{operation: number}} T @param {T[]} all */
-  const withRows = (all = []) =>
-    all.map(one => ({ ...one, row: operations.rowOf(one.operation) })).filter(one => one.row >= 0);
-  const recorded = anomaly.linearization;
-  const order = recorded && { ...recorded, steps: withRows(recorded.steps), blocked: withRows(recorded.blocked) };
+  const order = anomaly.linearization && orderOfRecord(operations, anomaly.linearization);
   const culprit = rowsOf([anomaly.impossible?.line ?? anomaly.impossible?.operation]);
   const blocked = order?.blocked.map(next => next.row) ?? [];
-  const impossible = culprit.length ? culprit : blocked;
+  // Of a violation that was not shrunk, the order knows better than the check where the contradiction is.
+  const impossible = blocked.length === 0 || blocked.includes(culprit[0]) ? culprit : [...new Set(blocked)];
   const core = [
     ...new Set([
       ...rowsOf([...(anomaly.operations ?? []), ...(anomaly.calls?.map(call => call.index) ?? [])]),

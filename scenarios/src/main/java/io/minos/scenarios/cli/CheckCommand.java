@@ -15,6 +15,7 @@ import io.minos.checker.judge.Judge;
 import io.minos.checker.judge.ModelSpec;
 import io.minos.checker.linear.Engine;
 import io.minos.checker.verdict.Judgement;
+import io.minos.reports.ForeignHistory;
 import io.minos.reports.Reports;
 import io.minos.reports.RunFacts;
 import io.minos.scenarios.cluster.Launcher;
@@ -241,7 +242,7 @@ final class CheckCommand extends Subcommand {
             if (out != null) {
                 Path report = destination(file);
                 HistoryWriter.write(report.resolve(Reports.HISTORY), history.events());
-                Reports.write(report, judgement, recording);
+                Reports.write(report, judgement, new ForeignHistory(recording, model.orders(recording)));
                 reported(report);
             }
             return CheckedFile.of(recording, judgement, files.size() == 1 ? SubjectOptions.hint(model, judgement) : Optional.empty());

@@ -9,6 +9,7 @@ import io.minos.checker.judge.Judge;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Judgement;
+import io.minos.reports.ForeignHistory;
 import io.minos.reports.Reports;
 import io.minos.reports.RunFacts;
 import io.minos.scenarios.cluster.Launcher;
@@ -91,7 +92,7 @@ record MaelstromSession(String name, Workload workload, String program, Plan pla
             HistoryWriter.write(directory.resolve(Reports.HISTORY), result.events());
             Judgement judgement = MaelstromJudge.judge(result.events(),
                     new Judge(Runnable::run, RunCommand.TIME_PER_CHECK));
-            Reports.write(directory, judgement, result.recording());
+            Reports.write(directory, judgement, new ForeignHistory(result.recording()));
             Conclusion.print(terminal, judgement, directory);
             terminal.printf(Locale.ROOT, "messages between nodes: %,d, %.1f for each request%n", result.messages(),
                     perRequest);

@@ -16,6 +16,7 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultJournal;
 import io.minos.nemesis.fault.FaultKind;
+import io.minos.reports.ForeignHistory;
 import io.minos.reports.Reports;
 import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.cluster.ProcessIds;
@@ -132,7 +133,8 @@ public final class Run {
     public static void report(Path directory, Judgement judgement, Map<String, Supplier<Stream<String>>> logs) throws IOException {
         Path file = directory.resolve(Reports.HISTORY);
         if (HistoryReader.run(file).filter(MaelstromHistory::isDescribedBy).isPresent()) {
-            Reports.write(directory, judgement, MaelstromHistory.of(file.toString(), HistoryReader.read(file).events()).recording());
+            Recording recording = MaelstromHistory.of(file.toString(), HistoryReader.read(file).events()).recording();
+            Reports.write(directory, judgement, new ForeignHistory(recording));
         } else {
             Reports.write(directory, judgement, logs);
         }

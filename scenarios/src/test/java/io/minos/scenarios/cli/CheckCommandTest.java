@@ -122,6 +122,7 @@ class CheckCommandTest {
         String again = "./minos check " + bad + " --model register";
         assertThat(Files.readString(report.resolve("report.html"))).contains("INVALID", "read → 2", again).doesNotContain("minos recheck");
         assertThat(Files.readString(report.resolve("junit.xml"))).contains("failures=\"1\"");
+        assertThat(report.resolve("timeline.html")).content().contains("operations-columns-0");
         assertThat(Main.execute(new String[] {"recheck", report.toString()}, new PrintWriter(out, true), new PrintWriter(err, true))).isEqualTo(Main.USAGE);
         assertThat(err.toString()).contains("has a history that others recorded: judge it again with " + again);
     }
