@@ -394,6 +394,21 @@ class TimelineBrowserTest {
     }
 
     @Test
+    void a_read_of_a_value_that_nobody_wrote_opens_with_the_order_of_its_object() throws Exception {
+        Path run = Files.createDirectory(runs.resolve("unwritten"));
+        check(Files.writeString(run.resolve("history.edn"), """
+                {:process 0 :type :invoke :f :write :value 1}
+                {:process 0 :type :ok :f :write :value 1}
+                {:process 1 :type :invoke :f :read :value nil}
+                {:process 1 :type :ok :f :read :value 9}
+                """), "cas-register");
+        tab.open(run, "#violation=1&op=2");
+        assertThat(tab.shown()).containsExactly(0L, 2L);
+        tab.awaitText("#explanation .step", "#0 write 1");
+        tab.awaitText("#details", "No operation wrote this value.");
+    }
+
+    @Test
     void a_history_of_many_blocks_is_searched_to_its_end_and_one_failure_shows_among_thousands() throws Exception {
         Histories many = new Histories().runner(0, "run", "{'historyVersion':1}");
         for (int i = 0; i < 9_000; i++) {

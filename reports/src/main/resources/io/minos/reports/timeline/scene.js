@@ -20,8 +20,8 @@ export class Scene {
     this.run = run;
     this.marks = marksOf(run);
     this.strips = stripsOf(run, this.marks);
-    this.violations = run.violations.map(violation => evidenceOf(run, violation));
     this.objectOrders = run.orders.map(order => orderOfRecord(run.operations, order));
+    this.violations = run.violations.map(violation => evidenceOf(run, violation, this.objectOrders));
     this.view = defaultView(0);
     /** @type {Int32Array} the operations that pass the filter */
     this.rows = new Int32Array(0);

@@ -12,12 +12,19 @@ import { orderOfRecord } from './order.js';
  * @property {number} [time] when it was seen
  */
 
-/** @param {import('./run.js').Run} run @param {import('./run.js').Violation} violation @returns {Evidence} */
-export function evidenceOf({ operations, originNanos }, violation) {
+/**
+ * @param {import('./run.js').Run} run
+ * @param {import('./run.js').Violation} violation
+ * @param {import('./order.js').Order[]} objectOrders a violation without an order takes the one that is stuck at it
+ * @returns {Evidence}
+ */
+export function evidenceOf({ operations, originNanos }, violation, objectOrders) {
   const { anomaly } = violation;
   const rowsOf = (/** @type {(number | undefined)[]} */ indices) =>
     [...new Set(indices.map(index => (index === undefined ? -1 : operations.rowOf(index))))].filter(row => row >= 0);
-  const order = anomaly.linearization && orderOfRecord(operations, anomaly.linearization);
+  const order = anomaly.linearization
+    ? orderOfRecord(operations, anomaly.linearization)
+    : objectOrders.find(one => one.blocked.some(({ row }) => anomaly.operations?.includes(operations.index[row])));
   const culprit = rowsOf([anomaly.impossible?.line ?? anomaly.impossible?.operation]);
   const blocked = order?.blocked.map(next => next.row) ?? [];
   // Of a violation that was not shrunk, the order knows better than the check where the contradiction is.
