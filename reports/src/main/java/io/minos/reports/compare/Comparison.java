@@ -46,7 +46,7 @@ public record Comparison(Side a, Side b, List<Pair> pairs, List<Finding> finding
                 pairs.add(new Pair(run, counterparts.remove()));
             }
         }
-        List<Pair> alike = pairs.stream().filter(pair -> pair.unlike().isEmpty()).toList();
+        List<Pair> alike = pairs.stream().filter(pair -> pair.unlike().isEmpty() && pair.isDecided()).toList();
         return new Comparison(new Side("A", a, alone), new Side("B", b, waiting.values().stream().flatMap(Deque::stream).toList()), pairs, findings(a, b),
                 Arrays.stream(Quantity.values()).map(quantity -> Difference.of(quantity, alike)).toList());
     }
@@ -93,8 +93,10 @@ public record Comparison(Side a, Side b, List<Pair> pairs, List<Finding> finding
     /** The verdict in one sentence. */
     public String sentence() {
         String compared = Units.count(pairs.size(), "pair") + " of runs";
+        long unknown = pairs.stream().filter(pair -> pair.b().judgement().verdict() == Verdict.UNKNOWN).count();
         return switch (verdict()) {
-            case VALID -> "In " + compared + ", B broke no promise in a way that A did not.";
+            case VALID -> "In " + Units.count(pairs.size() - unknown, "pair") + " of runs, B broke no promise in a way that A did not."
+                    + (unknown == 0 ? "" : " In " + Units.count(unknown) + " more, B came to no verdict.");
             case INVALID -> findings(News.NEW).size() == 1 ? "B broke a promise in a way that A did not."
                     : "B broke promises in " + Units.count(findings(News.NEW).size()) + " ways that A did not.";
             case UNKNOWN -> pairs.isEmpty() ? "No scenario was run with the same seed on both sides." : "No run of B in " + compared + " came to a verdict.";
@@ -122,6 +124,8 @@ public record Comparison(Side a, Side b, List<Pair> pairs, List<Finding> finding
     public List<String> remarks() {
         Stream<String> unlike = pairs.stream().filter(pair -> !pair.unlike().isEmpty())
                 .map(pair -> pair.name() + " was not run alike, so its speed is not compared: " + pair.unlike().stream().collect(Collectors.joining("; ")) + ".");
-        return Stream.of(a.leftOut().stream(), b.leftOut().stream(), unlike).flatMap(each -> each).toList();
+        Stream<String> undecided = pairs.stream().filter(pair -> !pair.isDecided())
+                .map(pair -> pair.name() + " is UNKNOWN on one side or both, so its speed is not compared.");
+        return Stream.of(a.leftOut().stream(), b.leftOut().stream(), unlike, undecided).flatMap(each -> each).toList();
     }
 }

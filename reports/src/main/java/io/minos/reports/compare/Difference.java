@@ -51,7 +51,9 @@ public record Difference(Quantity quantity, List<Double> each, Optional<Interval
             return 0;
         }
         int count = Math.max(each.size(), Interval.LEAST);
-        return interval.get().countFor(halfWidthMax, riskPerQuantity(), count, count + MORE_PAIRS_MAX) - count;
+        // A large mean is told from noise as soon as the interval no longer reaches zero.
+        double halfWidth = Math.max(halfWidthMax, Math.abs(interval.get().middle()));
+        return interval.get().countFor(halfWidth, riskPerQuantity(), count, count + MORE_PAIRS_MAX) - count;
     }
 
     /** Returns {@code about 12 more pairs of runs are needed}. */
@@ -74,8 +76,8 @@ public record Difference(Quantity quantity, List<Double> each, Optional<Interval
         }
         Interval known = interval.get();
         if (morePairsNeeded() > 0) {
-            return quantity.words() + ": not enough runs to tell (" + signed(known.low()) + " to " + signed(known.high())
-                    + " in B); " + morePairs() + ".";
+            return quantity.words() + ": not enough runs to tell (" + signed(known.middle()) + " in B, within "
+                    + signed(known.low()) + " to " + signed(known.high()) + "); " + morePairs() + ".";
         }
         if (known.low() == known.high()) { // no noise at all
             return quantity.words() + " " + change(known.middle()) + ".";

@@ -1,5 +1,6 @@
 package io.minos.reports.compare;
 
+import io.minos.checker.verdict.Verdict;
 import io.minos.reports.runs.RecordedRun;
 import java.util.List;
 
@@ -15,6 +16,11 @@ public record Pair(RecordedRun a, RecordedRun b) {
 
     static String name(RecordedRun run) {
         return run.scenario() + " seed " + run.seed();
+    }
+
+    /** An UNKNOWN run may have done too little for its figures to mean anything. */
+    boolean isDecided() {
+        return a.judgement().verdict() != Verdict.UNKNOWN && b.judgement().verdict() != Verdict.UNKNOWN;
     }
 
     public boolean changed() {

@@ -145,9 +145,23 @@ class ComparisonTest {
         };
 
         assertThat(wide.sentence()).isEqualTo(
-                "Median latency: not enough runs to tell (−83 % to +487 % in B); about 36 more pairs of runs are needed.");
+                "Median latency: not enough runs to tell (0 in B, within −83 % to +487 %); about 36 more pairs of runs are needed.");
         assertThat(from.apply(all - 1).morePairsNeeded()).isOne();
         assertThat(from.apply(all).sentence()).contains("no more than noise (−17 % to +20 %)");
+    }
+
+    @Test
+    void a_large_mean_needs_only_the_pairs_that_separate_it_from_zero() {
+        assertThat(latency(List.of(0.7, 2.2, 1.0, 2.0, 1.4)).morePairsNeeded()).isBetween(1, 3);
+    }
+
+    @Test
+    void an_unknown_run_is_no_evidence() {
+        Comparison comparison = Comparison.of(runs(run("old", 1), run("old", 2)),
+                runs(run("new", 1), MadeUp.with(run("new", 2), Verdict.UNKNOWN)));
+
+        assertThat(comparison.sentence()).startsWith("In 1 pair of runs").endsWith("In 1 more, B came to no verdict.");
+        assertThat(comparison.differences()).allSatisfy(difference -> assertThat(difference.each()).hasSize(1));
     }
 
     private static Difference latency(List<Double> each) {
@@ -167,7 +181,7 @@ class ComparisonTest {
     @Test
     void wide_intervals_and_no_noise_at_all_are_sentences_too() {
         assertThat(new Difference(Quantity.LATENCY, List.of(), Optional.of(new Interval(-9, 3, 20))).sentence())
-                .startsWith("Median latency: not enough runs to tell (−100 % to >+900 % in B); about ");
+                .startsWith("Median latency: not enough runs to tell (>+900 % in B, within −100 % to >+900 %); about ");
         assertThat(new Difference(Quantity.WITHOUT_SUCCESS, List.of(), Optional.of(new Interval(0, 0, 0))).sentence()).isEqualTo("Time without success is the same in B.");
     }
 

@@ -5,9 +5,11 @@ import io.minos.reports.compare.Comparison;
 import io.minos.reports.compare.ComparisonFile;
 import io.minos.reports.compare.ComparisonPage;
 import io.minos.reports.compare.ComparisonText;
+import io.minos.reports.gate.CampaignPlan;
 import io.minos.reports.runs.RecordedRuns;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.SeedRange;
+import io.minos.scenarios.suite.CampaignPlans;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -103,7 +105,15 @@ final class CompareCommand extends Subcommand {
 
     private static RecordedRuns runs(String directory) {
         try {
-            return RecordedRuns.in(List.of(Path.of(directory)));
+            RecordedRuns runs = RecordedRuns.in(List.of(Path.of(directory)));
+            for (CampaignPlan campaign : CampaignPlans.of(List.of(Path.of(directory)), runs)) {
+                campaign.runs().stream().filter(CampaignPlan.Slot::violationLost)
+                        .map(slot -> campaign.directory().resolve("runs").resolve(slot.name())).filter(Files::notExists)
+                        .findFirst().ifPresent(lost -> {
+                            throw new ScenarioException("the campaign recorded " + lost + " as invalid, and that run is gone; restore it");
+                        });
+            }
+            return runs;
         } catch (HarnessFailure e) {
             throw new ScenarioException(e.getMessage());
         }
