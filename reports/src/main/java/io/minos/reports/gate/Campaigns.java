@@ -71,7 +71,8 @@ final class Campaigns {
         return Optional.of(missing.isEmpty()
                 ? new Finding(RULE, "", Verdict.VALID, campaign + " is complete, with " + runs + ".")
                 : new Finding(RULE, "", Verdict.UNKNOWN, campaign + " lacks " + Units.count(missing.size()) + " of its "
-                        + runs + ". Finish it, or give the gate all of its directories.", missing));
+                        + runs + (lost.isEmpty() ? ". Finish it, or give the gate all of its directories."
+                                : ". Restore the run that was invalid; a rerun does not replace it."), missing));
     }
 
     private static boolean hasRun(CampaignPlan plan) {

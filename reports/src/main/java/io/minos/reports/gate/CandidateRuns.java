@@ -7,6 +7,7 @@ import io.minos.reports.runs.Candidate;
 import io.minos.reports.runs.Provenance;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -91,11 +92,19 @@ final class CandidateRuns {
 
     private boolean mayInvolve(Provenance run) {
         Candidate build = run.candidate();
-        if (build.name().equals(candidate.name()) && !run.isMixed()) {
-            return build.sha256().isEmpty() || candidate.sha256().isEmpty();
+        // Only the first and the last program of an upgrade run have a digest. Those between are known by version.
+        List<String> passed = new ArrayList<>(run.upgradedTo());
+        if (!build.equals(run.initial())) {
+            passed.remove(build.version());
         }
-        return build.store().isEmpty() || (build.store().equals(candidate.store())
-                && (run.isMixed() || build.version().isEmpty() || run.upgradedTo().contains(candidate.version())));
+        return mayBe(build) || mayBe(run.initial()) || build.store().isEmpty()
+                || (build.store().equals(candidate.store())
+                        && (run.isMixed() || build.version().isEmpty() || passed.contains(candidate.version())));
+    }
+
+    private boolean mayBe(Candidate build) {
+        return build.equals(candidate)
+                || (build.name().equals(candidate.name()) && (build.sha256().isEmpty() || candidate.sha256().isEmpty()));
     }
 
     private static Optional<String> age(Provenance run, RunLimits limits, Instant now) {

@@ -63,7 +63,8 @@ final class Demands {
             }
         });
         policy.checks().forEach((check, least) -> atLeast("checks", check, counted.stream()
-                .filter(run -> run.checks().stream().anyMatch(check::equalsIgnoreCase)).count(), least, ""));
+                .filter(run -> run.checks().stream().anyMatch(check::equalsIgnoreCase)).count(), least,
+                whySkipped(check)));
         policy.least().forEach(this::amount);
         policy.limits().forEach(this::limit);
         if (policy.performance() != null) {
@@ -151,6 +152,12 @@ final class Demands {
                     .sorted().collect(joining(", ")) + ".";
         }
         atLeast("scenarios", demand, meeting.size(), least, hint);
+    }
+
+    private String whySkipped(String check) {
+        List<String> reasons = counted.stream().flatMap(run -> run.whySkipped(check).stream()).toList();
+        return reasons.isEmpty() ? "" : " It could not look in " + Units.count(reasons.size(), "run") + ": "
+                + reasons.get(0) + ". If it never can on this store, remove it from the policy's checks.";
     }
 
     /** @param hint sentences that are added if there are too few */

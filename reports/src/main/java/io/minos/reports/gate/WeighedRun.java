@@ -4,6 +4,7 @@ import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Experiment.Abort;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.gate.Finding.Place;
 import io.minos.reports.runs.Provenance;
@@ -66,6 +67,14 @@ record WeighedRun(RecordedRun run, Verdict verdict, List<Violation> violations, 
     List<String> checks() {
         return run.judgement().checks().stream().filter(check -> !isUnknown(check) && !sawNoLog(check))
                 .map(CheckResult::check).toList();
+    }
+
+    /** Returns nothing if the run did not skip this check. */
+    Optional<String> whySkipped(String check) {
+        boolean sawNoLog = run.judgement().checks().stream()
+                .anyMatch(result -> result.check().equalsIgnoreCase(check) && sawNoLog(result));
+        return sawNoLog ? Optional.of("the members' Raft logs cannot be read") : run.judgement().skipped().stream()
+                .filter(skipped -> skipped.check().equalsIgnoreCase(check)).map(SkippedCheck::reason).findFirst();
     }
 
     /** Results written before checks could be skipped call this one VALID although it read no Raft log. */

@@ -80,6 +80,15 @@ final class GateCommand extends Subcommand {
         return decision.verdict().exitCode();
     }
 
+    /** Deletes the reports of an earlier decision, also if the command line that names them cannot be parsed. */
+    static void withdraw(List<String> words) throws IOException {
+        for (int i = 1; i < words.size() && !words.contains("--init"); i++) {
+            if (words.get(i - 1).equals("--out") || words.get(i).startsWith("--out=")) {
+                GateReports.withdraw(Path.of(words.get(i).replaceFirst("^--out=", "")));
+            }
+        }
+    }
+
     private List<CandidatePattern> picks() {
         return candidates.stream().map(GateCommand::pick).toList();
     }
@@ -104,6 +113,10 @@ final class GateCommand extends Subcommand {
         if (draft.candidates().isEmpty()) {
             throw new ScenarioException("--init found no run that counts" + (candidates.isEmpty() ? "" : " for "
                     + String.join(", ", candidates)) + ": give it VALID or INVALID runs of a real, clean build");
+        }
+        if (draft.candidates().size() > 1 && draft.policy().scenarios().isEmpty()) {
+            throw new ScenarioException("--init found no scenario that every target has run, and a policy's demands "
+                    + "hold for each target: draft one policy for each, with --candidate");
         }
         String policy = PolicyText.of(draft);
         if (out == null) {

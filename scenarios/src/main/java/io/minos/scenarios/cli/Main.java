@@ -73,7 +73,12 @@ public final class Main implements Runnable {
         CommandLine command = new CommandLine(new Main())
                 .setOut(out)
                 .setErr(PlainText.on(err))
-                .setParameterExceptionHandler((e, given) -> usage(e.getCommandLine(), complaint(e) + meant(e)))
+                .setParameterExceptionHandler((e, given) -> {
+                    if (e.getCommandLine().getCommandSpec().userObject() instanceof GateCommand) {
+                        GateCommand.withdraw(List.of(given));
+                    }
+                    return usage(e.getCommandLine(), complaint(e) + meant(e));
+                })
                 .setExecutionExceptionHandler((e, failing, result) -> failed(e, failing))
                 .setExecutionStrategy(Main::run)
                 .setCaseInsensitiveEnumValuesAllowed(true);

@@ -192,6 +192,9 @@ public final class PolicyFile {
         if (!Checks.names().contains(fingerprint.promise())) {
             throw fields.unknown("fingerprint", fingerprint.promise(), Checks.names());
         }
+        if (said(fields, "reason").equals("WHY") || said(fields, "owner").equals("WHO")) {
+            throw fields.complaint(fields.pathOf("owner"), "and the reason must be filled in, in place of WHO and WHY");
+        }
         return new Waiver(fingerprint, said(fields, "reason"), said(fields, "owner"),
                 fields.optional("until", "a day such as 2026-12-31", LocalDate::parse).orElseThrow(() -> missing(fields, "until")));
     }

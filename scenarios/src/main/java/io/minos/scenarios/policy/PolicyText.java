@@ -23,6 +23,9 @@ public final class PolicyText {
                 + YamlText.quoted(Markup.visible(build.id())) + "."));
         yaml.field("targets", List.copyOf(policy.targets().keySet()));
         yaml.comment("Runs with different seeds, at least. A digest pins the content of a scenario of your own.");
+        if (draft.candidates().size() > 1) {
+            yaml.comment("Only the scenarios that every target has run are demanded.");
+        }
         yaml.mapping("scenarios", policy.scenarios());
         yaml.comment("Older or shorter runs do not count.");
         policy.runLimits().maxAge().ifPresent(age -> yaml.field(PolicyFile.MAX_AGE, age.toDays() + "d"));

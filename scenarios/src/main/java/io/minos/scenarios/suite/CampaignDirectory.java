@@ -16,6 +16,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -104,9 +105,14 @@ public final class CampaignDirectory implements AutoCloseable {
     private void takeUp() throws IOException {
         Path file = directory.resolve(CampaignState.FILE);
         if (Files.exists(file)) {
-            if (!CampaignState.read(file).continues(campaign)) {
+            CampaignState earlier = CampaignState.read(file);
+            if (!earlier.continues(campaign)) {
                 throw new ScenarioException("--out " + directory + " has a campaign of another suite or shard; give another one");
             }
+            // A violation stays on record if its run is deleted: a rerun that passes must not take its place.
+            Map<String, CampaignRun> invalid = earlier.runs().stream().filter(run -> run.ending() == Ending.INVALID)
+                    .collect(Collectors.toMap(CampaignRun::name, run -> run, (first, second) -> first));
+            campaign = campaign.with(run -> invalid.getOrDefault(run.name(), run));
         } else if (!entries(directory).stream().allMatch(entry -> entry.endsWith(LOCK))) {
             throw new ScenarioException("--out " + directory + " is not empty; give a directory that is new or empty, or one of this campaign");
         }
@@ -155,6 +161,16 @@ public final class CampaignDirectory implements AutoCloseable {
 
     /** Takes down how a run ended. */
     public void end(String run) {
+        List<CampaignRun> runs = campaign.runs();
+        int index = runs.stream().map(CampaignRun::name).toList().indexOf(run);
+        try {
+            if (index >= 0 && Files.exists(place(run).resolve(Reports.RESULT))) {
+                new SuiteMembership(campaign.suiteSha256(), index + 1, runs.size(), runs.get(index).target())
+                        .write(place(run));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
         campaign = campaign.with(each -> each.name().equals(run) ? asRecorded(each) : each);
         write();
     }

@@ -15,8 +15,11 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -62,6 +65,34 @@ public final class CampaignPlans {
         for (Path campaign : campaigns.values()) {
             plans.add(plan(campaign));
         }
+        plans.addAll(withoutRecord(runs, plans.stream().map(CampaignPlan::suiteSha256).collect(Collectors.toSet())));
+        return plans;
+    }
+
+    /** Returns the campaigns of which there are runs, but no {@code campaign.json}. */
+    private static List<CampaignPlan> withoutRecord(RecordedRuns runs, Set<String> recorded) {
+        List<CampaignPlan> plans = new ArrayList<>();
+        Map<String, List<Map.Entry<SuiteMembership, RecordedRun>>> suites = new LinkedHashMap<>();
+        for (RecordedRun run : runs.runs()) {
+            try {
+                SuiteMembership.of(run.directory()).filter(member -> !recorded.contains(member.suiteSha256()))
+                        .ifPresent(member -> suites.computeIfAbsent(member.suiteSha256(), first -> new ArrayList<>())
+                                .add(Map.entry(member, run)));
+            } catch (IOException e) {
+                plans.add(new CampaignPlan(run.directory(), "", List.of(),
+                        "suite-run.json in " + run.directory() + " cannot be read."));
+            }
+        }
+        suites.forEach((suite, members) -> {
+            List<Slot> slots = new ArrayList<>();
+            members.forEach(member -> slots.add(new Slot("run " + member.getKey().position() + " of the suite",
+                    member.getKey().target(), Optional.of(member.getValue()), false)));
+            // The gate groups slots by name, so an empty one only matters where no run has its position.
+            IntStream.rangeClosed(1, members.get(0).getKey().runs()).forEach(position ->
+                    slots.add(new Slot("run " + position + " of the suite", "", Optional.empty(), false)));
+            Path first = members.get(0).getValue().directory();
+            plans.add(new CampaignPlan(Objects.requireNonNullElse(first.getParent(), first), suite, slots, ""));
+        });
         return plans;
     }
 

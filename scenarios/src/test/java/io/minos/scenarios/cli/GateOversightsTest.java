@@ -10,6 +10,7 @@ import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.suite.Shard;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -45,6 +46,69 @@ class GateOversightsTest extends GateFixture {
 
         assertThat(gate("{}", "all")).isEqualTo(NOT_ENOUGH);
         assertThat(printed).contains("the campaign recorded it as invalid, and that run is not here");
+    }
+
+    @Test
+    void resuming_a_campaign_does_not_replace_an_invalid_run_that_was_deleted() throws IOException {
+        campaign("night", Shard.WHOLE, run -> run.verdict(Verdict.INVALID));
+        Trees.delete(runsOf("night").get(0));
+        assertThat(minos("compare", "night", "night")).isEqualTo(Main.USAGE);
+        assertThat(printed).contains("as invalid, and that run is gone");
+        Trees.delete(directory.resolve("night/runs"));
+        campaign("night", Shard.WHOLE, identity());
+        run("smoke", 9).in("night/by-hand");
+
+        assertThat(gate("{}", "night")).isEqualTo(NOT_ENOUGH);
+        assertThat(printed).contains("Restore the run that was invalid");
+    }
+
+    @Test
+    void copies_of_a_campaigns_runs_without_its_record_must_be_complete_too() throws IOException {
+        campaign("night", Shard.WHOLE, identity());
+        Files.move(directory.resolve("night/runs"), directory.resolve("artifact"));
+        assertThat(gate("{}", "artifact")).isEqualTo(SHIP);
+        try (var runs = Files.list(directory.resolve("artifact"))) {
+            Trees.delete(runs.sorted().toList().get(2));
+        }
+
+        assertThat(gate("{}", "artifact")).isEqualTo(NOT_ENOUGH);
+        assertThat(printed).contains("lacks 1 of its 4 runs", "run 3 of the suite");
+    }
+
+    @Test
+    void a_violation_in_an_upgrade_that_began_on_the_candidate_is_not_set_aside() {
+        run("kills", 1).in("runs/plain");
+        run("kills", 2).with("upgradedTo", List.of("3.6.17")).with("finalTarget", "etcd")
+                .with("finalTargetVersion", "3.6.17").with("finalTargetSha256", REBUILD).verdict(Verdict.INVALID)
+                .in("runs/upgrade");
+
+        assertThat(gate("targets: [etcd@aaaaaaaa]", "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("targets: [etcd@bbbbbbbb]", "runs")).isEqualTo(DO_NOT_SHIP);
+    }
+
+    @Test
+    void a_mistyped_option_leaves_no_earlier_ship_behind() {
+        run("kills", 1).in("runs/a");
+        assertThat(gate("{}", "runs")).isEqualTo(SHIP);
+
+        assertThat(gate("{}", "runs", "--candiate=etcd")).isEqualTo(Main.USAGE);
+        assertThat(directory.resolve("out/gate.json")).doesNotExist();
+    }
+
+    @Test
+    void no_policy_is_drafted_for_targets_without_a_common_scenario() {
+        run("kills", 1).in("runs/a");
+        run("smoke", 1).of("3.5.36", REBUILD).in("runs/b");
+
+        assertThat(minos("gate", "--init", "runs")).isEqualTo(Main.USAGE);
+        assertThat(printed).contains("no scenario that every target has run");
+    }
+
+    @Test
+    void the_placeholders_of_a_drafted_waiver_waive_nothing() {
+        run("kills", 1).verdict(Verdict.INVALID).in("runs/a");
+
+        assertThat(gate(WAIVER.replace("ana", "WHO"), "runs")).isEqualTo(Main.USAGE);
     }
 
     @Test
