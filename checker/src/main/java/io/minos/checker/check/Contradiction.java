@@ -12,6 +12,7 @@ import io.minos.checker.linear.witness.Testimony;
 import io.minos.checker.model.Model;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Impasse;
+import io.minos.checker.verdict.Impossible;
 import io.minos.checker.verdict.Shapes;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -56,6 +57,29 @@ final class Contradiction<S, A> {
         steps.addAll(found.steps());
         String shape = shape(ids, history);
         return new Anomaly(kind, found.summary(), found.key() == null ? name : found.key(), ids, steps).shaped(shape == null ? found.kind() : shape).with(found.impossible());
+    }
+
+    /**
+     * A search by revisions gets stuck at an operation that has to wait for a later one with a lower revision. That
+     * later one is at fault, so this names it if there is one.
+     *
+     * @param stuck names only what could not come next
+     */
+    static <A> Anomaly ofLateResponse(Anomaly stuck, List<Span<A>> spans, History history) {
+        for (Span<A> blocked : spans.stream().filter(span -> stuck.operations().contains(span.id())).toList()) {
+            Optional<Operation> late = spans.stream()
+                    .filter(span -> !span.optional() && span.invoked() > blocked.returned() && span.rank().high() < blocked.rank().low())
+                    .min(Comparator.comparingLong(Span::invoked)).flatMap(span -> history.operation(span.id()));
+            Optional<Operation> early = history.operation(blocked.id());
+            if (late.isEmpty() || early.isEmpty() || late.get().revision() >= early.get().revision()) continue;
+            List<Long> ids = List.of(blocked.id(), late.get().index());
+            String summary = "#" + late.get().index() + " was answered at revision " + late.get().revision() + ", but #"
+                    + blocked.id() + " had been answered at revision " + early.get().revision() + " before it was sent.";
+            return new Anomaly(stuck.kind(), summary, stuck.key(), ids, ids.stream().map(id -> "Given: " + describe(history, id) + ".").toList())
+                    .shaped(shape(ids, history))
+                    .with(new Impossible(late.get().index(), null, "revision " + early.get().revision() + " or later"));
+        }
+        return stuck;
     }
 
     /** A read is stale if somebody had been told a later revision before it was asked for. */

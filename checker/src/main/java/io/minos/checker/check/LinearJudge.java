@@ -159,7 +159,8 @@ final class LinearJudge {
             List<Long> blocked = not.blocked().stream().map(Finding.Blocked::id).toList();
             order = LongestOrder.stuckAt(blocked, byValue, model).or(() -> LongestOrder.of(values instanceof Finding.NotLinearizable ? byValue : spans, model));
         }
-        ruling.anomaly(Contradiction.told(kind(values), name, small, model, history).ordered(order.orElse(null)));
+        Anomaly told = Contradiction.told(kind(values), name, small, model, history);
+        ruling.anomaly((shrinks ? told : Contradiction.ofLateResponse(told, spans, history)).ordered(order.orElse(null)));
     }
 
     private <S, A> Counterexample<A> shrink(Engine engine, List<Span<A>> spans, Finding.NotLinearizable found, Model<S, A> model) {

@@ -158,6 +158,20 @@ class ResponseFieldsTest {
     }
 
     @Test
+    void of_many_stale_reads_each_is_blamed_itself_also_where_the_counterexample_is_not_shrunk() {
+        StringBuilder line = new StringBuilder();
+        for (int key = 0, revision = 2; key < 7; key++, revision += 2) {
+            line.append("0 w r/%1$d 1 @%2$d | 0 w r/%1$d 2 @%3$d | 1 r r/%1$d 1~%2$d @%2$d | ".formatted(key, revision, revision + 1));
+        }
+        History history = Notation.history(line.toString());
+
+        assertThat(new LinearizableRegister().check(history, Budget.unlimited()).anomalies()).hasSize(7)
+                .filteredOn(anomaly -> anomaly.impasse() == null).hasSizeGreaterThan(3)
+                .allSatisfy(anomaly -> assertThat(history.operation(anomaly.impossible().operation()).orElseThrow().f())
+                        .isEqualTo(F.READ));
+    }
+
+    @Test
     void a_plain_read_of_a_leased_key_is_no_violation() {
         History history = Notation.history("0 grant 7 2 | 0 put 7 l/a 1 @2 | 0 r l/a 1~2.2.1^7 @2 | +3000 | 0 r l/a - @3");
 
