@@ -84,7 +84,8 @@ final class LeaseLives {
         String summary = "Lease " + lease.id + ": " + what + (left > 0 ? " at least " + left + " ms" : "") + " before the end of the time that an answered " + (by.f().equals(F.LEASE_GRANT) ? "grant" : "keep-alive") + " covers.";
         List<String> all = new ArrayList<>(List.of("Covered by " + by.describe() + ", sent at " + by.invokedNanos() / 1_000_000 + " ms, until " + cover.untilNanos() / 1_000_000 + " ms."));
         all.addAll(steps);
-        ruling.anomaly("gone", summary, key, List.of(by.index(), witness.index()), all, new Impossible(witness.index(), null, key + " is there"));
+        ruling.anomaly("gone", summary, key, List.of(by.index(), witness.index()), all, new Impossible(witness.index(), null,
+                (key == null ? "lease " + lease.id : key) + " is there"));
     }
 
     private void comesBack(Lease lease) {

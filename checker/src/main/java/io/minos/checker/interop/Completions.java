@@ -37,13 +37,17 @@ final class Completions {
         long place = 0;
         for (Completion completion : completions) if (begun.putIfAbsent(completion.process(), place) == null) place++;
         List<Recorded> operations = new ArrayList<>();
+        Map<String, Long> idleSinceNanos = new HashMap<>();
+        long firstNanos = completions.isEmpty() ? 0 : completions.get(0).line().nanos();
         for (Completion completion : completions) {
             Line line = completion.line();
             long began = begun.get(completion.process());
             long ended = completion.outcome() == Event.Type.INFO ? Recorded.NEVER : place;
             Datum asked = completion.outcome() == Event.Type.OK ? Datum.NIL : line.value();
             operations.add(new Recorded(began, line.line(), completion.process(), line.f(), line.key(), asked, line.value(),
-                    completion.outcome(), line.error(), began, ended, line.nanos(), line.nanos(), line.node(), line.finalPhase(), null));
+                    completion.outcome(), line.error(), began, ended, idleSinceNanos.getOrDefault(completion.process(), firstNanos),
+                    line.nanos(), line.node(), line.finalPhase(), null));
+            idleSinceNanos.put(completion.process(), line.nanos());
             begun.put(completion.process(), place + 1);
             place += 2;
         }

@@ -251,6 +251,17 @@ class ModelSpecTest {
     }
 
     @Test
+    void a_history_of_completions_may_have_times() throws IOException {
+        Path file = Files.writeString(directory.resolve("completions.edn"), """
+                {:process 0 :type :ok :f :write :value 1 :time 10}
+                {:process 1 :type :ok :f :write :value 2 :time 20}
+                {:process 0 :type :ok :f :read :value 2 :time 30}
+                """);
+
+        assertThat(judged("register", HistoryFile.read(file, null)).verdict()).isEqualTo(Verdict.VALID);
+    }
+
+    @Test
     void a_stale_read_is_not_blamed_on_a_failed_write_of_the_same_value() throws IOException {
         assertThat(judged("register", "write 1 | !write 1 | write 2 | read -> 1").reason()).startsWith("No order");
     }
