@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -367,7 +368,8 @@ class TimelineBrowserTest {
     }
 
     private static void check(Path file, String model) throws Exception {
-        ModelSpec spec = new ModelSpec(model, null, List.of(), NamedCheck.Terms.NONE, Recording.Keys.NONE, null);
+        ModelSpec spec = new ModelSpec(model, null, List.of(), NamedCheck.Terms.NONE, Recording.Keys.NONE,
+                Set.of("cas"));
         Recording recording = spec.prepare(io.minos.checker.interop.HistoryFile.read(file, null));
         History history = recording.history(Map.of("file", "history.edn"));
         HistoryWriter.write(file.resolveSibling(Reports.HISTORY), history.events());
@@ -406,6 +408,52 @@ class TimelineBrowserTest {
         assertThat(tab.shown()).containsExactly(0L, 2L);
         tab.awaitText("#explanation .step", "#0 write 1");
         tab.awaitText("#details", "No operation wrote this value.");
+    }
+
+    /** @param operations each as {@code f|request|response|outcome}, by one client, a millisecond apart */
+    private static Path checked(String name, String model, String... operations) throws Exception {
+        StringBuilder history = new StringBuilder();
+        long nanos = 0;
+        for (String operation : operations) {
+            String[] words = operation.split("\\|");
+            String line = "{:process 0 :type :%s :f :%s :value %s :time %d}\n";
+            history.append(line.formatted("invoke", words[0], words[1], nanos += 1_000_000));
+            if (words.length > 2) history.append(line.formatted(words[3], words[0], words[2], nanos += 1_000_000));
+        }
+        Path run = Files.createDirectory(runs.resolve(name));
+        check(Files.writeString(run.resolve("history.edn"), history), model);
+        return run;
+    }
+
+    @Test
+    void only_values_and_elements_are_traced_to_writes() throws Exception {
+        tab.open(checked("sum", "counter", "add|1|1|ok", "add|2|2|ok", "read|nil|3|ok"), "#op=4");
+        tab.awaitText("#details", "not traced to one write");
+        tab.open(checked("twice", "fifo-queue", "enqueue|1|1|ok", "enqueue|1|1|ok", "dequeue|nil|1|ok"), "#op=4");
+        tab.awaitText("#details", "Any of 2 writes");
+        // These two have the same String.hashCode().
+        String first = '"' + "x".repeat(300) + "Aa\"";
+        String second = '"' + "x".repeat(300) + "BB\"";
+        tab.open(checked("long", "register", "write|" + first + "|" + first + "|ok",
+                "write|" + second + "|" + second + "|ok", "read|nil|" + first + "|ok"), "#op=4");
+        tab.awaitText("#details .writer", "#0 write");
+    }
+
+    @Test
+    void following_the_key_of_a_wrong_refusal_keeps_its_order_and_a_last_open_operation_shows() throws Exception {
+        Path run = checked("refused", "cas-register", "write|1|1|ok",
+                "cas|[1 2]|[1 2]|fail", "read|nil|1|ok", "write|3");
+        tab.open(run, "#violation=1&scope=all&key=object");
+        tab.awaitText("#explanation", "A longest valid order");
+        tab.open(run, "");
+        assertThat(tab.scene("s.to - s.axis.start[s.run.operations.rowOf(6)]")).isPositive();
+    }
+
+    @Test
+    void the_next_match_is_a_log_line_if_no_operation_matches() throws Exception {
+        tab.open(stale, "#text=quorum");
+        tab.click("#next");
+        tab.awaitText("#details", "lost the quorum");
     }
 
     @Test

@@ -87,7 +87,7 @@ final class LongestOrder<S, A> {
                 before = state;
                 continue;
             }
-            Set<String> states = possible(state, rankReached);
+            Set<String> states = possible(state, rankReached, span.returned());
             if (i == order.size() - 1) states.addAll(stuck.states());
             steps.add(new Linearization.Step(span.id(), List.copyOf(states)));
         }
@@ -96,8 +96,8 @@ final class LongestOrder<S, A> {
     }
 
     /** Returns the state itself, and what each indeterminate operation that can take effect now would make of it. */
-    private Set<String> possible(S state, long rankReached) {
-        long firstReturn = Long.MAX_VALUE;
+    private Set<String> possible(S state, long rankReached, long stepReturned) {
+        long firstReturn = stepReturned;
         long lowestRank = Long.MAX_VALUE;
         for (Span<A> span : unplaced.values()) {
             if (span.optional()) continue;

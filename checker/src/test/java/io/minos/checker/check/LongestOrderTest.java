@@ -36,7 +36,7 @@ class LongestOrderTest {
     void an_indeterminate_write_is_a_possible_state_only_from_its_invocation_on() {
         Linearization order = orders("0 w x 1 @2 | 1 r x 1~2 @2 | 2? w x 3 | 0 w x 2 @3 | 1 r x 1~2 @2").get(0);
         assertThat(states(order))
-                .containsExactly(List.of("x is 1"), List.of("x is 1", "x is 3"), List.of("x is 2", "x is 3"));
+                .containsExactly(List.of("x is 1"), List.of("x is 1"), List.of("x is 2", "x is 3"));
     }
 
     @Test

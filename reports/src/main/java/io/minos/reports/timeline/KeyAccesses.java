@@ -8,9 +8,11 @@ import io.minos.checker.history.Seen;
 import io.minos.checker.history.WatchStream;
 import io.minos.checker.interop.Recorded;
 import io.minos.checker.model.named.Datum;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,8 +68,8 @@ final class KeyAccesses {
 
     /** Long texts keep their beginning and a hash, so that equal ones stay equal and different ones differ. */
     static String shortened(String text) {
-        return text.length() <= TEXT_MAX ? text
-                : text.substring(0, TEXT_MAX) + "… (" + text.length() + " characters, " + text.hashCode() + ")";
+        return text.length() <= TEXT_MAX ? text : text.substring(0, TEXT_MAX) + "… (" + text.length() + " characters, "
+                + UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)) + ")";
     }
 
     private void action(Action action) {

@@ -8,7 +8,6 @@ const TYPING_MILLIS = 200;
 
 /** @param {Explorer} explorer */
 export function listenToControls(explorer) {
-  const { scene } = explorer;
   const apply = () => explorer.change(Object.fromEntries(CONTROLS.map(name => [name, field(name).value])));
   let typing = 0;
   for (const name of CONTROLS) {
@@ -21,7 +20,7 @@ export function listenToControls(explorer) {
       if (typed && event.key === 'Enter') {
         clearTimeout(typing);
         await apply();
-        if (scene.rows.length || !scene.logLines.length) explorer.step(event.shiftKey ? -1 : 1);
+        explorer.step(event.shiftKey ? -1 : 1);
       } else if (event.key === 'Escape') {
         event.preventDefault();
         byId('operations').focus();

@@ -124,7 +124,7 @@ async function operationDetails(explorer, row) {
       ['Recorded in', !!recorded?.[2] && `line ${recorded[2]} of the original file`],
       ...statesAround(scene.order, row),
     ]),
-    ...seenValues(explorer, row, seen),
+    ...seenValues(explorer, row, seen, recorded !== undefined),
     element('div.buttons', ...keys.map(key => button('', () => explorer.showKey(key), `Follow key ${key}`))),
     ...part('Request', recorded?.[0] ?? JSON.stringify(request?.value)),
     ...part('Response', lines.length === 1 && !isEvent ? 'None was recorded.' : answer),
@@ -137,15 +137,16 @@ async function operationDetails(explorer, row) {
  * @param {Explorer} explorer
  * @param {number} row
  * @param {import('./table.js').Access[]} seen
+ * @param {boolean} foreign whether another tool recorded the operation
  */
-function seenValues(explorer, row, seen) {
+function seenValues(explorer, row, seen, foreign) {
   if (seen.length === 0) return [];
   const resolved = seen.length <= SEEN_RESOLVED_MAX;
   const items = seen.slice(0, SEEN_LISTED_MAX).map(access => {
     const words = access[2] === null ? `${access[1]} missing` : `${access[1]}=${access[2]}`;
     const item = element('div');
     const resolve = async () => {
-      const { rows, remark } = await writersOf(explorer.scene.run.operations, row, access);
+      const { rows, remark } = await writersOf(explorer.scene.run.operations, row, access, foreign);
       fill(
         item,
         ...rows.map(writer =>

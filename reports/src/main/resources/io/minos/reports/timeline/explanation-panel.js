@@ -17,7 +17,8 @@ const KEY_RESULTS = {
 /** @param {Explorer} explorer */
 export function showExplanation(explorer) {
   const { evidence, keyResult, view, violations } = explorer.scene;
-  const caveat = 'This page found it from the values alone, without ranges and serializable reads. It is no verdict.';
+  const caveat =
+    'This page found it from the values alone, without ranges, refusals and serializable reads. It is no verdict.';
   const keyPart = keyResult
     ? [
         element('h2', view.key ? `A linearization of ${view.key}` : 'A linearization'),

@@ -133,7 +133,11 @@ export class Explorer {
     const { scene, effects } = this;
     if (effects && (filtered || scene.keyResult === 'stuck')) {
       const { order, result } = searchOrder(effects, scene.view.key, scene.selected);
-      Object.assign(scene, { order, keyResult: result });
+      // The checker knows more than values, so its order stays if the values alone show nothing wrong.
+      const recorded =
+        result === 'complete' && scene.evidence?.order?.blocked.some(({ row }) => scene.layout.laneOf[row] >= 0);
+      scene.order = recorded ? scene.evidence?.order : order;
+      scene.keyResult = recorded ? undefined : result;
     } else if (!effects) {
       const ofObject = scene.evidence && !scene.view.key ? undefined : this.objectOrder();
       scene.order = ofObject ?? scene.evidence?.order;
@@ -261,11 +265,18 @@ export class Explorer {
   }
 
   /**
-   * Selects the next operation that is shown, or the previous one.
+   * Selects the next operation that is shown, or the previous one; the next log line if only those match.
    * @param {1 | -1} direction
    */
   step(direction) {
-    const { rows, selected, layout, axis, from } = this.scene;
+    const { rows, selected, layout, axis, from, logLines, view } = this.scene;
+    if (!rows.length && logLines.length) {
+      const chosen = view.log === '' ? -1 : logLines.indexOf(Number(view.log));
+      const next = chosen < 0 ? Math.min(0, direction) : chosen + direction;
+      const log = String(logLines[(next + logLines.length) % logLines.length]);
+      this.show({ ...this.wanted, ...NO_SELECTION, log }, () => this.frameView(), false);
+      return;
+    }
     const place =
       layout.laneOf[selected] >= 0
         ? firstWhere(0, rows.length, i => rows[i] >= selected) + direction

@@ -30,22 +30,30 @@ export function valuesSeen(outcome, accesses, kvs) {
  * @param {import('./table.js').Table} operations
  * @param {number} reader
  * @param {Access} seen
+ * @param {boolean} foreign whether another tool recorded the history; its objects need not be registers
  * @returns {Promise<Writers>}
  */
-export async function writersOf(operations, reader, [, key, value, revision]) {
+export async function writersOf(operations, reader, [type, key, value, revision], foreign) {
   const { index, endIndex, outcome } = operations;
   /** @type {{row: number, revision: number}[]} */
   const writes = [];
+  const types = new Set();
   await scanKey(operations, key, (row, accesses) => {
+    accesses.forEach(access => access[1] === key && types.add(access[0]));
     const write = accesses.find(access => 'wa'.includes(access[0]) && access[1] === key && access[2] === value);
     if (write && row !== reader) writes.push({ row, revision: write[3] });
   });
+  // An element comes from one addition, and a register's value from one write. A sum or an appended text does not.
+  const traceable = type === 's' ? types.has('a') : !types.has('a') && !types.has('x');
+  if (foreign && value !== null && !traceable)
+    return { rows: [], remark: 'This object is no plain register, so its state is not traced to one write.' };
   const exact = revision ? writes.filter(write => write.revision === revision) : [];
   const agreeing = writes.filter(write => !revision || !write.revision);
   const rows = (exact.length ? exact : agreeing.length ? agreeing : writes).map(write => write.row).reverse();
   const possible = rows.filter(row => outcome[row] !== FAIL && index[row] < endIndex[reader]);
   // A write that ended before another of the same value began cannot be the one, if that other ended before the read.
-  const settled = possible.find(row => outcome[row] === OK && endIndex[row] < index[reader]);
+  const overwrites = !foreign || type !== 's';
+  const settled = possible.find(row => overwrites && outcome[row] === OK && endIndex[row] < index[reader]);
   const live = possible
     .filter(row => settled === undefined || outcome[row] !== OK || endIndex[row] > index[settled])
     .sort((a, b) => Number(outcome[a] !== OK) - Number(outcome[b] !== OK));

@@ -71,5 +71,7 @@ export async function loadRun() {
   }
   const first = timed ? 0 : operations.start.reduce((a, b) => Math.min(a, b));
   const last = Math.max(first + 1, operations.end.at(-1) ?? 0, timed ? (notes.at(-1)?.time ?? 0) : 0);
-  return { ...facts, operations, logs, notes, timed, first, last };
+  // An operation that is invoked by the last event needs room to be seen.
+  const room = operations.start.at(-1) === last ? (last - first) / 20 : 0;
+  return { ...facts, operations, logs, notes, timed, first, last: last + room };
 }
