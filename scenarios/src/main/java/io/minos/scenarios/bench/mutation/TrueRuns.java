@@ -28,7 +28,7 @@ public final class TrueRuns {
             compactEvery: 4s
             duration: 10s
             """;
-    /** A paused follower answers late, and no store here may lose a write for it. */
+    /** A paused node answers late, and no store here may lose a write for it. */
     private static final String TIMEOUTS = "faults: [{kind: pause, target: %s, at: 3s, for: 2s}]\n";
 
     /** @param arguments of {@code minos}, without {@code --out} and {@code --seed} */
@@ -50,7 +50,7 @@ public final class TrueRuns {
         for (boolean timeouts : new boolean[] {false, true}) {
             String suffix = timeouts ? ", paused" : "";
             commands.add(run("etcd" + suffix, "", timeouts ? "follower" : "", directory, "--target", etcd));
-            commands.add(run("zookeeper" + suffix, "", timeouts ? "follower" : "", directory, "--target", "zookeeper"));
+            commands.add(run("zookeeper" + suffix, "", timeouts ? "leader" : "", directory, "--target", "zookeeper"));
             // Redis may lose writes when it fails over, so it has no replica to fail over to.
             commands.add(run("redis" + suffix, "", timeouts ? "n1" : "", directory, "--target", "redis", "--nodes", "1"));
             commands.add(run("adapter" + suffix, adapter, timeouts ? "n2" : "", directory));
