@@ -4,44 +4,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.minos.checker.check.LinearizableRegister;
-import io.minos.checker.check.told.NamedCheck;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.Event.Type;
 import io.minos.checker.history.History;
-import io.minos.checker.history.HistoryWriter;
-import io.minos.checker.interop.Recording;
-import io.minos.checker.judge.Judge;
-import io.minos.checker.judge.ModelSpec;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.TimelineTab.Pixel;
-import io.minos.reports.browser.Chromium;
 import io.minos.reports.serve.ReportServer;
 import io.minos.reports.timeline.TimelineData;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Uses {@code timeline.html} in Chromium. No test may cause a request besides its pages, or an error in a script. */
-@Timeout(120)
-@ExtendWith(SharedBrowser.class)
-class TimelineBrowserTest {
-    private static final Judge JUDGE = new Judge(Runnable::run, Duration.ofMinutes(1));
+/** Uses the timelines of Minos's own runs. */
+class TimelineBrowserTest extends TimelineFixture {
     private static final String HOSTILE = "</script><img src=//a.invalid/x onerror=window.hacked=1><!--\u202e";
     private static final Map<String, Supplier<Stream<String>>> LOGS = Map.of(
             "n1", () -> Stream.of("2026-01-01T00:00:00.050Z INFO all is well", "2026-01-01T00:00:00.300Z WARN lost the quorum"),
@@ -51,9 +36,6 @@ class TimelineBrowserTest {
     private static Path runs;
     private static Path stale;
     private static List<Event> events;
-
-    private Chromium browser;
-    private TimelineTab tab;
 
     /** The read at 400 ms returns x=1, although x=2 was acknowledged before and x=3 may have been written. */
     @BeforeAll
@@ -92,21 +74,6 @@ class TimelineBrowserTest {
     /** Returns the index of the operation that was invoked at a time. */
     private static long at(long millis) {
         return events.stream().filter(event -> event.timeNanos() == millis * 1_000_000).findFirst().orElseThrow().index();
-    }
-
-    @BeforeEach
-    void listen(Chromium shared) throws Exception {
-        browser = shared;
-        tab = new TimelineTab(browser);
-        browser.look(1280, false);
-        for (String domain : List.of("Network", "Runtime", "Log")) browser.ask(domain + ".enable", Map.of());
-        browser.takeEvents();
-    }
-
-    @AfterEach
-    void nothingWasFetchedAndNoScriptFailed() throws Exception {
-        assertThat(tab.requestsAndErrors()).isNotEmpty()
-                .allMatch(address -> address.matches("(file:|http://127\\.0\\.0\\.1:).*/((timeline|report)\\.html)"));
     }
 
     @Test
@@ -340,113 +307,6 @@ class TimelineBrowserTest {
             tab.click("#details .writer");
             tab.awaitAddress("op=" + at(10));
         }
-    }
-
-    @Test
-    void a_history_of_jepsen_without_times_has_an_axis_of_events_keys_writes_and_its_nemesis() throws Exception {
-        Path run = Files.createDirectory(runs.resolve("jepsen"));
-        Path file = Files.writeString(run.resolve("history.edn"), """
-                {:process 0 :type :invoke :f :write :value 1}
-                {:process 0 :type :ok :f :write :value 1}
-                {:process :nemesis :type :info :f :start :value "cut off n1"}
-                {:process 1 :type :invoke :f :cas :value [1 2]}
-                {:process 1 :type :info :f :cas :value [1 2]}
-                {:process :nemesis :type :info :f :stop :value nil}
-                {:process 2 :type :invoke :f :read :value nil}
-                {:process 2 :type :ok :f :read :value 2}
-                """);
-        check(file, "cas-register");
-
-        tab.open(run, "#key=object");
-        assertThat(tab.operation(0).x()).isLessThan(tab.operation(2).x());
-        tab.awaitText("#explanation", "#2 cas [1 2]\nthen object is 2");
-        tab.click(tab.operation(4));
-        tab.awaitText("#details", "#2 cas [1 2]");
-        assertThat(tab.text("#details")).contains("Events\n#4 to #5", "Request\nnil", "Response\n2", "line 7 of the original");
-        tab.click(new Pixel(tab.scene("s.xOfTime(2.5)"), tab.strip("faults", 0).y()));
-        tab.awaitText("#details h2", "start cut off n1");
-    }
-
-    private static void check(Path file, String model) throws Exception {
-        ModelSpec spec = new ModelSpec(model, null, List.of(), NamedCheck.Terms.NONE, Recording.Keys.NONE,
-                Set.of("cas"));
-        Recording recording = spec.prepare(io.minos.checker.interop.HistoryFile.read(file, null));
-        History history = recording.history(Map.of("file", "history.edn"));
-        HistoryWriter.write(file.resolveSibling(Reports.HISTORY), history.events());
-        Reports.write(file.getParent(), JUDGE.judge(history, List.of(spec.check(recording))),
-                new ForeignHistory(recording, spec.orders(recording)));
-    }
-
-    @Test
-    void a_valid_history_of_any_model_shows_its_linearization() throws Exception {
-        Path run = Files.createDirectory(runs.resolve("queue"));
-        check(Files.writeString(run.resolve("history.edn"), """
-                {:process 0 :type :invoke :f :enqueue :value 1}
-                {:process 1 :type :invoke :f :enqueue :value 2}
-                {:process 0 :type :ok :f :enqueue :value 1}
-                {:process 1 :type :ok :f :enqueue :value 2}
-                {:process 0 :type :invoke :f :dequeue :value nil}
-                {:process 0 :type :ok :f :dequeue :value 2}
-                """), "fifo-queue");
-        tab.open(run, "#op=4");
-        tab.awaitText("#details .writer", "#1 enqueue 2");
-        assertThat(browser.evaluate("timeline.scene.points.steps.map(step => timeline.scene.run.operations.index[step.row])"))
-                .isEqualTo("1,0,4");
-        assertThat(tab.text("#details")).containsPattern("State before\n.*2.*1.*\nState after\n[^2]*1[^2]*\n");
-    }
-
-    @Test
-    void a_read_of_a_value_that_nobody_wrote_opens_with_the_order_of_its_object() throws Exception {
-        Path run = Files.createDirectory(runs.resolve("unwritten"));
-        check(Files.writeString(run.resolve("history.edn"), """
-                {:process 0 :type :invoke :f :write :value 1}
-                {:process 0 :type :ok :f :write :value 1}
-                {:process 1 :type :invoke :f :read :value nil}
-                {:process 1 :type :ok :f :read :value 9}
-                """), "cas-register");
-        tab.open(run, "#violation=1&op=2");
-        assertThat(tab.shown()).containsExactly(0L, 2L);
-        tab.awaitText("#explanation .step", "#0 write 1");
-        tab.awaitText("#details", "No operation wrote this value.");
-    }
-
-    /** @param operations each as {@code f|request|response|outcome}, by one client, a millisecond apart */
-    private static Path checked(String name, String model, String... operations) throws Exception {
-        StringBuilder history = new StringBuilder();
-        long nanos = 0;
-        for (String operation : operations) {
-            String[] words = operation.split("\\|");
-            String line = "{:process 0 :type :%s :f :%s :value %s :time %d}\n";
-            history.append(line.formatted("invoke", words[0], words[1], nanos += 1_000_000));
-            if (words.length > 2) history.append(line.formatted(words[3], words[0], words[2], nanos += 1_000_000));
-        }
-        Path run = Files.createDirectory(runs.resolve(name));
-        check(Files.writeString(run.resolve("history.edn"), history), model);
-        return run;
-    }
-
-    @Test
-    void only_values_and_elements_are_traced_to_writes() throws Exception {
-        tab.open(checked("sum", "counter", "add|1|1|ok", "add|2|2|ok", "read|nil|3|ok"), "#op=4");
-        tab.awaitText("#details", "not traced to one write");
-        tab.open(checked("twice", "fifo-queue", "enqueue|1|1|ok", "enqueue|1|1|ok", "dequeue|nil|1|ok"), "#op=4");
-        tab.awaitText("#details", "Any of 2 writes");
-        // These two have the same String.hashCode().
-        String first = '"' + "x".repeat(300) + "Aa\"";
-        String second = '"' + "x".repeat(300) + "BB\"";
-        tab.open(checked("long", "register", "write|" + first + "|" + first + "|ok",
-                "write|" + second + "|" + second + "|ok", "read|nil|" + first + "|ok"), "#op=4");
-        tab.awaitText("#details .writer", "#0 write");
-    }
-
-    @Test
-    void following_the_key_of_a_wrong_refusal_keeps_its_order_and_a_last_open_operation_shows() throws Exception {
-        Path run = checked("refused", "cas-register", "write|1|1|ok",
-                "cas|[1 2]|[1 2]|fail", "read|nil|1|ok", "write|3");
-        tab.open(run, "#violation=1&scope=all&key=object");
-        tab.awaitText("#explanation", "A longest valid order");
-        tab.open(run, "");
-        assertThat(tab.scene("s.to - s.axis.start[s.run.operations.rowOf(6)]")).isPositive();
     }
 
     @Test
