@@ -49,11 +49,15 @@ final class Repair {
             Files.delete(file);
             return;
         }
+        clear(file);
+        Files.move(file, SegmentFiles.precreated(directory.path(), segment), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private void clear(Path file) throws IOException {
         try (FileChannel channel = open(file)) {
             zero(channel, 0);
             directory.sync(channel, file);
         }
-        Files.move(file, SegmentFiles.precreated(directory.path(), segment), StandardCopyOption.ATOMIC_MOVE);
     }
 
     /**
@@ -124,6 +128,9 @@ final class Repair {
             if (!fits) {
                 Files.delete(spare.getValue());
             } else {
+                // Chronicle renames a spare and writes its head before the directory is synced. After a power cut the
+                // head may be there under the old name, and Chronicle would append a second one behind it.
+                clear(spare.getValue());
                 Files.move(spare.getValue(), SegmentFiles.precreated(directory.path(), number), StandardCopyOption.ATOMIC_MOVE);
                 number++;
             }

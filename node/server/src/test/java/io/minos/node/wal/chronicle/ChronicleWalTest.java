@@ -59,6 +59,28 @@ final class ChronicleWalTest {
         assertThat(recovered()).isEqualTo(entries(1, 1, 100, 9000));
     }
 
+    /** The power failed after a segment's head had reached the disk, and before its new name had. */
+    @Test
+    void a_spare_segment_that_already_has_a_head_loses_nothing_that_is_written_to_it() throws IOException {
+        try (ChronicleWal wal = open()) {
+            wal.append(batch(entries(1, 1, 10, 100)));
+        }
+        byte[] onlyHead;
+        try (ChronicleWal wal = open()) {
+            wal.sync();
+            onlyHead = Files.readAllBytes(SegmentFiles.active(dir, 2));
+        }
+        Files.delete(SegmentFiles.active(dir, 2));
+        Files.write(SegmentFiles.precreated(dir, 2), onlyHead);
+
+        try (ChronicleWal wal = open()) {
+            wal.append(batch(entries(1, 11, 20, 100)));
+            wal.sync();
+        }
+
+        assertThat(recovered()).isEqualTo(entries(1, 1, 20, 100));
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {256 << 10, 1 << 20, 16 << 20})
     void the_largest_entry_fits_everywhere_in_a_segment_and_a_larger_one_is_refused(long blockBytes) throws IOException {
