@@ -2,7 +2,7 @@ package io.minos.scenarios.bench;
 
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.verdict.Verdict;
-import io.minos.scenarios.cluster.Trees;
+import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.process.TiedProcess;
 import java.io.IOException;
 import java.io.InputStream;
@@ -83,6 +83,6 @@ final class Porcupine implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        Trees.delete(directory);
+        FileTrees.delete(directory);
     }
 }

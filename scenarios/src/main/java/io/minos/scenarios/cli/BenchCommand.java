@@ -1,7 +1,7 @@
 package io.minos.scenarios.cli;
 
 import io.minos.scenarios.bench.Bench;
-import io.minos.scenarios.cluster.Trees;
+import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.StoreProgram;
@@ -64,7 +64,7 @@ final class BenchCommand extends Subcommand {
             var plan = new Bench.Plan(nodes, clients, rounds, Overrides.duration(round), Overrides.duration(warmUp), directory, seed);
             new Bench(plan, binaries, terminal::println).run();
         } finally {
-            Trees.delete(directory);
+            FileTrees.delete(directory);
         }
         return 0;
     }

@@ -3,7 +3,7 @@ package io.minos.scenarios.cli;
 import io.minos.scenarios.bench.grpc.GrpcBench;
 import io.minos.scenarios.bench.grpc.Plan;
 import io.minos.scenarios.bench.grpc.Work;
-import io.minos.scenarios.cluster.Trees;
+import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.StoreProgram;
@@ -85,7 +85,7 @@ final class BenchGrpcCommand extends Subcommand {
         try {
             new GrpcBench(plan(directory), binaries, terminal::println).run();
         } finally {
-            Trees.delete(directory);
+            FileTrees.delete(directory);
         }
         return 0;
     }

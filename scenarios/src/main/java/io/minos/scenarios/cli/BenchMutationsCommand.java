@@ -5,7 +5,7 @@ import io.minos.reports.Reports;
 import io.minos.scenarios.bench.mutation.MutationBench;
 import io.minos.scenarios.bench.mutation.TrueHistory;
 import io.minos.scenarios.bench.mutation.TrueRuns;
-import io.minos.scenarios.cluster.Trees;
+import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.sim.Swarm;
 import java.io.IOException;
@@ -88,7 +88,7 @@ final class BenchMutationsCommand extends Subcommand {
                 }
             }
         } finally {
-            Trees.delete(directory);
+            FileTrees.delete(directory);
         }
     }
 }

@@ -2,7 +2,7 @@ package io.minos.scenarios.cli;
 
 import io.minos.reports.browser.Chromium;
 import io.minos.scenarios.bench.TimelineBench;
-import io.minos.scenarios.cluster.Trees;
+import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ final class BenchTimelineCommand extends Subcommand {
             new TimelineBench(directory, terminal()::println).run(operations, rounds, seed);
             return 0;
         } finally {
-            Trees.delete(directory);
+            FileTrees.delete(directory);
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.minos.scenarios.cli;
 
 import io.minos.scenarios.bench.WitnessBench;
-import io.minos.scenarios.cluster.Trees;
+import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ final class BenchWitnessCommand extends Subcommand {
             boolean right = new WitnessBench(directory, unknown, seed, terminal()::println).run(operations);
             return right ? 0 : Main.HARNESS_FAILED;
         } finally {
-            Trees.delete(directory);
+            FileTrees.delete(directory);
         }
     }
 }

@@ -9,7 +9,7 @@ import io.minos.reports.gate.Policy;
 import io.minos.reports.gate.Policy.Performance;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.RecordedRuns;
-import io.minos.scenarios.cluster.Sha256;
+import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.policy.GateEvidence;
 import io.minos.scenarios.policy.PolicyFile;
 import io.minos.scenarios.policy.PolicyText;

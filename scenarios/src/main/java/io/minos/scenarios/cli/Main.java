@@ -1,7 +1,7 @@
 package io.minos.scenarios.cli;
 
 import io.minos.checker.history.HarnessFailure;
-import io.minos.scenarios.cluster.Version;
+import io.minos.scenarios.installation.Version;
 import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.PrintWriter;

@@ -3,7 +3,7 @@ package io.minos.scenarios.cli;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.Reports;
-import io.minos.scenarios.cluster.RunLogs;
+import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.runner.Run;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.nio.file.Files;

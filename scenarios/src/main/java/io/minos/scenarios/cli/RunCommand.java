@@ -2,7 +2,7 @@ package io.minos.scenarios.cli;
 
 import io.minos.scenarios.attach.Access;
 import io.minos.scenarios.catalogue.Catalogue;
-import io.minos.scenarios.cluster.Launcher;
+import io.minos.scenarios.installation.Launcher;
 import io.minos.scenarios.scenario.Attached;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Hosts;

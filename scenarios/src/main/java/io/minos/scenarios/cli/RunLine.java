@@ -1,7 +1,7 @@
 package io.minos.scenarios.cli;
 
 import io.minos.reports.RunFacts;
-import io.minos.scenarios.cluster.Launcher;
+import io.minos.scenarios.installation.Launcher;
 import org.jspecify.annotations.Nullable;
 
 /** The command line that does a run again, real or simulated. */

@@ -4,7 +4,7 @@ import io.minos.reports.RunFacts;
 import io.minos.scenarios.campaign.Replayable;
 import io.minos.scenarios.campaign.Shrinker;
 import io.minos.scenarios.campaign.Size;
-import io.minos.scenarios.cluster.Launcher;
+import io.minos.scenarios.installation.Launcher;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.sim.Played;

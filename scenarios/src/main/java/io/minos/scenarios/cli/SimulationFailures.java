@@ -7,7 +7,7 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.campaign.RunDirectory;
 import io.minos.scenarios.campaign.Tally;
-import io.minos.scenarios.cluster.Version;
+import io.minos.scenarios.installation.Version;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.sim.Played;
 import io.minos.scenarios.sim.SimulatedRun;

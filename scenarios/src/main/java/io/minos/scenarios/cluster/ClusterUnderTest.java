@@ -25,6 +25,8 @@ import io.minos.nemesis.fault.Restarts;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.process.Host;
 import io.minos.reports.Caveats;
+import io.minos.scenarios.files.Sha256;
+import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.process.Pause;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Scenario;

@@ -1,6 +1,7 @@
 package io.minos.scenarios.cluster;
 
 import io.minos.nemesis.process.ProcessTable;
+import io.minos.scenarios.logs.LastError;
 import io.minos.scenarios.process.TiedProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -155,7 +156,7 @@ class NodeProcess {
 
     /** Why it does not serve, as far as its end and its log tell, on one line. */
     synchronized String lastWords() {
-        String logged = "its log " + log + " says last: " + LastWords.of(log);
+        String logged = "its log " + log + " says last: " + LastError.of(log);
         if (process == null || isAlive()) {
             return logged;
         }

@@ -4,6 +4,8 @@ import io.minos.client.EtcdClient;
 import io.minos.client.HttpTransport;
 import io.minos.client.Outcome;
 import io.minos.nemesis.network.NodeAddress;
+import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.process.Pause;
 import io.minos.scenarios.process.Tether;
 import io.minos.scenarios.store.NodePlace;
@@ -109,7 +111,7 @@ public final class PlainCluster implements Closeable {
                 process.stop(8);
             }
         }
-        Trees.delete(directory);
+        FileTrees.delete(directory);
         try {
             Runtime.getRuntime().removeShutdownHook(atShutdown);
         } catch (IllegalStateException e) {

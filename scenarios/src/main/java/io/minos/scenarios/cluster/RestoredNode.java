@@ -4,6 +4,8 @@ import io.minos.nemesis.fault.Contents;
 import io.minos.nemesis.fault.Operators;
 import io.minos.nemesis.network.NodeAddress;
 import io.minos.nemesis.process.Commands;
+import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.process.Pause;
 import io.minos.scenarios.process.Tether;
 import io.minos.scenarios.store.Journal;
@@ -49,7 +51,7 @@ record RestoredNode(StoreProgram program, Path directory) {
             Commands.run(Stream.of(Tether.words(), program.restoreTool(), program.restoreArguments(backup, place)).flatMap(List::stream).toList(), WITHIN);
             return new Contents.Restored(original, read(place, original.revision()));
         } finally {
-            Trees.delete(files);
+            FileTrees.delete(files);
         }
     }
 

@@ -6,6 +6,7 @@ import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Nemesis;
 import io.minos.nemesis.network.DirectAccess;
 import io.minos.nemesis.process.Host;
+import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.store.NodePlace;
 import java.io.Closeable;
 import java.io.IOException;
@@ -54,7 +55,7 @@ interface Site extends Closeable {
 
     /** Copies the node's data to this machine. */
     default void fetch(String node, Path to) throws IOException {
-        Trees.copy(data(node), to);
+        FileTrees.copy(data(node), to);
     }
 
     /** What is missing on other hosts for faults of this kind: {@code needs …}; empty: nothing. */

@@ -8,6 +8,7 @@ import io.minos.nemesis.fault.Nemesis;
 import io.minos.nemesis.network.DirectAccess;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.NodeAddress;
+import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.store.NodePlace;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -116,6 +117,6 @@ final class ThisMachine implements Site {
     public void close() throws IOException {
         fabric.close();
         disks.close();
-        Trees.delete(directory);
+        FileTrees.delete(directory);
     }
 }

@@ -6,7 +6,7 @@ import io.minos.reports.gate.Evidence.BuiltInScenario;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.RecordedRuns;
 import io.minos.scenarios.catalogue.Catalogue;
-import io.minos.scenarios.cluster.Sha256;
+import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioContent;
 import io.minos.scenarios.suite.CampaignPlans;

@@ -6,7 +6,7 @@ import io.minos.checker.history.History;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
-import io.minos.scenarios.cluster.RunLogs;
+import io.minos.scenarios.logs.RunLogs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

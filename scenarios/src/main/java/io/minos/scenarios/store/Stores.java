@@ -1,6 +1,7 @@
 package io.minos.scenarios.store;
 
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -21,7 +22,9 @@ public final class Stores {
     }
 
     private static Stream<StoreKind> kinds() {
-        return ServiceLoader.load(StoreKind.class).stream().map(ServiceLoader.Provider::get);
+        // Stores that need an argument, such as program:FILE, come last in whatever order the jars are.
+        return ServiceLoader.load(StoreKind.class).stream().map(ServiceLoader.Provider::get)
+                .sorted(Comparator.comparing(kind -> !kind.targets().contains(kind.name())));
     }
 
     /** All that {@code --target} may say, for help and complaints. */

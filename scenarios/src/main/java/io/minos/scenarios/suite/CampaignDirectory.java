@@ -4,7 +4,7 @@ import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.reports.FileProblem;
 import io.minos.reports.Reports;
-import io.minos.scenarios.cluster.Trees;
+import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -151,7 +151,7 @@ public final class CampaignDirectory implements AutoCloseable {
     /** A new directory for a run, in place of what was left when it was broken off. */
     public Path begin(String run) {
         try {
-            Trees.delete(place(run));
+            FileTrees.delete(place(run));
             Files.createDirectories(place(run));
             return place(run);
         } catch (IOException e) {

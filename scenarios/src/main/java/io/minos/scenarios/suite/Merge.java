@@ -4,7 +4,7 @@ import io.minos.checker.history.HarnessFailure;
 import io.minos.reports.FileProblem;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.RecordedRuns;
-import io.minos.scenarios.cluster.Trees;
+import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,7 +70,7 @@ public final class Merge {
             for (CampaignRun run : planned.runs()) {
                 Optional<Path> best = best(run.name());
                 if (best.isPresent() && !best.get().toAbsolutePath().normalize().startsWith(out.toAbsolutePath().normalize().resolve(CampaignDirectory.RUNS))) {
-                    Trees.copy(best.get(), joined.begin(run.name()));
+                    FileTrees.copy(best.get(), joined.begin(run.name()));
                 }
             }
             return joined.conclude(unusable);

@@ -13,7 +13,7 @@ import io.minos.checker.verdict.Judgement.Window;
 import io.minos.checker.verdict.Performance;
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.catalogue.Catalogue;
-import io.minos.scenarios.cluster.Sha256;
+import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioContent;
 import io.minos.scenarios.suite.CampaignDirectory;

@@ -4,8 +4,8 @@ import static java.util.function.UnaryOperator.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.verdict.Verdict;
-import io.minos.scenarios.cluster.Sha256;
-import io.minos.scenarios.cluster.Trees;
+import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.suite.Shard;
@@ -40,7 +40,7 @@ class GateOversightsTest extends GateFixture {
     void an_invalid_run_that_is_deleted_from_a_campaign_is_missed_although_a_rerun_passes() throws IOException {
         campaign("all/first", Shard.WHOLE, run -> run.verdict(Verdict.INVALID));
         for (Path run : runsOf("all/first")) {
-            Trees.delete(run);
+            FileTrees.delete(run);
         }
         campaign("all/again", Shard.WHOLE, identity());
 
@@ -51,10 +51,10 @@ class GateOversightsTest extends GateFixture {
     @Test
     void resuming_a_campaign_does_not_replace_an_invalid_run_that_was_deleted() throws IOException {
         campaign("night", Shard.WHOLE, run -> run.verdict(Verdict.INVALID));
-        Trees.delete(runsOf("night").get(0));
+        FileTrees.delete(runsOf("night").get(0));
         assertThat(minos("compare", "night", "night")).isEqualTo(Main.USAGE);
         assertThat(printed).contains("as invalid, and that run is gone");
-        Trees.delete(directory.resolve("night/runs"));
+        FileTrees.delete(directory.resolve("night/runs"));
         campaign("night", Shard.WHOLE, identity());
         run("smoke", 9).in("night/by-hand");
 
@@ -68,7 +68,7 @@ class GateOversightsTest extends GateFixture {
         Files.move(directory.resolve("night/runs"), directory.resolve("artifact"));
         assertThat(gate("{}", "artifact")).isEqualTo(SHIP);
         try (var runs = Files.list(directory.resolve("artifact"))) {
-            Trees.delete(runs.sorted().toList().get(2));
+            FileTrees.delete(runs.sorted().toList().get(2));
         }
 
         assertThat(gate("{}", "artifact")).isEqualTo(NOT_ENOUGH);
@@ -135,7 +135,7 @@ class GateOversightsTest extends GateFixture {
     @Test
     void the_runs_of_the_build_before_do_not_complete_a_campaign() throws IOException {
         campaign("resumed", Shard.WHOLE, identity());
-        Trees.delete(runsOf("resumed").get(3));
+        FileTrees.delete(runsOf("resumed").get(3));
         campaign("resumed", Shard.WHOLE, run -> run.of("3.6.17", REBUILD));
         campaign("nights/monday", Shard.WHOLE, identity());
         campaign("nights/tuesday", new Shard(1, 2), run -> run.of("3.6.17", REBUILD));
@@ -150,7 +150,7 @@ class GateOversightsTest extends GateFixture {
     void a_campaign_that_broke_off_before_its_first_run_is_incomplete() throws IOException {
         campaign("nights/monday", Shard.WHOLE, run -> run.of("3.6.16", REBUILD));
         campaign("nights/tuesday", Shard.WHOLE, identity());
-        Trees.delete(directory.resolve("nights/tuesday/runs"));
+        FileTrees.delete(directory.resolve("nights/tuesday/runs"));
         run("smoke", 9).in("nights/by-hand");
 
         assertThat(gate("targets: [etcd 3.6.17]", "nights")).isEqualTo(NOT_ENOUGH);

@@ -15,7 +15,7 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.reports.Reports;
 import io.minos.scenarios.cluster.ProcessIds;
-import io.minos.scenarios.cluster.RunLogs;
+import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.runner.MemoryCluster.Lie;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;

@@ -5,7 +5,7 @@ import io.minos.junit.port.Judged;
 import io.minos.junit.port.RunPlan;
 import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.cluster.ClusterUnderTest;
-import io.minos.scenarios.cluster.RunLogs;
+import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.runner.Faults;
 import io.minos.scenarios.runner.Options;
 import io.minos.scenarios.runner.Progress;

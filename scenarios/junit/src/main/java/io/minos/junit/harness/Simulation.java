@@ -8,7 +8,7 @@ import io.minos.node.mutant.Planted;
 import io.minos.scenarios.campaign.Campaign;
 import io.minos.scenarios.campaign.RunDirectory;
 import io.minos.scenarios.campaign.Tally;
-import io.minos.scenarios.cluster.Version;
+import io.minos.scenarios.installation.Version;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.sim.Played;

@@ -2,7 +2,7 @@ package io.minos.scenarios.maelstrom.network;
 
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.interop.HeapLimit;
-import io.minos.scenarios.cluster.LastWords;
+import io.minos.scenarios.logs.LastError;
 import io.minos.scenarios.maelstrom.Message;
 import io.minos.scenarios.maelstrom.TalkingProgram;
 import java.io.Closeable;
@@ -73,7 +73,7 @@ public final class NodeProgram implements Party, Closeable {
             }
         } catch (IOException | IllegalArgumentException e) {
             if (!closed) {
-                onFailure.accept(new HarnessFailure("node " + name + " " + e.getMessage() + "; its log " + log + " says last: " + LastWords.of(log)));
+                onFailure.accept(new HarnessFailure("node " + name + " " + e.getMessage() + "; its log " + log + " says last: " + LastError.of(log)));
             }
         }
     }

@@ -3,7 +3,7 @@ package io.minos.scenarios.store.program;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.client.CallError;
-import io.minos.scenarios.cluster.LastWords;
+import io.minos.scenarios.logs.LastError;
 import io.minos.scenarios.maelstrom.ErrorCode;
 import io.minos.scenarios.maelstrom.Message;
 import io.minos.scenarios.maelstrom.TalkingProgram;
@@ -110,7 +110,7 @@ final class Adapter implements Closeable {
     }
 
     static HarnessFailure complaint(String node, Path log, String what) {
-        return new HarnessFailure("the adapter of " + node + " " + what + "; its log " + log + " says last: " + LastWords.of(log));
+        return new HarnessFailure("the adapter of " + node + " " + what + "; its log " + log + " says last: " + LastError.of(log));
     }
 
     boolean isUsable() {

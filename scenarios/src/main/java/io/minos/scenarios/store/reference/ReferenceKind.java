@@ -1,6 +1,6 @@
 package io.minos.scenarios.store.reference;
 
-import io.minos.scenarios.cluster.Launcher;
+import io.minos.scenarios.installation.Launcher;
 import io.minos.scenarios.store.StoreKind;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.store.reference;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.minos.scenarios.cluster.Version;
+import io.minos.scenarios.installation.Version;
 import io.minos.scenarios.process.Question;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;

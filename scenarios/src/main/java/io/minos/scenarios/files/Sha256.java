@@ -1,4 +1,4 @@
-package io.minos.scenarios.cluster;
+package io.minos.scenarios.files;
 
 import io.minos.reports.runs.Provenance;
 import java.io.IOException;

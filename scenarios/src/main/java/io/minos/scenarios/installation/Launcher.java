@@ -1,4 +1,4 @@
-package io.minos.scenarios.cluster;
+package io.minos.scenarios.installation;
 
 import io.minos.reports.RunFacts;
 import java.util.Optional;

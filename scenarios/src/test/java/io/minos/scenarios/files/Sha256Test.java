@@ -1,4 +1,4 @@
-package io.minos.scenarios.cluster;
+package io.minos.scenarios.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.minos.scenarios.cluster;
+package io.minos.scenarios.logs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-class LastWordsTest {
+class LastErrorTest {
     @TempDir
     Path directory;
 
@@ -58,14 +58,14 @@ class LastWordsTest {
     @ParameterizedTest
     @MethodSource("logs")
     void the_line_that_tells_most_is_the_last_word(String telling, String log) throws Exception {
-        assertThat(LastWords.of(Files.writeString(directory.resolve("n1.log"), log))).isEqualTo(telling);
+        assertThat(LastError.of(Files.writeString(directory.resolve("n1.log"), log))).isEqualTo(telling);
     }
 
     @Test
     void they_are_one_short_line_without_control_characters_whatever_was_printed() throws Exception {
         Path log = Files.write(directory.resolve("n1.log"), ("größer \u001b[31m\0" + "x".repeat(5_000)).getBytes(StandardCharsets.ISO_8859_1));
 
-        assertThat(LastWords.of(log)).startsWith("größer  [31m xxx").hasSizeLessThan(500).endsWith("…");
-        assertThat(LastWords.of(directory.resolve("none.log"))).startsWith("nothing readable").contains("none.log");
+        assertThat(LastError.of(log)).startsWith("größer  [31m xxx").hasSizeLessThan(500).endsWith("…");
+        assertThat(LastError.of(directory.resolve("none.log"))).startsWith("nothing readable").contains("none.log");
     }
 }

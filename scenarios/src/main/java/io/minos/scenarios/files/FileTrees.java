@@ -1,4 +1,4 @@
-package io.minos.scenarios.cluster;
+package io.minos.scenarios.files;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Whole directories. */
-public final class Trees {
-    private Trees() {}
+public final class FileTrees {
+    private FileTrees() {}
 
     /** Copies a directory with all that is in it; does nothing when there is none. */
     public static void copy(Path from, Path to) throws IOException {

@@ -1,4 +1,4 @@
-package io.minos.scenarios.cluster;
+package io.minos.scenarios.logs;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 public final class RunLogs {
     /** In a run's directory, what is the nodes' own. */
     public static final String NODES = "nodes";
-    static final String SUFFIX = ".log";
+    public static final String SUFFIX = ".log";
 
     private RunLogs() {}
 
@@ -38,7 +38,8 @@ public final class RunLogs {
         return name.substring(0, name.length() - suffix.length());
     }
 
-    static Map<String, Supplier<Stream<String>>> of(Map<String, Path> files) {
+    /** Returns the logs in these files, by node. */
+    public static Map<String, Supplier<Stream<String>>> of(Map<String, Path> files) {
         Map<String, Supplier<Stream<String>>> logs = new LinkedHashMap<>();
         files.forEach((node, file) -> logs.put(node, () -> LogLines.of(file)));
         return Collections.unmodifiableMap(logs);

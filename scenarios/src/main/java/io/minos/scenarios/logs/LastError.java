@@ -1,4 +1,4 @@
-package io.minos.scenarios.cluster;
+package io.minos.scenarios.logs;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * The line of a node's log that tells best why it does not serve, for a person: the last that is grave, else the last that
  * complains of something, else the last at all. What goes round them (usage, stack traces) says less.
  */
-public final class LastWords {
+public final class LastError {
     private static final int LINES_MAX = 200;
     /** Every node complains of something now and then: further back it is no reason. */
     private static final int COMPLAINTS_MAX = 10;
@@ -35,7 +35,7 @@ public final class LastWords {
 
     private record Said(Weight weight, String text) {}
 
-    private LastWords() {}
+    private LastError() {}
 
     /** On one line; says so when the log is empty or cannot be read. */
     public static String of(Path log) {
@@ -50,7 +50,7 @@ public final class LastWords {
         } catch (UncheckedIOException e) {
             return "nothing readable (" + e.getCause() + ")";
         }
-        List<Said> said = new ArrayList<>(tail.stream().filter(line -> !FRAME.matcher(line).find()).map(LastWords::weigh).toList());
+        List<Said> said = new ArrayList<>(tail.stream().filter(line -> !FRAME.matcher(line).find()).map(LastError::weigh).toList());
         Collections.reverse(said);
         return first(said, Weight.GRAVE, first(said.subList(0, Math.min(said.size(), COMPLAINTS_MAX)), Weight.COMPLAINS, first(said, Weight.TELLS, "nothing")));
     }

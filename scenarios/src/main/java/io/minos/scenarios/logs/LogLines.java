@@ -1,4 +1,4 @@
-package io.minos.scenarios.cluster;
+package io.minos.scenarios.logs;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,4 +1,4 @@
-package io.minos.scenarios.cluster;
+package io.minos.scenarios.logs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
