@@ -18,6 +18,12 @@
     <module>node/server</module>
     <module>node/mutants</module>
     <module>reports</module>
+    <module>scenarios/store-api</module>
+    <module>scenarios/stores</module>
+    <module>scenarios/runner</module>
+    <module>scenarios/sim</module>
+    <module>scenarios/bench</module>
+    <module>scenarios/cli</module>
     <module>scenarios</module>
     <module>scenarios/distribution</module>
     <module>scenarios/junit</module>
@@ -50,6 +56,12 @@
       <dependency><groupId>io.minos</groupId><artifactId>node-mutants</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.minos</groupId><artifactId>nemesis</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.minos</groupId><artifactId>reports</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.minos</groupId><artifactId>store-api</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.minos</groupId><artifactId>scenarios-stores</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.minos</groupId><artifactId>scenarios-runner</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.minos</groupId><artifactId>scenarios-sim</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.minos</groupId><artifactId>scenarios-bench</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.minos</groupId><artifactId>scenarios-cli</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-bom</artifactId><version>${jetty.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-bom</artifactId><version>${protobuf.version}</version><type>pom</type><scope>import</scope></dependency>
@@ -117,6 +129,12 @@
         <executions><execution><goals><goal>enforce</goal></goals><configuration><rules>
           <requireJavaVersion><version>[17,)</version><message>Minos needs JDK 17 or newer.</message></requireJavaVersion>
         </rules></configuration></execution></executions>
+      </plugin>
+      <!-- Types that have moved or were replaced are kept apart from the code that is in use. -->
+      <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.6.1</version>
+        <executions><execution><goals><goal>add-source</goal></goals><configuration>
+          <sources><source>src/main/deprecated</source></sources><skipAddSourceIfMissing>true</skipAddSourceIfMissing>
+        </configuration></execution></executions>
       </plugin>
       <!-- Lints new source files: the style of all at once, and each module for bugs. The launcher's build ends before this phase. -->
       <plugin><artifactId>maven-antrun-plugin</artifactId><version>3.2.0</version>

@@ -20,9 +20,12 @@ ${gone}</fail>
   </target>
 
   <target name="first-list" depends="list" if="history">
-    <resourcelist id="then"><propertyresource name="then"/></resourcelist>
+    <!-- a file may move to another module of its directory, as long as it keeps its package and its name -->
+    <filterchain id="any-module"><tokenfilter><replaceregex pattern="^([^/]+)/[^/]+/src/" replace="\1/src/"/></tokenfilter></filterchain>
+    <resourcelist id="then"><propertyresource name="then"/><filterchain refid="any-module"/></resourcelist>
+    <resourcelist id="now"><file file="${older}"/><filterchain refid="any-module"/></resourcelist>
     <pathconvert property="added" pathsep="${line.separator}" setonempty="false">
-      <difference><union><resources refid="listed"/><resources refid="then"/></union><resources refid="then"/></difference>
+      <difference><union><resources refid="now"/><resources refid="then"/></union><resources refid="then"/></difference>
     </pathconvert>
     <fail if="added">Nothing is added to .ci/lint/older-files.txt: remove these lines, and mend what the linter finds in the files.
 ${added}</fail>

@@ -13,7 +13,7 @@
   <dependencies>
     <dependency>
       <groupId>io.minos</groupId>
-      <artifactId>scenarios</artifactId>
+      <artifactId>store-api</artifactId>
       <version>0.2.0</version>
       <scope>provided</scope>
     </dependency>

@@ -48,7 +48,7 @@ class CatalogueTest {
 
     @Test
     void the_index_names_every_file() throws Exception {
-        Path directory = Path.of(Catalogue.class.getResource("/io/minos/scenarios/catalogue/index").toURI()).getParent();
+        Path directory = Path.of("runner/src/main/resources/io/minos/scenarios/catalogue");
 
         try (Stream<Path> files = Files.list(directory)) {
             assertThat(files.map(file -> file.getFileName().toString()).filter(file -> file.endsWith(".yaml")).map(file -> file.replace(".yaml", "")))

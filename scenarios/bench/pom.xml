@@ -1,0 +1,12 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>io.minos</groupId><artifactId>minos</artifactId><version>0.2.0</version><relativePath>../../pom.xml</relativePath></parent>
+  <artifactId>scenarios-bench</artifactId>
+  <description>Benchmarks of stores, of the checkers and of the simulator.</description>
+  <dependencies>
+    <dependency><groupId>io.minos</groupId><artifactId>scenarios-stores</artifactId></dependency>
+    <dependency><groupId>io.minos</groupId><artifactId>scenarios-sim</artifactId></dependency>
+    <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,24 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>io.minos</groupId><artifactId>minos</artifactId><version>0.2.0</version><relativePath>../../pom.xml</relativePath></parent>
+  <artifactId>scenarios-stores</artifactId>
+  <description>The built-in stores: the reference node, etcd, Redis and ZooKeeper.</description>
+  <dependencies>
+    <dependency><groupId>io.minos</groupId><artifactId>store-api</artifactId></dependency>
+    <dependency><groupId>io.grpc</groupId><artifactId>grpc-stub</artifactId></dependency>
+    <dependency><groupId>io.grpc</groupId><artifactId>grpc-protobuf</artifactId></dependency>
+    <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty-shaded</artifactId></dependency>
+    <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId></dependency>
+    <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId></dependency>
+  </dependencies>
+  <build><plugins>
+    <!-- etcd's gRPC services; their messages are in the client -->
+    <plugin><groupId>io.github.ascopes</groupId><artifactId>protobuf-maven-plugin</artifactId>
+      <configuration>
+        <javaEnabled>false</javaEnabled>
+        <binaryMavenPlugins><binaryMavenPlugin><groupId>io.grpc</groupId><artifactId>protoc-gen-grpc-java</artifactId><version>${grpc.version}</version><options>@generated=omit</options></binaryMavenPlugin></binaryMavenPlugins>
+        <sourceDirectories><sourceDirectory>${project.basedir}/../../client/src/main/proto</sourceDirectory></sourceDirectories>
+      </configuration></plugin>
+  </plugins></build>
+</project>
