@@ -1,7 +1,7 @@
 name: http-store
 description: a store over HTTP, whose nodes are paused, killed and cut off
 cluster:
-  start: python3 store.py --name {name} --port {port} --peer-port {peer-port} --cluster {cluster} --data {data}
+  start: python3 store.py --name {name} --host {host} --port {port} --peer-port {peer-port} --cluster {cluster} --data {data}
   adapter: python3 adapter.py {host} {port}
 workloads: [{kind: register}]
 rate: 100

@@ -15,6 +15,7 @@ import time
 flags = argparse.ArgumentParser()
 for flag in ("--name", "--port", "--peer-port", "--cluster", "--data"):
     flags.add_argument(flag, required=True)
+flags.add_argument("--host", default="127.0.0.1")
 flags.add_argument("--stale", action="store_true", help="a bug: the others answer for a second with what they read before")
 flags = flags.parse_args()
 
@@ -72,5 +73,5 @@ for line in log.read().splitlines():
     except ValueError:
         pass  # the node was killed while it wrote this
 for port in (flags.peer_port, flags.port):
-    server = http.server.ThreadingHTTPServer(("127.0.0.1", int(port)), Handler)
+    server = http.server.ThreadingHTTPServer((flags.host, int(port)), Handler)
     threading.Thread(target=server.serve_forever).start()

@@ -50,6 +50,22 @@ class ZooKeeperProgramTest {
     }
 
     @Test
+    void servers_on_hosts_of_their_own_use_the_addresses_of_those_hosts() {
+        Map<String, List<InetSocketAddress>> reached = new LinkedHashMap<>();
+        for (int node = 1; node <= 2; node++) {
+            String host = "10.0.0." + node;
+            reached.put("n" + node, List.of(new InetSocketAddress(host, 11), new InetSocketAddress(host, 12)));
+        }
+        var place = new NodePlace("n2", Path.of("/data"), reached.get("n2"), new InetSocketAddress("10.0.0.2", 10),
+                reached, OptionalLong.empty());
+        var installation = new Installation(Path.of("zookeeper.jar"), "zookeeper.jar", Version.parse("3.8.0"));
+
+        assertThat(String.join("\n", new ZooKeeperProgram(installation).command(place, Map.of())).lines())
+                .contains("clientPortAddress=10.0.0.2", "server.1=10.0.0.1:11:12", "10.0.0.2 n2")
+                .noneMatch(line -> line.contains("127.0.0.1"));
+    }
+
+    @Test
     void a_server_that_is_told_the_wildcard_has_no_address_to_dial_back() throws Exception {
         byte[] told = "0.0.0.0:22".getBytes(StandardCharsets.UTF_8);
         var message = new ByteArrayOutputStream();

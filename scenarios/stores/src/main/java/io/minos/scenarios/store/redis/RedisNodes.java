@@ -52,8 +52,12 @@ final class RedisNodes implements StoreNodes {
         return new RedisStore(this, node, entrances, timeout, threads);
     }
 
-    private Optional<String> nodeAt(int port) {
-        return places.values().iterator().next().peers().entrySet().stream().filter(peer -> peer.getValue().getPort() == port).map(Map.Entry::getKey).findFirst();
+    /** Returns the node that a Sentinel's answer names as the master. Nodes on other hosts may all have one port. */
+    private Optional<String> masterIn(Map<String, String> known) {
+        return places.values().iterator().next().peers().entrySet().stream()
+                .filter(peer -> peer.getValue().getAddress().getHostAddress().equals(known.get("ip")))
+                .filter(peer -> Integer.toString(peer.getValue().getPort()).equals(known.get("port")))
+                .map(Map.Entry::getKey).findFirst();
     }
 
     /** A read works, and the Sentinel knows all others: before, it could replace nobody. */
@@ -85,7 +89,7 @@ final class RedisNodes implements StoreNodes {
 
     /** Who is the master, as the Sentinel of this node has it. */
     Optional<String> master(String node) {
-        return Optional.ofNullable(sentinel(node).get("port")).flatMap(port -> nodeAt(Integer.parseInt(port)));
+        return masterIn(sentinel(node));
     }
 
     /** What the Sentinel of a node knows of the master; empty: it does not answer. */
@@ -108,7 +112,7 @@ final class RedisNodes implements StoreNodes {
         List<CompletableFuture<Map<String, String>>> asked = places.keySet().stream().filter(runs).map(node -> CompletableFuture.supplyAsync(() -> sentinel(node), threads)).toList();
         return asked.stream().map(CompletableFuture::join).filter(known -> known.containsKey("config-epoch")).max(Comparator.comparingLong(RedisNodes::epoch))
                 .filter(known -> !known.getOrDefault("flags", "").contains("o_down"))
-                .flatMap(known -> nodeAt(Integer.parseInt(known.get("port"))).map(node -> new Leader(node, epoch(known) + 1)));
+                .flatMap(known -> masterIn(known).map(node -> new Leader(node, epoch(known) + 1)));
     }
 
     private static long epoch(Map<String, String> known) {

@@ -69,7 +69,7 @@ record RedisProgram(Path server) implements StoreProgram {
         List<InetSocketAddress> reached = node.reached().get(node.name());
         List<String> words = new ArrayList<>(List.of("sh", "-c", script(), "redis-node", server.toString(), node.data().toString()));
         for (InetSocketAddress address : List.of(node.client(), node.peerPorts().get(1), reached.get(0), reached.get(1), node.peers().values().iterator().next())) {
-            words.add(Integer.toString(address.getPort()));
+            words.add(address.getAddress().getHostAddress() + " " + address.getPort());
         }
         words.add(quorum(node));
         words.add(lines(SERVER_SETTINGS, "%s %s"));

@@ -28,7 +28,6 @@ record ZooKeeperProgram(Installation installation) implements StoreProgram {
 
     /** The first that tells its name. Older ones tell the address that it stands for, which then has to be the wildcard. */
     private static final Version TELLS_NAME = Version.parse("3.8.2");
-    private static final String LOOPBACK = "127.0.0.1";
     private static final String WILDCARD = "0.0.0.0";
 
     /** $1 Java, $2 the class path, $3 the data directory, $4 the server's number, $5 its hosts, $6 its configuration; the files are written where the node sees them. */
@@ -74,17 +73,27 @@ record ZooKeeperProgram(Installation installation) implements StoreProgram {
     public List<String> command(NodePlace node, Map<String, String> flags) {
         List<String> hosts = new ArrayList<>();
         List<String> settings = new ArrayList<>(SETTINGS);
-        settings.addAll(List.of("dataDir=./store", "clientPortAddress=" + LOOPBACK, "clientPort=" + node.client().getPort()));
+        settings.addAll(List.of("dataDir=./store", "clientPortAddress=" + host(node.client()), "clientPort=" + node.client().getPort()));
         List<String> names = List.copyOf(node.reached().keySet());
         for (String name : names) {
             boolean itself = name.equals(node.name());
             List<InetSocketAddress> ports = itself ? node.peerPorts() : node.reached().get(name);
-            hosts.add((itself && installation.version().compareTo(TELLS_NAME) >= 0 ? LOOPBACK : WILDCARD) + " " + name);
-            settings.add("server." + number(names, name) + "=" + (itself ? name : LOOPBACK) + ":" + ports.get(0).getPort() + ":" + ports.get(1).getPort());
+            boolean ownAddress = itself && (installation.version().compareTo(TELLS_NAME) >= 0 || isDialedDirectly(node));
+            hosts.add((ownAddress ? host(ports.get(0)) : WILDCARD) + " " + name);
+            settings.add("server." + number(names, name) + "=" + (itself ? name : host(ports.get(0))) + ":" + ports.get(0).getPort() + ":" + ports.get(1).getPort());
         }
         new TreeMap<>(flags).forEach((setting, value) -> settings.add(setting + "=" + value));
         return List.of("sh", "-c", START, "zookeeper-node", Path.of(System.getProperty("java.home"), "bin", "java").toString(), installation.classPath(),
                 node.data().toString(), Integer.toString(number(names, node.name())), String.join("\n", hosts), String.join("\n", settings));
+    }
+
+    /** Returns whether no proxy stands before the node, as on a host of its own, so that it may tell its address. */
+    private static boolean isDialedDirectly(NodePlace node) {
+        return node.peerPorts().equals(node.reached().get(node.name()));
+    }
+
+    private static String host(InetSocketAddress address) {
+        return address.getAddress().getHostAddress();
     }
 
     private static int number(List<String> names, String name) {

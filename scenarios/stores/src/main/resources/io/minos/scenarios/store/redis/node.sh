@@ -1,27 +1,27 @@
 # One node: a Redis server, and the Sentinel beside it. Both keep what they learn of the cluster in their files, which are therefore written once.
-# $1 the server's program, $2 the data directory, $3 and $4 the ports of server and Sentinel, $5 and $6 where other nodes reach the two,
+# $1 the server's program, $2 the data directory, $3 and $4 where server and Sentinel listen, $5 and $6 where other nodes reach the two,
 # $7 where they reach the first master, $8 how many Sentinels must agree, $9 and $10 lines for the files of server and Sentinel;
-# the rest are directives for the server.
-server=$1 data=$2 port=$3 sentinel=$4 reached=$5 sentinel_reached=$6 master=$7 quorum=$8 settings=$9 sentinel_settings=${10}
+# the rest are directives for the server. Each address is a host, a blank and a port.
+server=$1 data=$2 listen=$3 sentinel=$4 reached=$5 sentinel_reached=$6 master=$7 quorum=$8 settings=$9 sentinel_settings=${10}
 shift 10
 mkdir -p "$data" && cd "$data" || exit 1
 if [ ! -e sentinel.conf ]; then
   cat > redis.conf <<END || exit 1
-bind 127.0.0.1
-port $port
+bind ${listen% *}
+port ${listen#* }
 $settings
-replica-announce-ip 127.0.0.1
-replica-announce-port $reached
+replica-announce-ip ${reached% *}
+replica-announce-port ${reached#* }
 END
-  [ "$master" = "$reached" ] || echo "replicaof 127.0.0.1 $master" >> redis.conf
+  [ "$master" = "$reached" ] || echo "replicaof $master" >> redis.conf
   cat > sentinel.new <<END || exit 1
-bind 127.0.0.1
-port $sentinel
+bind ${sentinel% *}
+port ${sentinel#* }
 protected-mode no
-sentinel monitor minos 127.0.0.1 $master $quorum
+sentinel monitor minos $master $quorum
 $sentinel_settings
-sentinel announce-ip 127.0.0.1
-sentinel announce-port $sentinel_reached
+sentinel announce-ip ${sentinel_reached% *}
+sentinel announce-port ${sentinel_reached#* }
 END
   mv sentinel.new sentinel.conf || exit 1
 fi
