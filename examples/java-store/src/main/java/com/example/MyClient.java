@@ -43,7 +43,7 @@ record MyClient(HttpClient http, InetSocketAddress node, Duration timeout) imple
     }
 
     private HttpRequest.Builder to(String path) {
-        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + node.getPort() + "/" + path));
+        return HttpRequest.newBuilder(URI.create("http://" + node.getHostString() + ":" + node.getPort() + "/" + path));
     }
 
     private static Outcome<Answer> outcome(Action asked, HttpResponse<String> response) {

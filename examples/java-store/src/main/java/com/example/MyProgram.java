@@ -25,8 +25,9 @@ record MyProgram(String path) implements StoreProgram {
 
     @Override
     public List<String> command(NodePlace node, Map<String, String> flags) {
-        String cluster = node.peers().entrySet().stream().map(peer -> peer.getKey() + "=127.0.0.1:" + peer.getValue().getPort()).collect(Collectors.joining(","));
-        return List.of("python3", path, "--name", node.name(), "--port", Integer.toString(node.client().getPort()),
+        String cluster = node.peers().entrySet().stream().map(peer -> peer.getKey() + "=" + peer.getValue().getHostString() + ":" + peer.getValue().getPort())
+                .collect(Collectors.joining(","));
+        return List.of("python3", path, "--name", node.name(), "--host", node.client().getHostString(), "--port", Integer.toString(node.client().getPort()),
                 "--peer-port", Integer.toString(node.peer().getPort()), "--cluster", cluster, "--data", node.data().toString());
     }
 

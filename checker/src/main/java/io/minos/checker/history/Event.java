@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param index position in the history, from 0
  * @param timeNanos monotonic, since the start of the run
  * @param process a client process (a number; never used again after an {@code info}), or {@link #NEMESIS}, or {@link #RUNNER}
- * @param node the member the request was sent to; empty for nemesis and runner
+ * @param node the member the request was sent to, and in an {@code ok} the one that answered; empty for nemesis and runner
  * @param f what is done, see {@link F}
  * @param said arguments at the invocation; arguments and answers at the completion
  * @param error why a completion is {@code fail} or {@code info}; a name from the client's error table

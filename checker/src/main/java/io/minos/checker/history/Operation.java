@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param completedNanos when the caller went on; of no meaning for real-time order when the outcome is info
  * @param outcome ok, fail or info; an invocation without a completion is info
  * @param facts of the answer's header, when there was one
+ * @param node the node that the client turned to
+ * @param answeredBy the node that answered; it differs from {@code node} where the client was redirected to the leader
  */
 public record Operation(
         long index,
@@ -22,8 +24,21 @@ public record Operation(
         Event.Type outcome,
         Action action,
         @Nullable String error,
-        Event.@Nullable Facts facts) {
+        Event.@Nullable Facts facts,
+        @Nullable String answeredBy) {
     public static final long NEVER = Long.MAX_VALUE;
+
+    /** Creates an operation that was not redirected. */
+    public Operation(long index, long completed, long invokedNanos, long completedNanos, String process,
+            @Nullable String node, String f, Event.Type outcome, Action action, @Nullable String error,
+            Event.@Nullable Facts facts) {
+        this(index, completed, invokedNanos, completedNanos, process, node, f, outcome, action, error, facts, node);
+    }
+
+    /** Returns whether another node answered than the one that the client turned to. */
+    public boolean redirected() {
+        return node != null && answeredBy != null && !node.equals(answeredBy);
+    }
 
     public boolean ok() {
         return outcome == Event.Type.OK;
@@ -59,6 +74,7 @@ public record Operation(
     public String describe() {
         StringBuilder line = new StringBuilder("#").append(index).append(" process ").append(process);
         if (node != null) line.append(" on ").append(node);
+        if (redirected()) line.append(", answered by ").append(answeredBy);
         line.append(": ").append(says()).append(", ").append(ok() ? "ok" : failed() ? "failed" : "outcome unknown");
         if (revision() > 0) line.append(" at revision ").append(revision());
         return line.toString();

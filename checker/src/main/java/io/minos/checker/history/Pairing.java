@@ -94,7 +94,8 @@ final class Pairing {
                 outcome,
                 foreign ? other(ok && completion != null ? completion : invocation) : values.action(invocation, ok && completion != null ? completion : null),
                 completion == null ? null : completion.error(),
-                completion == null ? null : completion.facts());
+                completion == null ? null : completion.facts(),
+                ok && completion != null && completion.node() != null ? completion.node() : invocation.node());
         operations.accept(operation);
         if (operation.action() instanceof Action.Watch watch && begun.responses() != null) watches.add(new WatchStream(operation, watch, begun.responses()));
     }

@@ -9,13 +9,24 @@ import org.jspecify.annotations.Nullable;
  *
  * @param told the operation with what the answer adds to it
  * @param facts what the answer's header said
+ * @param answeredBy the node that answered, if the client was redirected from its own; else null
  */
-public record Answer(Action told, Event.Facts facts) {
+public record Answer(Action told, Event.Facts facts, @Nullable String answeredBy) {
     private static final Event.Facts NONE = new Event.Facts(0, 0, null);
+
+    /** Creates a response of the node that the client turned to. */
+    public Answer(Action told, Event.Facts facts) {
+        this(told, facts, null);
+    }
 
     /** Of a store without revisions. */
     public Answer(Action told) {
         this(told, NONE);
+    }
+
+    /** Returns this response as one that the given node has sent. */
+    public Answer from(String node) {
+        return new Answer(told, facts, node);
     }
 
     /** What the history has of the facts: null, where the store tells none. */

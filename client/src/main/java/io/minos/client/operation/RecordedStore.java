@@ -9,6 +9,7 @@ import io.minos.checker.history.WatchStream;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.WatchEnd;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -67,7 +68,8 @@ public final class RecordedStore {
 
     private void complete(String process, Operation operation, Outcome<Answer> outcome) {
         if (outcome instanceof Outcome.Ok<Answer> ok) {
-            recorder.record(process, node, Type.OK, operation.f(), ok.value().told(), null, ok.value().factsIfAny());
+            String answeredBy = Objects.requireNonNullElse(ok.value().answeredBy(), node);
+            recorder.record(process, answeredBy, Type.OK, operation.f(), ok.value().told(), null, ok.value().factsIfAny());
         } else {
             Type type = outcome instanceof Outcome.Fail<Answer> ? Type.FAIL : Type.INFO;
             String error = outcome.problem().map(CallError::name).orElseThrow();

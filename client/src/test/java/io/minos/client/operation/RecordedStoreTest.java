@@ -37,6 +37,16 @@ class RecordedStoreTest {
     }
 
     @Test
+    void a_redirected_operation_begins_at_its_own_node_and_ends_at_the_one_that_answered() {
+        var answer = Outcome.ok(new Answer(new Action.Write("k", "v", null)).from("n3"));
+        new RecordedStore(recorder, new OneAnswer(CompletableFuture.completedFuture(answer), lines), "n1")
+                .perform("0", new Operation.Write("k", "v"));
+
+        assertThat(lines.get(0)).startsWith("0 n1 INVOKE write");
+        assertThat(lines.get(2)).startsWith("0 n3 OK write");
+    }
+
+    @Test
     void a_definite_error_is_a_fail_and_an_indefinite_one_an_info() {
         for (boolean definite : new boolean[] {true, false}) {
             lines.clear();

@@ -3,6 +3,8 @@ package io.minos.scenarios.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.minos.checker.history.HistoryReader;
+import io.minos.checker.history.Operation;
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.process.Question;
 import java.io.IOException;
@@ -72,6 +74,10 @@ class HttpStoreTest {
                 """);
 
         assertThat(directory.resolve("run/history.jsonl")).content().contains("redirected to the leader");
+        List<Operation> answered = HistoryReader.read(directory.resolve("run/history.jsonl")).operations().stream()
+                .filter(operation -> operation.ok() && operation.ofLoad()).toList();
+        assertThat(answered).extracting(Operation::node).contains("n1", "n3");
+        assertThat(answered).extracting(Operation::answeredBy).containsOnly("n2");
     }
 
     private String run(Verdict expected, String yaml) throws IOException {

@@ -31,7 +31,8 @@ record RedirectedStore(String node, Store own, Supplier<List<String>> candidates
         boolean refused = outcome.problem().filter(RedirectedStore::isRefusal).isPresent();
         // A node that is down must not hide the leader behind it, as long as the request certainly had no effect.
         while (refused && others.hasNext() && outcome.problem().filter(CallError::definite).isPresent()) {
-            outcome = connect.apply(others.next()).perform(operation).join();
+            String other = others.next();
+            outcome = connect.apply(other).perform(operation).join().map(answer -> answer.from(other));
         }
         return CompletableFuture.completedFuture(outcome);
     }

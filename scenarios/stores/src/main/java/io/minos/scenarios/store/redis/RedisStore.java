@@ -37,7 +37,7 @@ record RedisStore(RedisNodes nodes, String node, Map<String, InetSocketAddress> 
             if (operation instanceof Operation.FinalRead && !hasAll(master.get())) {
                 return problem("behind", true, node + " has not yet all that the cluster has");
             }
-            return told(action, wire, own);
+            return told(action, wire, own).map(answer -> answer.from(own ? node : master.get()));
         } catch (JedisConnectionException e) {
             return problem("refused", true, String.valueOf(e.getMessage()));
         }
