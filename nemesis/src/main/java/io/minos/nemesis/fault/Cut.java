@@ -45,6 +45,8 @@ final class Cut implements Fault {
     private final Map<Way, Traffic> atCut = new LinkedHashMap<>();
     private final Set<Way> swallowing = new LinkedHashSet<>();
     private final Set<Way> leaking = new LinkedHashSet<>();
+    /** The ways that a probe passed during the cut. Bytes that have not come out of them yet are only late. */
+    private final Set<Way> open = new LinkedHashSet<>();
     private boolean healed;
 
     /** @param blocking makes that nothing passes any more, by this interference */
@@ -133,6 +135,12 @@ final class Cut implements Fault {
 
     private void judge(Passage before, Passage during, Duration within, Consumer<Evidence> seen) {
         Way up = new Way(during.dialer(), during.dialed());
+        if (during.arrived()) {
+            open.add(up);
+        }
+        if (during.returned()) {
+            open.add(up.back());
+        }
         if (ways.contains(up)) {
             seen.accept(judge(up, "upstream", before.arrived(), during.arrived(), within));
         }
@@ -173,8 +181,8 @@ final class Cut implements Fault {
         return sinceCut;
     }
 
-    private static Optional<Evidence> swallowed(Way way, Traffic traffic) {
-        return traffic.offered() > 0 && traffic.delivered() == 0
+    private Optional<Evidence> swallowed(Way way, Traffic traffic) {
+        return traffic.offered() > 0 && traffic.delivered() == 0 && !open.contains(way)
                 ? Optional.of(Evidence.proof("bytes-swallowed", way + ": " + traffic.offered() + " bytes went in, none came out"))
                 : Optional.empty();
     }
