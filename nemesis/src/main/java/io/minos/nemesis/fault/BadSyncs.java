@@ -1,5 +1,6 @@
 package io.minos.nemesis.fault;
 
+import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.disk.TracedSyncs;
 import io.minos.nemesis.fault.Particulars.Part;
 import java.io.IOException;
@@ -33,7 +34,7 @@ final class BadSyncs implements Fault {
     private static final Logger log = LoggerFactory.getLogger(BadSyncs.class);
 
     private final String id;
-    private final ClusterControl cluster;
+    private final Capabilities cluster;
     private final List<String> targets;
     private final int factor;
     private final Map<String, Duration> usual = new LinkedHashMap<>();
@@ -82,7 +83,7 @@ final class BadSyncs implements Fault {
 
     private TracedSyncs trace(String node, String tampering) throws IOException {
         long pid = cluster.pid(node).orElseThrow(() -> new IOException(node + " does not run"));
-        return TracedSyncs.of(pid, tampering, cluster.commandOutputs().resolve(id + "-" + node + "-" + pid + ".txt"));
+        return TracedSyncs.of(pid, tampering, cluster.nodes().commandOutputs().resolve(id + "-" + node + "-" + pid + ".txt"));
     }
 
     private void prove(String node, Consumer<Evidence> seen) {
@@ -141,7 +142,7 @@ final class BadSyncs implements Fault {
             seen.accept(Evidence.against("syncs", node + " had none"));
         }
         if (factor == 0 && cluster.pid(node).isEmpty()) {
-            cluster.start(node);
+            cluster.processes().start(node);
             seen.accept(Evidence.note("process", node + " had ended and was started again"));
         }
     }

@@ -1,5 +1,6 @@
 package io.minos.nemesis.fault;
 
+import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.fault.Particulars.Part;
 import io.minos.nemesis.process.LastWill;
 import io.minos.nemesis.process.Placeholders;
@@ -43,7 +44,7 @@ final class ByCommand implements Fault {
     private final String id;
     private final Map<String, String> parameters;
     private final List<String> targets;
-    private final ClusterControl cluster;
+    private final Capabilities cluster;
     private final BooleanSupplier overlapped;
     /** By node that may be broken, what mends it. Held while a command breaks or mends, so that one that mends comes after. */
     private final Map<String, LastWill> mending = new LinkedHashMap<>();
@@ -54,10 +55,7 @@ final class ByCommand implements Fault {
     private boolean ending;
     private final Thread atShutdown = new Thread(this::healAtShutdown, "heal-at-shutdown");
 
-    ByCommand(String id, FaultSpec spec, List<String> targets, ClusterControl cluster, BooleanSupplier overlapped) {
-        if (spec.kind() != FaultKind.COMMAND) {
-            throw new IllegalStateException(spec.kind().text() + " needs nodes that Minos has started");
-        }
+    ByCommand(String id, FaultSpec spec, List<String> targets, Capabilities cluster, BooleanSupplier overlapped) {
         this.id = id;
         this.parameters = spec.parameters();
         this.targets = List.copyOf(targets);
@@ -156,7 +154,7 @@ final class ByCommand implements Fault {
     }
 
     private String filled(Parameter<String> command, String node) throws IOException {
-        String line = Placeholders.filled(command.in(parameters), Map.of("node", node, "host", cluster.host(node)));
+        String line = Placeholders.filled(command.in(parameters), Map.of("node", node, "host", cluster.nodes().host(node)));
         if (!Placeholders.has(line, PID)) {
             return line;
         }
@@ -169,7 +167,7 @@ final class ByCommand implements Fault {
     }
 
     private Path output(String node) {
-        return cluster.commandOutputs().resolve(id + "-" + node + ".txt");
+        return cluster.nodes().commandOutputs().resolve(id + "-" + node + ".txt");
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.minos.nemesis.fault;
 
+import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.network.BypassWatch;
 import java.io.IOException;
 import java.util.HashMap;
@@ -26,8 +27,8 @@ final class BypassCheck implements Fault {
 
     private Map<String, Long> pids() {
         Map<String, Long> pids = new HashMap<>();
-        ClusterControl cluster = injection.cluster();
-        cluster.nodes().forEach(node -> cluster.pid(node).ifPresent(pid -> pids.put(node, pid)));
+        Capabilities cluster = injection.cluster();
+        cluster.names().forEach(node -> cluster.pid(node).ifPresent(pid -> pids.put(node, pid)));
         return pids;
     }
 

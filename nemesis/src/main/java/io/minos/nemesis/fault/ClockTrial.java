@@ -1,6 +1,8 @@
 package io.minos.nemesis.fault;
 
 import io.minos.nemesis.clock.Lie;
+import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.WallClocks;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -12,13 +14,13 @@ final class ClockTrial {
     private static final Duration BEFORE = Duration.ofSeconds(3);
     private static final Duration SEEN_WITHIN = Duration.ofSeconds(10);
 
-    private final ClusterControl cluster;
+    private final Capabilities cluster;
     private final String node;
     private Ahead ifRight = Ahead.UNKNOWN;
     private Ahead ifLying = Ahead.UNKNOWN;
     private String shown = "";
 
-    ClockTrial(ClusterControl cluster, String node) {
+    ClockTrial(Capabilities cluster, String node) {
         this.cluster = cluster;
         this.node = node;
     }
@@ -38,7 +40,7 @@ final class ClockTrial {
 
     private void look(LongUnaryOperator lie) {
         long asked = now();
-        OptionalLong second = cluster.wallClock(node);
+        OptionalLong second = cluster.get(WallClocks.class).wallClock(node);
         long answered = now();
         if (second.isPresent()) {
             ifRight = ifRight.and(Ahead.of(second.getAsLong(), asked, answered, nanos -> nanos));

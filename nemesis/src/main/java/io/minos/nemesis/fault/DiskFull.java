@@ -1,5 +1,6 @@
 package io.minos.nemesis.fault;
 
+import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.disk.Ballast;
 import io.minos.nemesis.disk.NodeDisks;
 import io.minos.nemesis.fault.Particulars.Part;
@@ -37,7 +38,7 @@ final class DiskFull implements Fault {
     private static final long LOOK_MILLIS = 50;
 
     private final NodeDisks disks;
-    private final ClusterControl cluster;
+    private final Capabilities cluster;
     private final BooleanSupplier overlapped;
     private final List<String> targets;
     private final long leaveBytes;
@@ -45,7 +46,7 @@ final class DiskFull implements Fault {
     private final Map<String, DiskSymptoms> symptoms = new LinkedHashMap<>();
     private final Set<String> noted = new LinkedHashSet<>();
 
-    DiskFull(NodeDisks disks, ClusterControl cluster, List<String> targets, long leaveBytes,
+    DiskFull(NodeDisks disks, Capabilities cluster, List<String> targets, long leaveBytes,
             BooleanSupplier overlapped) {
         this.overlapped = overlapped;
         this.disks = disks;
@@ -55,8 +56,8 @@ final class DiskFull implements Fault {
     }
 
     private static Fault fault(Injection it) {
-        if (it.spec().fillsQuota() && it.cluster().hasSmallQuota()) {
-            return new QuotaFull(it.cluster(), it.targets(), it.disks().bytesEach(), Optional.of(new Kill(it.network(), it.cluster(), it.targets())));
+        if (it.spec().fillsQuota() && it.cluster().writes().hasSmallQuota()) {
+            return new QuotaFull(it.cluster(), it.targets(), it.disks().bytesEach(), Optional.of(new Kill(it.cluster(), it.targets())));
         }
         return it.disks().bounded()
                 ? new DiskFull(it.disks(), it.cluster(), it.targets(), LEAVE.in(it.spec().parameters()), it.overlapped())
@@ -73,7 +74,7 @@ final class DiskFull implements Fault {
     }
 
     private Evidence fill(String node) throws IOException {
-        var noticed = new DiskSymptoms(cluster, node, NO_SPACE, () -> cluster.put(node, PROBE_KEY, new byte[PROBE_BYTES]), overlapped);
+        var noticed = new DiskSymptoms(cluster, node, NO_SPACE, () -> cluster.writes().put(node, PROBE_KEY, new byte[PROBE_BYTES]), overlapped);
         Ballast ballast = Ballast.load(disks.diskFromHere(node), leaveBytes);
         symptoms.put(node, noticed);
         ballasts.put(node, ballast);
@@ -102,7 +103,7 @@ final class DiskFull implements Fault {
 
     @Override
     public void observe(Consumer<Evidence> seen) {
-        Set<String> alarms = cluster.noSpaceAlarms();
+        Set<String> alarms = cluster.writes().noSpaceAlarms();
         for (String node : ballasts.keySet()) {
             if (alarms.contains(node) && noted.add("alarm " + node)) {
                 seen.accept(Evidence.note("alarm", "NOSPACE is raised for " + node));
@@ -128,7 +129,7 @@ final class DiskFull implements Fault {
             attempts.attempt(() -> startIfDead(node, seen));
         }
         if (!ballasts.isEmpty()) {
-            attempts.attempt(() -> cluster.recoverSpace(PROBE_KEY));
+            attempts.attempt(() -> cluster.writes().recoverSpace(PROBE_KEY));
         }
         attempts.finish();
         ballasts.clear();
@@ -136,7 +137,7 @@ final class DiskFull implements Fault {
 
     private void startIfDead(String node, Consumer<Evidence> seen) throws IOException {
         if (cluster.pid(node).isEmpty()) {
-            cluster.start(node);
+            cluster.processes().start(node);
             seen.accept(Evidence.note("process", node + " was started again"));
         }
     }

@@ -1,5 +1,6 @@
 package io.minos.nemesis.fault;
 
+import io.minos.nemesis.cluster.Capabilities;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -19,7 +20,7 @@ final class DiskSymptoms {
     private static final int REFUSALS_MIN = 3;
     private static final String WHAT = "node";
 
-    private final ClusterControl cluster;
+    private final Capabilities cluster;
     private final String node;
     private final Pattern error;
     private final Supplier<Optional<String>> write;
@@ -37,14 +38,14 @@ final class DiskSymptoms {
      * @param write asks the node for a write, and returns its refusal
      * @param overlapped whether another fault may explain a refusal that does not name the disk
      */
-    DiskSymptoms(ClusterControl cluster, String node, Pattern error, Supplier<Optional<String>> write,
+    DiskSymptoms(Capabilities cluster, String node, Pattern error, Supplier<Optional<String>> write,
             BooleanSupplier overlapped) {
         this.overlapped = overlapped;
         this.cluster = cluster;
         this.node = node;
         this.error = error;
         this.write = write;
-        ranBefore = !cluster.hasCrashed(node);
+        ranBefore = !cluster.processes().hasCrashed(node);
         wroteBefore = write.get().isEmpty();
         log = new LogWatch(cluster, node, error);
     }
@@ -66,7 +67,7 @@ final class DiskSymptoms {
 
     private Optional<String> symptom() {
         return log.look().map("logged: "::concat)
-                .or(() -> ranBefore && cluster.hasCrashed(node) ? Optional.of("has crashed") : Optional.empty())
+                .or(() -> ranBefore && cluster.processes().hasCrashed(node) ? Optional.of("has crashed") : Optional.empty())
                 .or(this::refusal);
     }
 

@@ -1,5 +1,6 @@
 package io.minos.nemesis.fault;
 
+import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.fault.Particulars.Part;
 import java.io.IOException;
 import java.util.Optional;
@@ -12,25 +13,25 @@ final class ExtraMember implements Fault {
     static final Particulars PARTICULARS = Particulars.straining(Part.MEMBERSHIP, ExtraMember::new, PROMOTE).only(Ground.HERE, Ground.SIMULATOR)
             .says("An operator adds a learner, which may become a voter, and removes it again.");
 
-    private final ClusterControl cluster;
+    private final Capabilities cluster;
     private final Succession succession;
     private final boolean promote;
     private Optional<String> added = Optional.empty();
 
     private ExtraMember(Injection it) {
         cluster = it.cluster();
-        succession = new Succession(it.network(), cluster);
+        succession = new Succession(cluster);
         promote = PROMOTE.in(it.spec().parameters());
     }
 
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {
-        Membership members = cluster.membership().orElseThrow(() -> new IOException("Minos cannot change the members of this store"));
-        String node = cluster.spare().filter(spare -> cluster.pid(spare).isEmpty()).orElseThrow(() -> new IOException("there is no free place for one more node"));
+        Membership members = cluster.get(Membership.class);
+        String node = cluster.nodes().spare().filter(spare -> cluster.pid(spare).isEmpty()).orElseThrow(() -> new IOException("there is no free place for one more node"));
         Set<String> before = members.list();
         added = Optional.of(node);
         members.add(node, true);
-        cluster.join(node);
+        cluster.processes().join(node);
         if (promote) {
             members.promote(node);
         }

@@ -1,5 +1,6 @@
 package io.minos.nemesis.fault;
 
+import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.fault.Particulars.Part;
 import io.minos.nemesis.process.Gofail;
 import java.io.IOException;
@@ -28,7 +29,7 @@ final class Failpoint implements Fault {
     private static final Pattern HARMS = Pattern.compile("panic|return|break|sleep\\(([1-9]\\d*|\"(?=[^\"]*[1-9])([\\d.]+([nuµm]?s|m|h))+\")\\)");
     private static final Pattern PANIC = Pattern.compile("failpoint panic");
 
-    private final ClusterControl cluster;
+    private final Capabilities cluster;
     private final List<String> targets;
     private final String name;
     private final String term;
@@ -38,7 +39,7 @@ final class Failpoint implements Fault {
     private final Map<String, String> doubts = new LinkedHashMap<>();
     private final Set<String> proved = new LinkedHashSet<>();
 
-    Failpoint(ClusterControl cluster, List<String> targets, String name, String term) {
+    Failpoint(Capabilities cluster, List<String> targets, String name, String term) {
         this.cluster = cluster;
         this.targets = List.copyOf(targets);
         this.name = name;
@@ -73,7 +74,7 @@ final class Failpoint implements Fault {
     }
 
     private void enable(String node) throws IOException {
-        var failpoints = new Gofail(cluster.operators().failpoints(node));
+        var failpoints = new Gofail(cluster.get(Operators.class).failpoints(node));
         panics.put(node, new LogWatch(cluster, node, PANIC));
         doubts.put(node, "does not say whether it came by " + name);
         try {
@@ -133,7 +134,7 @@ final class Failpoint implements Fault {
             seen.accept(Evidence.against("failpoint", node + " " + doubts.get(node)));
         }
         if (cluster.pid(node).isEmpty()) {
-            cluster.start(node);
+            cluster.processes().start(node);
             seen.accept(Evidence.note("process", node + " was started again"));
         } else {
             failpoints.disable(name);

@@ -2,6 +2,7 @@ package io.minos.nemesis.fault;
 
 import io.minos.nemesis.clock.Lie;
 import io.minos.nemesis.clock.ProcessClocks;
+import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.fault.Particulars.Part;
 import java.io.IOException;
 import java.time.Duration;
@@ -26,13 +27,13 @@ final class FalseClock implements Fault {
     /** How exactly a clock is known before it drifts, so that little is seen soon. */
     private static final Duration EXACTLY = Duration.ofMillis(40);
 
-    private final ClusterControl cluster;
+    private final Capabilities cluster;
     private final List<String> targets;
     private final Duration by;
     private final long gainedPpm;
     private final Map<String, ProcessClocks> wrong = new LinkedHashMap<>();
 
-    FalseClock(ClusterControl cluster, List<String> targets, Duration by, long gainedPpm) {
+    FalseClock(Capabilities cluster, List<String> targets, Duration by, long gainedPpm) {
         this.cluster = cluster;
         this.targets = List.copyOf(targets);
         this.by = by;
@@ -55,7 +56,7 @@ final class FalseClock implements Fault {
         }
         var trial = new ClockTrial(cluster, node);
         trial.begin(gainedPpm == 0 ? by.abs().dividedBy(2) : EXACTLY);
-        var clocks = new ProcessClocks(cluster.machine(node), pid.getAsLong());
+        var clocks = new ProcessClocks(cluster.nodes().machine(node), pid.getAsLong());
         wrong.put(node, clocks);
         var lie = new Lie(by, gainedPpm, ClockTrial.now());
         clocks.tell(lie);

@@ -1,5 +1,6 @@
 package io.minos.nemesis.fault;
 
+import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.fault.Particulars.Part;
 import java.io.IOException;
 import java.time.Duration;
@@ -14,10 +15,10 @@ final class HandOver implements Fault {
     private static final Duration ANSWERS_WITHIN = Duration.ofMillis(700);
     private static final Duration LEADS_WITHIN = Duration.ofSeconds(5);
 
-    private final ClusterControl cluster;
+    private final Capabilities cluster;
     private final String target;
 
-    HandOver(ClusterControl cluster, String target) {
+    HandOver(Capabilities cluster, String target) {
         this.cluster = cluster;
         this.target = target;
     }
@@ -26,7 +27,7 @@ final class HandOver implements Fault {
     public void inject(Consumer<Evidence> seen) throws IOException {
         String leader = cluster.leader().orElseThrow(() -> new IOException("nobody leads"));
         String next = target.equals(leader) ? follower(leader) : target;
-        String said = cluster.operators().handOver(leader, next);
+        String said = cluster.get(Operators.class).handOver(leader, next);
         boolean handedOver = Deadline.await(LEADS_WITHIN, () -> cluster.leader().filter(next::equals).isPresent());
         Optional<String> now = cluster.leader();
         seen.accept(handedOver ? Evidence.proof("leader-change", leader + " → " + next + ": " + said)
@@ -34,7 +35,7 @@ final class HandOver implements Fault {
     }
 
     private String follower(String leader) throws IOException {
-        return cluster.nodes().stream().filter(node -> !node.equals(leader) && cluster.answers(node, ANSWERS_WITHIN)).findFirst()
+        return cluster.names().stream().filter(node -> !node.equals(leader) && cluster.nodes().answers(node, ANSWERS_WITHIN)).findFirst()
                 .orElseThrow(() -> new IOException("no node answers that " + leader + " could hand over to"));
     }
 

@@ -1,5 +1,6 @@
 package io.minos.nemesis.fault;
 
+import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.fault.Particulars.Part;
 import java.io.IOException;
 import java.util.List;
@@ -22,11 +23,11 @@ final class Housekeeping implements Fault {
         String send(Operators operators, String node) throws IOException;
     }
 
-    private final ClusterControl cluster;
+    private final Capabilities cluster;
     private final List<String> targets;
     private final Request request;
 
-    Housekeeping(ClusterControl cluster, List<String> targets, Request request) {
+    Housekeeping(Capabilities cluster, List<String> targets, Request request) {
         this.cluster = cluster;
         this.targets = List.copyOf(targets);
         this.request = request;
@@ -39,7 +40,7 @@ final class Housekeeping implements Fault {
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {
         for (String node : targets) {
-            seen.accept(Evidence.proof("answer", node + ": " + request.send(cluster.operators(), node)));
+            seen.accept(Evidence.proof("answer", node + ": " + request.send(cluster.get(Operators.class), node)));
         }
     }
 

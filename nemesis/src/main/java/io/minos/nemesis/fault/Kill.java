@@ -1,5 +1,6 @@
 package io.minos.nemesis.fault;
 
+import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.fault.Particulars.Part;
 import io.minos.nemesis.network.Network;
 import io.minos.nemesis.process.HostProcess;
@@ -13,7 +14,7 @@ import java.util.function.Consumer;
 
 /** SIGKILL, and a start on the same data to heal. */
 final class Kill implements Fault {
-    static final Particulars PARTICULARS = Particulars.breaking(Part.PROCESS, it -> new Kill(it.network(), it.cluster(), it.targets()))
+    static final Particulars PARTICULARS = Particulars.breaking(Part.PROCESS, it -> new Kill(it.cluster(), it.targets()))
             .says("The targets are killed by SIGKILL, and started again on the same data.");
 
     private static final int BY_SIGKILL = 128 + 9;
@@ -23,12 +24,12 @@ final class Kill implements Fault {
     private static final Duration GONE_WITHIN = Duration.ofSeconds(60);
 
     private final Network network;
-    private final ClusterControl cluster;
+    private final Capabilities cluster;
     private final List<String> targets;
     private final Set<String> killed = new LinkedHashSet<>();
 
-    Kill(Network network, ClusterControl cluster, List<String> targets) {
-        this.network = network;
+    Kill(Capabilities cluster, List<String> targets) {
+        this.network = cluster.get(Network.class);
         this.cluster = cluster;
         this.targets = List.copyOf(targets);
     }
@@ -41,7 +42,7 @@ final class Kill implements Fault {
         }
         for (String node : killed) {
             attempts.attempt(() -> network.refuseClients(node));
-            if (cluster.answers(node, ANSWERS_WITHIN)) {
+            if (cluster.nodes().answers(node, ANSWERS_WITHIN)) {
                 seen.accept(Evidence.against("answer", node + " still answers, so the process that Minos started is not the node; start the store itself, in the foreground"));
             }
         }
@@ -54,10 +55,10 @@ final class Kill implements Fault {
             return Evidence.against("process", node + " was not running");
         }
         killed.add(node);
-        HostProcess process = HostProcess.of(cluster.machine(node), pid.getAsLong());
+        HostProcess process = HostProcess.of(cluster.nodes().machine(node), pid.getAsLong());
         int status;
         try {
-            status = cluster.kill(node);
+            status = cluster.processes().kill(node);
         } catch (IOException e) {
             return lateDeath(node, process, e);
         }
@@ -102,7 +103,7 @@ final class Kill implements Fault {
     }
 
     private Evidence start(String node) throws IOException {
-        cluster.start(node);
+        cluster.processes().start(node);
         long pid = cluster.pid(node).orElseThrow(() -> new IOException(node + " was started and has no process"));
         return Evidence.note("process", node + ": started again as pid " + pid);
     }

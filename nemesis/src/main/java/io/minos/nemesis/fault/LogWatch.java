@@ -1,5 +1,7 @@
 package io.minos.nemesis.fault;
 
+import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.LogFiles;
 import java.io.BufferedReader;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -19,8 +21,8 @@ final class LogWatch {
     private final Pattern sign;
     private long bytesRead;
 
-    LogWatch(ClusterControl cluster, String node, Pattern sign) {
-        this.log = cluster.logFile(node);
+    LogWatch(Capabilities cluster, String node, Pattern sign) {
+        this.log = cluster.find(LogFiles.class).flatMap(logs -> logs.logFile(node));
         this.sign = sign;
         bytesRead = log.map(file -> file.toFile().length()).orElse(0L);
     }

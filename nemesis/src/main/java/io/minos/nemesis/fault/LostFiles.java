@@ -1,5 +1,7 @@
 package io.minos.nemesis.fault;
 
+import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.DataFiles;
 import io.minos.nemesis.disk.StoppedFiles;
 import io.minos.nemesis.fault.Particulars.Part;
 import java.io.IOException;
@@ -43,7 +45,7 @@ final class LostFiles implements Fault {
 
     private final Injection it;
     private final Change change;
-    private final ClusterControl cluster;
+    private final Capabilities cluster;
     private final Map<String, Kill> kills = new LinkedHashMap<>();
     private final Set<String> lost = new LinkedHashSet<>();
 
@@ -60,7 +62,7 @@ final class LostFiles implements Fault {
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {
         for (String node : it.targets()) {
-            Kill kill = new Kill(it.network(), cluster, List.of(node));
+            Kill kill = new Kill(cluster, List.of(node));
             kills.put(node, kill);
             if (it.spec().kind() == FaultKind.ROLL_BACK) {
                 age(node, kill);
@@ -78,20 +80,20 @@ final class LostFiles implements Fault {
     /** What is saved is whole, since the node does not run meanwhile. */
     private void age(String node, Kill kill) throws IOException {
         kill.inject(ignored -> { });
-        cluster.files(node).save();
+        cluster.get(DataFiles.class).files(node).save();
         kill.heal(ignored -> { });
         Deadline.pause(BY.in(it.spec().parameters()).toMillis());
     }
 
     /** Whether the others take a write without it. They may have to elect a leader first. */
     private boolean canSpare(String node) {
-        List<String> others = cluster.nodes().stream().filter(other -> !other.equals(node) && cluster.pid(other).isPresent()).toList();
-        return others.size() > cluster.nodes().size() / 2 && Deadline.await(OTHERS_WRITE_WITHIN, () -> others.stream().anyMatch(cluster::takesWrites));
+        List<String> others = cluster.names().stream().filter(other -> !other.equals(node) && cluster.pid(other).isPresent()).toList();
+        return others.size() > cluster.names().size() / 2 && Deadline.await(OTHERS_WRITE_WITHIN, () -> others.stream().anyMatch(cluster.writes()::takesWrites));
     }
 
     private void damage(String node, Consumer<Evidence> seen) throws IOException {
         lost.add(node);
-        Optional<String> changed = change.of(it, cluster.files(node));
+        Optional<String> changed = change.of(it, cluster.get(DataFiles.class).files(node));
         if (changed.isEmpty()) {
             lost.remove(node);
         }
@@ -122,7 +124,7 @@ final class LostFiles implements Fault {
     private void heal(String node, Kill kill, Consumer<Evidence> seen) throws IOException {
         if (lost.contains(node)) {
             seen.accept(Evidence.note("process", node + (cluster.pid(node).isPresent() ? " runs on what is left" : " does not run on what is left")));
-            Succession succession = new Succession(it.network(), cluster);
+            Succession succession = new Succession(cluster);
             succession.leave(node);
             succession.join(node, MemberChange.LEARNER.in(it.spec().parameters()));
             lost.remove(node);

@@ -1,5 +1,6 @@
 package io.minos.nemesis.fault;
 
+import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.fault.Particulars.Part;
 import java.io.IOException;
 import java.util.LinkedHashSet;
@@ -17,7 +18,7 @@ final class MemberChange implements Fault {
     static final Particulars REMOVE = Particulars.breaking(Part.PROCESS, it -> new MemberChange(it, false, false))
             .says("An operator removes the targets, and later adds new members.");
 
-    private final ClusterControl cluster;
+    private final Capabilities cluster;
     private final Succession succession;
     private final List<String> targets;
     private final boolean replace;
@@ -27,7 +28,7 @@ final class MemberChange implements Fault {
 
     private MemberChange(Injection it, boolean replace, boolean learner) {
         this.cluster = it.cluster();
-        this.succession = new Succession(it.network(), cluster);
+        this.succession = new Succession(cluster);
         this.targets = it.targets();
         this.replace = replace;
         this.learner = learner;
@@ -35,7 +36,7 @@ final class MemberChange implements Fault {
 
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {
-        Membership members = cluster.membership().orElseThrow(() -> new IOException("Minos cannot change the members of this store"));
+        Membership members = cluster.get(Membership.class);
         for (String node : targets) {
             Set<String> before = members.list();
             vacant.add(node);

@@ -14,7 +14,7 @@ public interface Membership {
     /** The node is no member any more. */
     void remove(String node) throws IOException;
 
-    /** A new member is expected in the place of a node that was removed; {@link ClusterControl#join} starts it. */
+    /** A new member is expected in the place of a node that was removed; {@link io.minos.nemesis.cluster.Processes#join} starts it. */
     void add(String node, boolean learner) throws IOException;
 
     /** The node, a learner that runs, votes from now on. It has to catch up first. */

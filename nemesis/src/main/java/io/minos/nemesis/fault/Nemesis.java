@@ -1,6 +1,7 @@
 package io.minos.nemesis.fault;
 
 import io.minos.checker.history.Recorder;
+import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.disk.NodeDisks;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.Network;
@@ -25,12 +26,7 @@ public final class Nemesis {
     private static final Logger log = LoggerFactory.getLogger(Nemesis.class);
     private static final int LAST_HEAL_ATTEMPTS = 3;
 
-    private interface Maker {
-        Fault fault(String id, FaultSpec spec, List<String> targets, BooleanSupplier overlapped);
-    }
-
-    private final Maker maker;
-    private final ClusterControl cluster;
+    private final Capabilities cluster;
     private final FaultJournal journal;
     private final RandomGenerator random;
     private final Targets targets;
@@ -39,35 +35,26 @@ public final class Nemesis {
     private Optional<String> leaderToHit = Optional.empty();
     private int nodesMax = Integer.MAX_VALUE;
 
-    /** @param random chooses targets */
+    /** @deprecated Use {@link #Nemesis(Capabilities, Recorder, RandomGenerator)}. */
+    @Deprecated
     public Nemesis(Fabric fabric, NodeDisks disks, ClusterControl cluster, Recorder recorder, RandomGenerator random) {
-        this((id, spec, hit, overlapped) ->
-                new Injection(id, spec, hit, fabric, Optional.of(disks), cluster, random, overlapped).fault(),
-                cluster, recorder, random);
+        this(cluster.capabilities(fabric).with(NodeDisks.class, disks), recorder, random);
     }
 
-    /**
-     * Of nodes on other hosts.
-     *
-     * @param random chooses targets
-     */
+    /** @deprecated Use {@link #Nemesis(Capabilities, Recorder, RandomGenerator)}. */
+    @Deprecated
     public Nemesis(Network network, ClusterControl cluster, Recorder recorder, RandomGenerator random) {
-        this((id, spec, hit, overlapped) ->
-                new Injection(id, spec, hit, network, Optional.empty(), cluster, random, overlapped).fault(),
-                cluster, recorder, random);
+        this(cluster.capabilities(network), recorder, random);
     }
 
-    /**
-     * Of a cluster that somebody else started, on hosts that are not known: its only faults are commands.
-     *
-     * @param random chooses targets
-     */
+    /** @deprecated Use {@link #Nemesis(Capabilities, Recorder, RandomGenerator)}. */
+    @Deprecated
     public Nemesis(ClusterControl cluster, Recorder recorder, RandomGenerator random) {
-        this((id, spec, hit, overlapped) -> new ByCommand(id, spec, hit, cluster, overlapped), cluster, recorder, random);
+        this(cluster.capabilities(), recorder, random);
     }
 
-    private Nemesis(Maker maker, ClusterControl cluster, Recorder recorder, RandomGenerator random) {
-        this.maker = maker;
+    /** @param random chooses targets */
+    public Nemesis(Capabilities cluster, Recorder recorder, RandomGenerator random) {
         this.cluster = cluster;
         journal = new FaultJournal(recorder);
         this.random = random;
@@ -103,7 +90,7 @@ public final class Nemesis {
             // It may have stepped down since hasTarget() found it: then that one is hit.
             leaderSeen = cluster.leader().or(() -> leaderToHit);
             List<String> hit = targets.choose(spec, leaderSeen, random);
-            Fault fault = maker.fault(id, spec, hit, overlapOfNext());
+            Fault fault = new Injection(id, spec, hit, cluster, random, overlapOfNext()).fault();
             active = new ActiveFault(id, spec, hit, fault);
         } catch (RuntimeException e) {
             active = new ActiveFault(id, spec, List.of(), new NoFault());

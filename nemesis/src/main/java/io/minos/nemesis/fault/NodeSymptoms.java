@@ -1,5 +1,6 @@
 package io.minos.nemesis.fault;
 
+import io.minos.nemesis.cluster.Capabilities;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -11,7 +12,7 @@ final class NodeSymptoms {
     private static final int TIMES_AS_LONG = 4;
     private static final Duration ANSWERS_WITHIN_MIN = Duration.ofMillis(500);
 
-    private final ClusterControl cluster;
+    private final Capabilities cluster;
     private final String node;
     private final OptionalLong pid;
     private final boolean led;
@@ -19,24 +20,24 @@ final class NodeSymptoms {
     private final Duration answersWithin;
 
     /** Must be created before the node is hit. */
-    NodeSymptoms(ClusterControl cluster, String node) {
+    NodeSymptoms(Capabilities cluster, String node) {
         this.cluster = cluster;
         this.node = node;
         pid = cluster.pid(node);
         led = cluster.leader().filter(node::equals).isPresent();
         long askedNanos = System.nanoTime();
-        answered = cluster.answers(node, ANSWERS_BEFORE_WITHIN);
+        answered = cluster.nodes().answers(node, ANSWERS_BEFORE_WITHIN);
         long nanos = TIMES_AS_LONG * (System.nanoTime() - askedNanos);
         answersWithin = Duration.ofNanos(Math.max(ANSWERS_WITHIN_MIN.toNanos(), nanos));
     }
 
     /** Returns what has happened to the node since, as the end of a sentence about it. */
     Optional<String> look() {
-        if (pid.isPresent() && cluster.hasCrashed(node)) {
+        if (pid.isPresent() && cluster.processes().hasCrashed(node)) {
             return Optional.of("has ended");
         }
         boolean sameProcess = cluster.pid(node).equals(pid); // if it is not, another fault has killed it
-        if (answered && sameProcess && !cluster.answers(node, answersWithin) && !cluster.answers(node, answersWithin)) {
+        if (answered && sameProcess && !cluster.nodes().answers(node, answersWithin) && !cluster.nodes().answers(node, answersWithin)) {
             return Optional.of("answered before, and does not within " + answersWithin.toMillis() + " ms now");
         }
         return cluster.leader().filter(leader -> led && sameProcess && !leader.equals(node))

@@ -1,5 +1,6 @@
 package io.minos.nemesis.fault;
 
+import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.fault.Particulars.Part;
 import io.minos.nemesis.process.HostProcess;
 import io.minos.nemesis.process.Signal;
@@ -24,12 +25,12 @@ final class Pause implements Fault {
     private static final Duration ANSWER_WITHIN_MIN = Duration.ofMillis(300);
     private static final Duration ANSWER_BEFORE_WITHIN = Duration.ofSeconds(2);
 
-    private final ClusterControl cluster;
+    private final Capabilities cluster;
     private final List<String> targets;
     private final Map<String, HostProcess> stopped = new LinkedHashMap<>();
     private final Set<String> reported = new LinkedHashSet<>();
 
-    Pause(ClusterControl cluster, List<String> targets) {
+    Pause(Capabilities cluster, List<String> targets) {
         this.cluster = cluster;
         this.targets = List.copyOf(targets);
     }
@@ -50,7 +51,7 @@ final class Pause implements Fault {
             return;
         }
         Duration within = answerWithin(node);
-        HostProcess process = HostProcess.of(cluster.machine(node), pid);
+        HostProcess process = HostProcess.of(cluster.nodes().machine(node), pid);
         stopped.put(node, process);
         Signal.STOP.send(process.host(), pid);
         // The state of a process is that of its first thread; another may answer one more request before it stops.
@@ -61,7 +62,7 @@ final class Pause implements Fault {
 
     private Duration answerWithin(String node) {
         long asked = System.nanoTime();
-        cluster.answers(node, ANSWER_BEFORE_WITHIN);
+        cluster.nodes().answers(node, ANSWER_BEFORE_WITHIN);
         return Duration.ofNanos(Math.max(ANSWER_WITHIN_MIN.toNanos(), TIMES_AS_LONG * (System.nanoTime() - asked)));
     }
 
@@ -79,7 +80,7 @@ final class Pause implements Fault {
     }
 
     private Evidence answerEvidence(String node, Duration within) {
-        return cluster.answers(node, within)
+        return cluster.nodes().answers(node, within)
                 ? Evidence.against("answer", node + " still answers")
                 : Evidence.proof("answer", node + " does not answer within " + within.toMillis() + " ms");
     }

@@ -1,5 +1,6 @@
 package io.minos.nemesis.fault;
 
+import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.disk.Devices;
 import io.minos.nemesis.disk.NodeDisks;
 import io.minos.nemesis.fault.Particulars.Part;
@@ -30,7 +31,7 @@ final class PowerCut implements Fault {
     private static final String WRITTEN = "power-cut-written";
 
     private final NodeDisks disks;
-    private final ClusterControl cluster;
+    private final Capabilities cluster;
     private final List<String> targets;
     private final Kill kill;
     private final Set<String> dark = new LinkedHashSet<>();
@@ -39,7 +40,7 @@ final class PowerCut implements Fault {
         disks = it.disks();
         cluster = it.cluster();
         targets = leaderLast(it.targets(), it.cluster().leader());
-        kill = new Kill(it.network(), it.cluster(), targets);
+        kill = new Kill(it.cluster(), targets);
     }
 
     /** So it is also started last, and the others begin without what only it has: that must be nothing which the store has acknowledged. */

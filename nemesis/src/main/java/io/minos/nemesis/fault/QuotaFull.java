@@ -1,5 +1,6 @@
 package io.minos.nemesis.fault;
 
+import io.minos.nemesis.cluster.Capabilities;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +25,7 @@ final class QuotaFull implements Fault {
     private static final Duration SERVES_WITHIN = Duration.ofSeconds(60);
     private static final int RECOVERIES_MAX = 3;
 
-    private final ClusterControl cluster;
+    private final Capabilities cluster;
     private final List<String> targets;
     private final Optional<Kill> restart;
     private final String node;
@@ -32,7 +33,7 @@ final class QuotaFull implements Fault {
     private boolean written;
 
     /** @param restart of the targets while the alarm stands, which must survive it */
-    QuotaFull(ClusterControl cluster, List<String> targets, long quotaBytes, Optional<Kill> restart) {
+    QuotaFull(Capabilities cluster, List<String> targets, long quotaBytes, Optional<Kill> restart) {
         this.cluster = cluster;
         this.targets = List.copyOf(targets);
         this.restart = restart;
@@ -57,7 +58,7 @@ final class QuotaFull implements Fault {
         Optional<String> refusal = Optional.empty();
         int others = 0;
         for (long i = 0; i < puts && !isForSpace(refusal) && others < OTHER_REFUSALS_MAX; i++) {
-            refusal = cluster.put(node, PREFIX + i, value);
+            refusal = cluster.writes().put(node, PREFIX + i, value);
             others += refusal.isPresent() ? 1 : 0;
         }
         String detail = node + ": " + refusal.orElse("every put was accepted");
@@ -67,14 +68,14 @@ final class QuotaFull implements Fault {
 
     private boolean awaitAlarm(Consumer<Evidence> seen) {
         Set<String> alarms = new TreeSet<>();
-        boolean raised = Deadline.await(ALARM_WITHIN, () -> alarms.addAll(cluster.noSpaceAlarms()));
+        boolean raised = Deadline.await(ALARM_WITHIN, () -> alarms.addAll(cluster.writes().noSpaceAlarms()));
         seen.accept(raised ? Evidence.proof("alarm", "NOSPACE is raised for " + String.join(", ", alarms))
                 : Evidence.against("alarm", "the store refuses a put for want of space, and lists no alarm NOSPACE"));
         return raised;
     }
 
     private Evidence awaitService(String target) {
-        return Deadline.await(SERVES_WITHIN, () -> cluster.restarts().serves(target))
+        return Deadline.await(SERVES_WITHIN, () -> cluster.get(Restarts.class).serves(target))
                 ? Evidence.note("restart", target + " was restarted under the alarm, and serves reads")
                 : Evidence.against("restart", target + " was restarted under the alarm, and serves no read, so its alarm cannot be checked");
     }
@@ -82,7 +83,7 @@ final class QuotaFull implements Fault {
     /** Asking for the alarms has each node list them and try a read, a write and a deletion, for the check {@code quota}. */
     @Override
     public void observe(Consumer<Evidence> seen) {
-        cluster.noSpaceAlarms();
+        cluster.writes().noSpaceAlarms();
     }
 
     /** By etcd's text, which is in English whatever the language of the machine. */
@@ -97,8 +98,8 @@ final class QuotaFull implements Fault {
         }
         // A put that was under way while the store was full may raise the alarm again after it was disarmed.
         for (int recovery = 1; written; recovery++) {
-            cluster.recoverSpace(PREFIX);
-            written = !cluster.noSpaceAlarms().isEmpty();
+            cluster.writes().recoverSpace(PREFIX);
+            written = !cluster.writes().noSpaceAlarms().isEmpty();
             if (written && recovery == RECOVERIES_MAX) {
                 throw new IOException("NOSPACE comes back although space was freed " + recovery + " times");
             }

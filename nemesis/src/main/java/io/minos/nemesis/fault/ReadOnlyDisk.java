@@ -1,5 +1,6 @@
 package io.minos.nemesis.fault;
 
+import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.disk.NodeDisks;
 import io.minos.nemesis.fault.Particulars.Part;
 import java.io.IOException;
@@ -26,7 +27,7 @@ final class ReadOnlyDisk implements Fault {
     private static final Pattern READ_ONLY = Pattern.compile("(?i)read-only file ?system|EROFS");
 
     private final NodeDisks disks;
-    private final ClusterControl cluster;
+    private final Capabilities cluster;
     private final BooleanSupplier overlapped;
     private final List<String> targets;
     private final Set<String> broken = new LinkedHashSet<>();
@@ -53,7 +54,7 @@ final class ReadOnlyDisk implements Fault {
         Path probe = disks.diskFromHere(node).resolve("read-only-probe");
         Files.writeString(probe, node);
         symptoms.put(node, new DiskSymptoms(cluster, node, READ_ONLY,
-                () -> cluster.takesWrites(node) ? Optional.empty() : Optional.of("none was acknowledged"), overlapped));
+                () -> cluster.writes().takesWrites(node) ? Optional.empty() : Optional.of("none was acknowledged"), overlapped));
         broken.add(node);
         disks.failing().turnReadOnly(node);
         try {
@@ -90,9 +91,9 @@ final class ReadOnlyDisk implements Fault {
 
     private void repair(String node) throws IOException {
         if (cluster.pid(node).isPresent()) {
-            cluster.kill(node);
+            cluster.processes().kill(node);
         }
         disks.failing().mountAgain(node);
-        cluster.start(node);
+        cluster.processes().start(node);
     }
 }

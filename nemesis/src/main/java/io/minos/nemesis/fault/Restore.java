@@ -1,6 +1,7 @@
 package io.minos.nemesis.fault;
 
 import io.minos.checker.check.Backups;
+import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.fault.Particulars.Part;
 import java.io.IOException;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.stream.Stream;
  * The drill that tells whether backups are any good: one is taken while clients write, and a node of a new cluster is started on it. The cluster under load goes on, since
  * putting a backup in its place loses the later writes by design. There is nothing to heal.
  */
-record Restore(ClusterControl cluster, List<String> targets) implements Fault {
+record Restore(Capabilities cluster, List<String> targets) implements Fault {
     static final Particulars PARTICULARS = Particulars.straining(Part.MEMBERSHIP, it -> new Restore(it.cluster(), it.targets())).only(Ground.HERE, Ground.HOSTS)
             .says("A snapshot of the targets is restored into a new node, which must hold what they held.");
 
@@ -22,7 +23,7 @@ record Restore(ClusterControl cluster, List<String> targets) implements Fault {
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {
         for (String node : targets) {
-            Contents.Restored both = cluster.restoreBeside(node);
+            Contents.Restored both = cluster.get(BackupRestorer.class).restoreBeside(node);
             Contents original = both.original();
             String detail = node + ": a new node serves from its snapshot; " + original.keys().size() + " keys of revision " + original.revision() + " were compared";
             seen.accept(original.keys().isEmpty() ? Evidence.against("keys", node + " has no keys that a backup could lose") : Evidence.proof(Backups.RESTORED, detail));

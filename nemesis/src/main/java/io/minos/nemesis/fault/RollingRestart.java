@@ -1,5 +1,6 @@
 package io.minos.nemesis.fault;
 
+import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.fault.Particulars.Part;
 import java.io.IOException;
 import java.util.List;
@@ -12,8 +13,8 @@ final class RollingRestart implements Fault {
 
     private final Rollout rollout;
 
-    RollingRestart(ClusterControl cluster, List<String> targets) {
-        rollout = new Rollout(cluster, targets, cluster.restarts()::restart);
+    RollingRestart(Capabilities cluster, List<String> targets) {
+        rollout = new Rollout(cluster, targets, cluster.get(Restarts.class)::restart);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.minos.nemesis.fault;
 
+import io.minos.nemesis.cluster.Capabilities;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -27,7 +28,7 @@ final class Rollout {
     /** A node that was started and has not been seen to serve. */
     private record Starting(String node, OptionalLong pidBefore, String versionBefore) {}
 
-    private final ClusterControl cluster;
+    private final Capabilities cluster;
     private final Step step;
     private final Deque<String> waiting;
     private final List<String> restarted = new ArrayList<>();
@@ -35,7 +36,7 @@ final class Rollout {
     private Duration patience = SERVES_WITHIN;
     private String obstacle = "";
 
-    Rollout(ClusterControl cluster, Collection<String> nodes, Step step) {
+    Rollout(Capabilities cluster, Collection<String> nodes, Step step) {
         this.cluster = cluster;
         this.step = step;
         this.waiting = new ArrayDeque<>(nodes);
@@ -48,7 +49,7 @@ final class Rollout {
                 return true;
             }
             String node = waiting.element();
-            var next = new Starting(node, cluster.pid(node), cluster.restarts().version(node));
+            var next = new Starting(node, cluster.pid(node), cluster.get(Restarts.class).version(node));
             Optional<String> notYet = step.restart(node);
             if (notYet.isPresent()) {
                 obstacle = node + " was not restarted: " + notYet.get();
@@ -64,8 +65,8 @@ final class Rollout {
     private boolean lastServes(Consumer<Evidence> seen) {
         if (starting.isPresent()) {
             Starting last = starting.get();
-            Deadline.await(patience, () -> cluster.restarts().serves(last.node()) || cluster.pid(last.node()).isEmpty());
-            if (!cluster.restarts().serves(last.node())) {
+            Deadline.await(patience, () -> cluster.get(Restarts.class).serves(last.node()) || cluster.pid(last.node()).isEmpty());
+            if (!cluster.get(Restarts.class).serves(last.node())) {
                 obstacle = last.node() + " was restarted, and " + (cluster.pid(last.node()).isEmpty() ? "ended" : "does not serve");
                 patience = Duration.ZERO;
                 return false;
@@ -78,7 +79,7 @@ final class Rollout {
 
     private Evidence served(Starting last) {
         OptionalLong pid = cluster.pid(last.node());
-        String detail = last.node() + ": " + state(last.pidBefore(), last.versionBefore()) + " → " + state(pid, cluster.restarts().version(last.node()));
+        String detail = last.node() + ": " + state(last.pidBefore(), last.versionBefore()) + " → " + state(pid, cluster.get(Restarts.class).version(last.node()));
         return pid.equals(last.pidBefore()) ? Evidence.against("restart", detail) : Evidence.proof("restart", detail);
     }
 

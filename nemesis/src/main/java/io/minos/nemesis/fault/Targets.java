@@ -1,5 +1,6 @@
 package io.minos.nemesis.fault;
 
+import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.fault.Particulars.Part;
 import java.util.Arrays;
 import java.util.Collection;
@@ -16,8 +17,8 @@ import java.util.random.RandomGenerator;
  * @param inForce whether a fault of this kind is in force at this node
  * @param allowed whether these nodes may all be under faults, besides those that are
  */
-record Targets(ClusterControl cluster, BiPredicate<FaultKind, String> inForce, Predicate<Collection<String>> allowed) {
-    Targets(ClusterControl cluster, BiPredicate<FaultKind, String> inForce) {
+record Targets(Capabilities cluster, BiPredicate<FaultKind, String> inForce, Predicate<Collection<String>> allowed) {
+    Targets(Capabilities cluster, BiPredicate<FaultKind, String> inForce) {
         this(cluster, inForce, nodes -> true);
     }
 
@@ -30,13 +31,13 @@ record Targets(ClusterControl cluster, BiPredicate<FaultKind, String> inForce, P
         if (target instanceof Target.OneOf one) {
             return one.targets().stream().allMatch(choice -> any(choice, free, leader));
         } else if (target instanceof Target.Named named) {
-            return free.containsAll(named.nodes()) && allowed.test(named.nodes()) || !cluster.nodes().containsAll(named.nodes());
+            return free.containsAll(named.nodes()) && allowed.test(named.nodes()) || !cluster.names().containsAll(named.nodes());
         } else if (target instanceof Target.Leader) {
             return leader.filter(free::contains).isPresent();
         } else if (target instanceof Target.Follower) {
             return leader.isPresent() && free.stream().anyMatch(node -> !node.equals(leader.get()));
         }
-        return !free.isEmpty() && (target instanceof Target.Any || allowed.test(cluster.nodes()));
+        return !free.isEmpty() && (target instanceof Target.Any || allowed.test(cluster.names()));
     }
 
     /** @throws IllegalStateException there is nobody; the message says why */
@@ -47,7 +48,7 @@ record Targets(ClusterControl cluster, BiPredicate<FaultKind, String> inForce, P
         }
         List<String> free = free(spec.kind());
         boolean allAreMeant = target instanceof Target.Named || target instanceof Target.All && spec.kind().particulars().part() != Part.PROCESS;
-        List<String> chosen = target.choose(allAreMeant || free.isEmpty() ? cluster.nodes() : free, leader, random);
+        List<String> chosen = target.choose(allAreMeant || free.isEmpty() ? cluster.names() : free, leader, random);
         if (!allowed.test(chosen)) {
             throw new IllegalStateException("with " + String.join(", ", chosen) + " more nodes would be under faults than the blast radius allows");
         }
@@ -57,7 +58,7 @@ record Targets(ClusterControl cluster, BiPredicate<FaultKind, String> inForce, P
     private List<String> free(FaultKind kind) {
         Part part = kind.particulars().part();
         List<FaultKind> inTheWay = Arrays.stream(FaultKind.values()).filter(other -> other.particulars().breaks(part)).toList();
-        return cluster.nodes().stream()
+        return cluster.names().stream()
                 .filter(node -> inTheWay.stream().noneMatch(other -> inForce.test(other, node)))
                 .filter(node -> allowed.test(List.of(node)))
                 .filter(node -> part != Part.PROCESS || cluster.pid(node).isPresent())

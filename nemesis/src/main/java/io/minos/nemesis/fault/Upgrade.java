@@ -1,5 +1,6 @@
 package io.minos.nemesis.fault;
 
+import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.fault.Particulars.Part;
 import java.io.IOException;
 import java.time.Duration;
@@ -22,14 +23,14 @@ final class Upgrade implements Fault {
     private static final Duration BACK_WITHIN = Duration.ofSeconds(60);
     private static final long LOOK_MILLIS = 500;
 
-    private final ClusterControl cluster;
+    private final Capabilities cluster;
     private final Rollout forth;
     private final boolean goesBack;
     private Optional<Rollout> back = Optional.empty();
 
-    Upgrade(ClusterControl cluster, List<String> targets, String to, boolean goesBack) {
+    Upgrade(Capabilities cluster, List<String> targets, String to, boolean goesBack) {
         this.cluster = cluster;
-        this.forth = new Rollout(cluster, targets, node -> cluster.restarts().upgrade(node, to));
+        this.forth = new Rollout(cluster, targets, node -> cluster.get(Restarts.class).upgrade(node, to));
         this.goesBack = goesBack;
     }
 
@@ -47,7 +48,7 @@ final class Upgrade implements Fault {
     public void heal(Consumer<Evidence> seen) throws IOException {
         forth.end(seen);
         if (back.isEmpty()) {
-            back = Optional.of(new Rollout(cluster, goesBack ? returning(seen) : List.of(), cluster.restarts()::goBack));
+            back = Optional.of(new Rollout(cluster, goesBack ? returning(seen) : List.of(), cluster.get(Restarts.class)::goBack));
         }
         goBack(back.get(), seen);
     }
@@ -56,7 +57,7 @@ final class Upgrade implements Fault {
     private List<String> returning(Consumer<Evidence> seen) throws IOException {
         List<String> returning = new ArrayList<>();
         for (String node : forth.restarted()) {
-            Optional<String> none = cluster.restarts().noWayBack(node);
+            Optional<String> none = cluster.get(Restarts.class).noWayBack(node);
             none.ifPresent(why -> seen.accept(Evidence.note("no-way-back", node + " stays upgraded: " + why)));
             if (none.isEmpty()) {
                 returning.add(node);

@@ -32,7 +32,7 @@ final class DiskSymptomsTest {
     }
 
     private DiskSymptoms symptoms() {
-        return new DiskSymptoms(cluster, "n1", NO_SPACE, () -> refusal, () -> overlapped);
+        return new DiskSymptoms(cluster.capabilities(), "n1", NO_SPACE, () -> refusal, () -> overlapped);
     }
 
     private boolean isFelt(DiskSymptoms symptoms) {

@@ -77,7 +77,7 @@ final class FailpointTest {
     }
 
     private Failpoint failpoint(String name) {
-        return new Failpoint(cluster, List.of("n1"), name, "sleep(\"300ms\")");
+        return new Failpoint(cluster.capabilities(), List.of("n1"), name, "sleep(\"300ms\")");
     }
 
     @Test
@@ -140,7 +140,7 @@ final class FailpointTest {
     @CsvSource(delimiter = ';', value = {"off; false", "print; false", "sleep(\"soon\"); false", "sleep(\"0s\"); false", "sleep(50); true", "2*off->sleep(\"1.5s\"); true"})
     void a_term_must_do_something_to_the_store(String term, boolean effective) throws IOException {
         passed = 17;
-        injectAndHeal(new Failpoint(cluster, List.of("n1"), "raftBeforeSave", term));
+        injectAndHeal(new Failpoint(cluster.capabilities(), List.of("n1"), "raftBeforeSave", term));
 
         assertThat(Evidence.prove(seen)).isEqualTo(effective);
     }

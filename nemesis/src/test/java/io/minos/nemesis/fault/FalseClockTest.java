@@ -35,7 +35,7 @@ final class FalseClockTest {
         try (var cluster = new FakeCluster(List.of("n1"))) {
             for (Duration by : List.of(MINUTES, MINUTES.negated())) {
                 seen.clear();
-                Fault jump = new FalseClock(cluster, List.of("n1"), by, 0);
+                Fault jump = new FalseClock(cluster.capabilities(), List.of("n1"), by, 0);
                 jump.inject(seen::add);
                 assertThat(seen).extracting(Evidence::weight).as(seen.toString()).containsExactly(Weight.FOR);
                 assertThat(secondsAhead(cluster)).isBetween(by.toSeconds() - 1, by.toSeconds() + 1);
@@ -49,7 +49,7 @@ final class FalseClockTest {
     void a_clock_runs_too_slow() throws Exception {
         assumeTrue(ProcessClocks.missing().isEmpty(), () -> ProcessClocks.missing().orElseThrow());
         try (var cluster = new FakeCluster(List.of("n1"))) {
-            Fault drift = new FalseClock(cluster, List.of("n1"), Duration.ZERO, SLOW_PPM);
+            Fault drift = new FalseClock(cluster.capabilities(), List.of("n1"), Duration.ZERO, SLOW_PPM);
             drift.inject(seen::add);
             drift.heal(seen::add);
             assertThat(Evidence.prove(seen)).as(seen.toString()).isTrue();
@@ -78,7 +78,7 @@ final class FalseClockTest {
                 return OptionalLong.of(System.currentTimeMillis() / 1000);
             }
         }) {
-            Fault jump = new FalseClock(cluster, List.of("n1"), MINUTES, 0);
+            Fault jump = new FalseClock(cluster.capabilities(), List.of("n1"), MINUTES, 0);
             jump.inject(seen::add);
             jump.heal(seen::add);
             assertThat(seen.get(0).weight()).isEqualTo(Weight.AGAINST);

@@ -91,7 +91,7 @@ final class LostMembersTest {
                 return Optional.empty();
             }
         };
-        assertThat(done(unable, of(FaultKind.MEMBER_REMOVE)).evidence()).extracting(Evidence::detail).containsExactly("inject: Minos cannot change the members of this store");
+        assertThat(done(unable, of(FaultKind.MEMBER_REMOVE)).evidence()).extracting(Evidence::detail).containsExactly("inject: this cluster lacks the capability Membership");
         assertThat(unable.running).hasSize(3);
     }
 

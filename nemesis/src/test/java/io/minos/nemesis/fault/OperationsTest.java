@@ -23,30 +23,30 @@ final class OperationsTest {
 
     @Test
     void the_leader_hands_over_to_the_target_or_if_that_leads_to_another() throws IOException {
-        new HandOver(cluster, "n3").inject(seen::add);
-        new HandOver(cluster, "n3").inject(seen::add);
+        new HandOver(cluster.capabilities(), "n3").inject(seen::add);
+        new HandOver(cluster.capabilities(), "n3").inject(seen::add);
         assertThat(details(Weight.FOR)).containsExactly("n1 → n3: asked", "n3 → n1: asked");
     }
 
     @Test
     void a_leader_that_goes_on_leading_has_not_handed_over() throws IOException {
         cluster.handsOver = false;
-        new HandOver(cluster, "n3").inject(seen::add);
+        new HandOver(cluster.capabilities(), "n3").inject(seen::add);
         assertThat(Evidence.prove(seen)).isFalse();
         assertThat(details(Weight.AGAINST)).containsExactly("n1 was to hand over to n3, and n1 leads");
     }
 
     @Test
     void what_the_store_answers_is_the_evidence_and_a_store_that_cannot_be_asked_is_named() throws IOException {
-        new Housekeeping(cluster, List.of("n2"), Operators::defragment).inject(seen::add);
+        new Housekeeping(cluster.capabilities(), List.of("n2"), Operators::defragment).inject(seen::add);
         assertThat(details(Weight.FOR)).containsExactly("n2: 9 bytes → 8 bytes");
-        assertThatThrownBy(() -> new Housekeeping(new PaperCluster(), List.of("n2"), Operators::defragment).inject(seen::add))
+        assertThatThrownBy(() -> new Housekeeping(new PaperCluster().capabilities(), List.of("n2"), Operators::defragment).inject(seen::add))
                 .isInstanceOf(IOException.class).hasMessageContaining("does not know how to defragment it");
     }
 
     @Test
     void a_rolling_restart_restarts_one_node_after_the_other() throws IOException {
-        var restart = new RollingRestart(cluster, ALL);
+        var restart = new RollingRestart(cluster.capabilities(), ALL);
         restart.inject(seen::add);
         restart.heal(seen::add);
         assertThat(cluster.done).isEqualTo(ALL);
@@ -55,7 +55,7 @@ final class OperationsTest {
 
     @Test
     void a_rolling_restart_waits_while_a_node_is_away_and_goes_on_when_it_is_back() throws IOException {
-        var restart = new RollingRestart(cluster, ALL);
+        var restart = new RollingRestart(cluster.capabilities(), ALL);
         cluster.away.add("n2");
         restart.inject(seen::add);
         assertThat(cluster.done).isEmpty();
@@ -67,7 +67,7 @@ final class OperationsTest {
 
     @Test
     void a_rolling_restart_that_was_not_through_had_no_effect() throws IOException {
-        var restart = new RollingRestart(cluster, ALL);
+        var restart = new RollingRestart(cluster.capabilities(), ALL);
         cluster.away.add("n2");
         restart.inject(seen::add);
         restart.heal(seen::add);
@@ -77,7 +77,7 @@ final class OperationsTest {
     @Test
     void a_node_that_ends_in_place_of_serving_ends_the_rolling_restart() throws IOException {
         cluster.endsWhenRestarted = true;
-        var restart = new RollingRestart(cluster, ALL);
+        var restart = new RollingRestart(cluster.capabilities(), ALL);
         restart.inject(seen::add);
         restart.heal(seen::add);
         assertThat(cluster.done).containsExactly("n1");
@@ -86,7 +86,7 @@ final class OperationsTest {
 
     @Test
     void an_upgrade_is_healed_by_the_way_back_the_last_first() throws IOException {
-        var upgrade = new Upgrade(cluster, ALL, "2", true);
+        var upgrade = new Upgrade(cluster.capabilities(), ALL, "2", true);
         upgrade.inject(seen::add);
         assertThat(cluster.versions.values()).containsOnly("2");
         assertThat(details(Weight.FOR)).first().isEqualTo("n1: pid 1 with 1 → pid 11 with 2");
@@ -99,7 +99,7 @@ final class OperationsTest {
     @Test
     void without_a_way_back_nodes_stay_upgraded_and_it_says_why() throws IOException {
         cluster.noWayBack = Optional.of("1 does not start on data of 2");
-        var upgrade = new Upgrade(cluster, List.of("n2"), "2", true);
+        var upgrade = new Upgrade(cluster.capabilities(), List.of("n2"), "2", true);
         upgrade.inject(seen::add);
         upgrade.heal(seen::add);
         assertThat(cluster.versions).containsEntry("n2", "2");

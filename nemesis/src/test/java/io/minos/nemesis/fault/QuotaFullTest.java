@@ -18,7 +18,7 @@ final class QuotaFullTest {
     private final List<Evidence> seen = new ArrayList<>();
 
     private boolean isProved() throws IOException {
-        new QuotaFull(cluster, List.of("n1"), 64 << 20, Optional.empty()).inject(seen::add);
+        new QuotaFull(cluster.capabilities(), List.of("n1"), 64 << 20, Optional.empty()).inject(seen::add);
         return Evidence.prove(seen);
     }
 
@@ -57,7 +57,7 @@ final class QuotaFullTest {
     void an_alarm_that_always_comes_back_is_not_healed() throws IOException {
         cluster.refusals.add(FULL);
         cluster.alarms = Set.of("n1");
-        var fault = new QuotaFull(cluster, List.of("n1"), 64 << 20, Optional.empty());
+        var fault = new QuotaFull(cluster.capabilities(), List.of("n1"), 64 << 20, Optional.empty());
         fault.inject(seen::add);
 
         assertThatThrownBy(() -> fault.heal(seen::add)).hasMessageStartingWith("NOSPACE comes back");

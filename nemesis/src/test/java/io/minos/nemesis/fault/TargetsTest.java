@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class TargetsTest {
     private final PaperCluster cluster = new PaperCluster();
     private final Map<String, Set<FaultKind>> inForce = new HashMap<>();
-    private final Targets targets = new Targets(cluster, (kind, node) -> inForce.getOrDefault(node, Set.of()).contains(kind));
+    private final Targets targets = new Targets(cluster.capabilities(), (kind, node) -> inForce.getOrDefault(node, Set.of()).contains(kind));
 
     private static FaultSpec spec(FaultKind kind, String target) {
         return FaultSpec.of(kind, Target.parse(target));
@@ -89,7 +89,7 @@ final class TargetsTest {
     /** What is broken already may be broken in another way as well. */
     @Test
     void no_more_nodes_are_chosen_than_the_blast_radius_leaves() {
-        Targets one = new Targets(cluster, (kind, node) -> false, nodes -> List.of("n2").containsAll(nodes));
+        Targets one = new Targets(cluster.capabilities(), (kind, node) -> false, nodes -> List.of("n2").containsAll(nodes));
 
         assertThat(one.any(spec(FaultKind.KILL, "random"), Optional.empty())).isTrue();
         assertThat(one.choose(spec(FaultKind.KILL, "random"), Optional.empty(), new SplittableRandom(3))).containsExactly("n2");

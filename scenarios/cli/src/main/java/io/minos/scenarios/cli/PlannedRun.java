@@ -3,7 +3,8 @@ package io.minos.scenarios.cli;
 import io.minos.checker.verdict.Judgement;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
-import io.minos.scenarios.cluster.ClusterUnderTest;
+import io.minos.scenarios.cluster.ClusterSpec;
+import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.runner.Faults;
 import io.minos.scenarios.runner.Options;
 import io.minos.scenarios.runner.Progress;
@@ -68,9 +69,9 @@ record PlannedRun(Scenario scenario, long seed, String again, StoreProgram progr
     }
 
     private Judgement perform(Options options, PrintWriter terminal) throws Exception {
-        var plan = new ClusterUnderTest.Plan(program, scenario, options.directory().resolve("nodes"), toxiproxy, new SplittableRandom(seed).split());
+        var plan = new ClusterSpec(program, scenario, options.directory().resolve("nodes"), toxiproxy, new SplittableRandom(seed).split());
         var progress = new Progress();
-        try (var cluster = new ClusterUnderTest(plan); var printer = ProgressLine.printer(progress::line, terminal)) {
+        try (var cluster = new ManagedCluster(plan); var printer = ProgressLine.printer(progress::line, terminal)) {
             for (FaultKind kind : scenario.faultKinds()) {
                 cluster.missing(kind).ifPresent(what -> {
                     throw new ScenarioException(scenario.name() + ": " + kind.text() + " " + what);

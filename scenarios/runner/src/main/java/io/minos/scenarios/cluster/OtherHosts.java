@@ -1,14 +1,14 @@
 package io.minos.scenarios.cluster;
 
-import io.minos.checker.history.Recorder;
-import io.minos.nemesis.fault.ClusterControl;
+import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.Packets;
 import io.minos.nemesis.fault.FaultKind;
-import io.minos.nemesis.fault.Nemesis;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.HostNetwork;
 import io.minos.nemesis.network.HostedNode;
 import io.minos.nemesis.network.NameServer;
 import io.minos.nemesis.network.Namespaces;
+import io.minos.nemesis.network.Network;
 import io.minos.nemesis.network.NodeAddress;
 import io.minos.nemesis.process.Held;
 import io.minos.nemesis.process.Host;
@@ -32,7 +32,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -64,7 +63,7 @@ final class OtherHosts implements Site {
     private final HostNetwork network;
 
     /** @throws ScenarioException a host cannot be reached, or lacks something; one line */
-    OtherHosts(ClusterUnderTest.Plan plan, Hosts hosts) throws IOException {
+    OtherHosts(ClusterSpec plan, Hosts hosts) throws IOException {
         String run = Long.toString(new SecureRandom().nextLong(1L << 40), Character.MAX_RADIX);
         boolean byName = hosts.areNamespaces() && plan.faults().contains(FaultKind.DNS_FAILURE);
         namespaces = hosts.areNamespaces() ? namespaces(plan.cluster().nodes(), byName) : null;
@@ -100,12 +99,12 @@ final class OtherHosts implements Site {
         }
     }
 
-    private static Seat inNamespace(Namespaces all, int node, ClusterUnderTest.Plan plan) throws IOException {
+    private static Seat inNamespace(Namespaces all, int node, ClusterSpec plan) throws IOException {
         String name = "n" + (node + 1);
         return open(name, "a network namespace", all.host(node), plan.directory().toAbsolutePath().normalize().resolve(name + ".disk"), all.address(node), plan.program());
     }
 
-    private static Seat on(Hosts.Place place, int node, String run, ClusterUnderTest.Plan plan) {
+    private static Seat on(Hosts.Place place, int node, String run, ClusterSpec plan) {
         String name = "n" + (node + 1);
         Path directory = Path.of(place.directory(), "minos-" + run + "-" + name);
         try {
@@ -212,8 +211,8 @@ final class OtherHosts implements Site {
     }
 
     @Override
-    public Nemesis nemesis(ClusterControl cluster, Recorder recorder, RandomGenerator random) {
-        return new Nemesis(network, cluster, recorder, random);
+    public Capabilities stackOn(Capabilities cluster) {
+        return cluster.with(Network.class, network).with(Packets.class, network::interference);
     }
 
     @Override

@@ -1,9 +1,7 @@
 package io.minos.scenarios.cluster;
 
-import io.minos.checker.history.Recorder;
-import io.minos.nemesis.fault.ClusterControl;
+import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.fault.FaultKind;
-import io.minos.nemesis.fault.Nemesis;
 import io.minos.nemesis.network.DirectAccess;
 import io.minos.nemesis.process.Host;
 import io.minos.scenarios.files.FileTrees;
@@ -17,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.random.RandomGenerator;
 
 /** Where the nodes of a cluster run, and what connects them. Open before the nodes start, and closed after they have ended. */
 interface Site extends Closeable {
@@ -68,8 +65,8 @@ interface Site extends Closeable {
         return DirectAccess.UNWATCHED;
     }
 
-    /** What breaks nodes here. */
-    Nemesis nemesis(ClusterControl cluster, Recorder recorder, RandomGenerator random);
+    /** Returns the cluster with the capabilities of this place added: its network, and its disks if it has any. */
+    Capabilities stackOn(Capabilities cluster);
 
     /** For the report: how the network and the disks are made. */
     Map<String, String> facts();

@@ -1,12 +1,11 @@
 package io.minos.scenarios.cluster;
 
-import io.minos.checker.history.Recorder;
+import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.disk.NodeDisks;
-import io.minos.nemesis.fault.ClusterControl;
 import io.minos.nemesis.fault.FaultKind;
-import io.minos.nemesis.fault.Nemesis;
 import io.minos.nemesis.network.DirectAccess;
 import io.minos.nemesis.network.Fabric;
+import io.minos.nemesis.network.Network;
 import io.minos.nemesis.network.NodeAddress;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.store.NodePlace;
@@ -21,7 +20,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
 
 /** All nodes on this machine: a Toxiproxy proxy for each link, and a file system for each node. */
 final class ThisMachine implements Site {
@@ -36,7 +34,7 @@ final class ThisMachine implements Site {
     private final List<NodePlace> places = new ArrayList<>();
 
     /** @param pids of the nodes that run */
-    ThisMachine(ClusterUnderTest.Plan plan, Supplier<Map<String, Long>> pids) throws IOException {
+    ThisMachine(ClusterSpec plan, Supplier<Map<String, Long>> pids) throws IOException {
         dialers = new Dialers(pids);
         directory = plan.directory().resolve(DISKS);
         List<NodeAddress> addresses = Addresses.free(plan.program(), plan.cluster().nodes() + (plan.faults().contains(FaultKind.MEMBER_ADD_LEARNER) ? 1 : 0));
@@ -50,7 +48,7 @@ final class ThisMachine implements Site {
         }
     }
 
-    private NodePlace place(NodeAddress address, List<String> members, ClusterUnderTest.Plan plan) throws IOException {
+    private NodePlace place(NodeAddress address, List<String> members, ClusterSpec plan) throws IOException {
         Map<String, List<InetSocketAddress>> reached = new LinkedHashMap<>();
         for (String node : members) {
             boolean byDialer = plan.program().addressesByDialer() && !node.equals(address.name());
@@ -59,14 +57,6 @@ final class ThisMachine implements Site {
         OptionalLong bytesMax = plan.hasSmallQuota() ? OptionalLong.of(disks.bytesEach() / QUOTAS_A_DISK)
                 : disks.bounded() ? OptionalLong.empty() : OptionalLong.of(disks.bytesEach());
         return new NodePlace(address.name(), disks.dataDir(address.name()), address.peers(), address.client(), reached, bytesMax);
-    }
-
-    Fabric fabric() {
-        return fabric;
-    }
-
-    NodeDisks disks() {
-        return disks;
     }
 
     @Override
@@ -95,8 +85,8 @@ final class ThisMachine implements Site {
     }
 
     @Override
-    public Nemesis nemesis(ClusterControl cluster, Recorder recorder, RandomGenerator random) {
-        return new Nemesis(fabric, disks, cluster, recorder, random);
+    public Capabilities stackOn(Capabilities cluster) {
+        return cluster.with(Network.class, fabric).with(Fabric.class, fabric).with(NodeDisks.class, disks);
     }
 
     @Override

@@ -1,0 +1,281 @@
+package io.minos.scenarios.cluster;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.check.RevisionMonotonic;
+import io.minos.checker.history.Recorder;
+import io.minos.client.Outcome;
+import io.minos.client.operation.Answer;
+import io.minos.client.operation.Operation;
+import io.minos.client.operation.RecordedStore;
+import io.minos.client.operation.Store;
+import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.DataFiles;
+import io.minos.nemesis.cluster.LeaderQuery;
+import io.minos.nemesis.cluster.LogFiles;
+import io.minos.nemesis.cluster.Processes;
+import io.minos.nemesis.cluster.WallClocks;
+import io.minos.nemesis.cluster.WriteProbe;
+import io.minos.nemesis.fault.BackupRestorer;
+import io.minos.nemesis.fault.ClusterState;
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.fault.Membership;
+import io.minos.nemesis.fault.Nemesis;
+import io.minos.nemesis.fault.Operators;
+import io.minos.nemesis.fault.Restarts;
+import io.minos.reports.Caveats;
+import io.minos.scenarios.files.Sha256;
+import io.minos.scenarios.logs.RunLogs;
+import io.minos.scenarios.scenario.Hosts;
+import io.minos.scenarios.store.Journal;
+import io.minos.scenarios.store.NodePlace;
+import io.minos.scenarios.store.StoreNodes;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A cluster that Minos starts: the capabilities of a place, stacked with those of a store. Thread-safe.
+ * {@link #close} stops everything that it started, and so does the end of the JVM.
+ */
+public class ManagedCluster implements SystemUnderTest {
+
+    private static final Duration ANSWER_WITHIN = Duration.ofMillis(700);
+    /** No workload writes below this prefix. */
+    private static final String BALLAST = "ballast/";
+
+    private final ClusterSpec spec;
+    private final Site site;
+    private final Roster roster;
+    private final StoreNodes store;
+    private final NodeLifecycle processes;
+    private final Capabilities capabilities;
+    private final Thread atShutdown = new Thread(this::abandon, "cluster-shutdown");
+    private volatile @Nullable Journal journal;
+    private boolean closed;
+
+    /** Chooses ports and sets up the network and the disks. It starts no node yet. */
+    public ManagedCluster(ClusterSpec spec) throws IOException {
+        this.spec = spec;
+        // This comes before ports are chosen: a program may take a while to answer, and others take ports meanwhile.
+        Set<String> withheld = spec.program().withheld(System.getenv().keySet());
+        Files.createDirectories(spec.directory());
+        Optional<Hosts> hosts = spec.cluster().hosts();
+        site = hosts.isPresent() ? new OtherHosts(spec, hosts.get()) : new ThisMachine(spec, this::pids);
+        roster = new Roster(site.places().stream().map(place -> member(place, withheld)).toList(),
+                spec.cluster().nodes());
+        store = spec.program().nodes(site.places(), node -> roster.member(node).process().isAlive(), this::recorded,
+                spec.directory());
+        store.announceDirectAccess(site::directAccess);
+        processes = new NodeLifecycle(roster, store, site);
+        capabilities = withStore(site.stackOn(withProcesses()));
+        Runtime.getRuntime().addShutdownHook(atShutdown);
+    }
+
+    private Member member(NodePlace place, Set<String> withheld) {
+        Path log = spec.directory().resolve(place.name() + RunLogs.SUFFIX);
+        var start = new StartLine(place, spec.program(), spec.cluster().flags());
+        return new Member(place, start, site.process(place, start, withheld, log,
+                (status, wanted) -> processes.exited(place.name(), status, wanted)));
+    }
+
+    private Map<String, Long> pids() {
+        return roster.pids();
+    }
+
+    private Capabilities withProcesses() {
+        var nodes = new PlacedNodes(spec, roster, store, site);
+        return Capabilities.of(nodes)
+                .with(DataFiles.class, nodes)
+                .with(Processes.class, processes)
+                .with(Restarts.class, new PlannedRestarts(roster, store, processes::launch))
+                .with(LogFiles.class, node -> Optional.of(roster.member(node).process().log()));
+    }
+
+    private Capabilities withStore(Capabilities place) {
+        Capabilities all = place
+                .with(LeaderQuery.class, () -> leadership().map(Leadership::node))
+                .with(WallClocks.class, store::wallClock)
+                .with(WriteProbe.class,
+                        new StoreWriteProbe(spec, roster, store, node -> connectDirectly(node, ANSWER_WITHIN),
+                                this::recorded))
+                .with(Operators.class, store.operators())
+                .with(BackupRestorer.class, node -> new RestoredNode(roster.member(node).start().program(),
+                        spec.directory().resolve("restored")).from(store.operators(), node));
+        return store.membership().map(members -> all.with(Membership.class, members)).orElse(all);
+    }
+
+    /** Returns what faults can do to this cluster. */
+    public Capabilities capabilities() {
+        return capabilities;
+    }
+
+    /** Creates the nemesis of this cluster. */
+    public Nemesis nemesis(Recorder recorder, RandomGenerator random) {
+        Nemesis nemesis = new Nemesis(capabilities, recorder, random);
+        processes.mayBeIsolatedWhile(nemesis::maySeparateNodes);
+        return nemesis;
+    }
+
+    @Override
+    public void start(Recorder recorder, ProcessIds ids) throws IOException {
+        journal = (node, client, operation) -> new RecordedStore(recorder, client, node).perform(ids.next(), operation);
+        processes.startAll(recorder);
+    }
+
+    private CompletableFuture<Outcome<Answer>> recorded(String node, Store client, Operation operation) {
+        Journal to = journal;
+        if (to == null) {
+            throw new IllegalStateException("the cluster was not started");
+        }
+        return to.perform(node, client, operation);
+    }
+
+    @Override
+    public boolean answers(String f) {
+        return spec.program().answers(f);
+    }
+
+    @Override
+    public boolean answers(Operation operation) {
+        return answers(operation.f()) && store.answers(operation);
+    }
+
+    @Override
+    public List<String> notJudged() {
+        return spec.program().notJudged();
+    }
+
+    @Override
+    public Map<String, String> facts() {
+        Map<String, String> facts = new LinkedHashMap<>();
+        facts.put("target", spec.program().name());
+        facts.put("targetVersion", spec.program().version());
+        facts.putAll(Sha256.facts(spec.program().files()));
+        if (spec.program().hasSparseRevisions()) {
+            facts.put(RevisionMonotonic.SPARSE, "true");
+        }
+        facts.putAll(site.facts());
+        Map<String, String> imposed = spec.program().imposedSettings(site.places().get(0), spec.cluster().flags());
+        if (!imposed.isEmpty()) {
+            facts.put(Caveats.IMPOSED_SETTINGS, imposed.entrySet().stream().map(setting -> setting.getKey() + "=" + setting.getValue()).collect(Collectors.joining(", ")));
+        }
+        return facts;
+    }
+
+    @Override
+    public List<String> nodes() {
+        return roster.names();
+    }
+
+    @Override
+    public Store connect(String node, Duration timeout) {
+        return store.connect(node, entrances(site::entrance), timeout);
+    }
+
+    @Override
+    public Store connectDirectly(String node, Duration timeout) {
+        return store.connect(node, entrances(one -> roster.member(one).place().client()), timeout);
+    }
+
+    private Map<String, InetSocketAddress> entrances(Function<String, InetSocketAddress> of) {
+        return nodes().stream().collect(Collectors.toMap(node -> node, of));
+    }
+
+    /** What is missing, of the store or on the nodes' hosts, for faults of this kind: {@code needs …}; empty: nothing. */
+    public Optional<String> missing(FaultKind kind) throws IOException {
+        return kind == FaultKind.RESTORE ? RestoredNode.missing(spec.program()) : site.missing(kind);
+    }
+
+    @Override
+    public Optional<Leadership> leadership() {
+        return store.leader().map(leader -> new Leadership(leader.node(), leader.term()));
+    }
+
+    @Override
+    public ClusterState state() {
+        return store.state();
+    }
+
+    @Override
+    public void recover() throws IOException {
+        for (String node : nodes()) {
+            if (processes.pid(node).isEmpty()) {
+                processes.start(node);
+            }
+        }
+        if (!store.full().isEmpty()) {
+            store.makeRoom(BALLAST);
+        }
+    }
+
+    @Override
+    public Map<String, Supplier<Stream<String>>> logs() {
+        return RunLogs.of(roster.logs());
+    }
+
+    /** The leader last: told to stop, it hands over first, and would wait for a node that ends as well. */
+    @Override
+    public void stop() throws IOException {
+        Optional<String> leader = capabilities.leader();
+        Roster.stop(roster.alive().filter(member -> !leader.equals(Optional.of(member.name()))));
+        Roster.stop(roster.alive());
+    }
+
+    @Override
+    public List<ObjectNode> raftLogs() throws IOException {
+        if (!site.seesData()) {
+            return List.of();
+        }
+        Map<String, Path> data = new LinkedHashMap<>();
+        nodes().forEach(node -> data.put(node, site.data(node)));
+        return store.raftLogs(data, spec.directory());
+    }
+
+    @Override
+    public void keepData() throws IOException {
+        for (String node : nodes()) {
+            site.fetch(node, spec.directory().resolve(node + ".data"));
+        }
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        if (closed) {
+            return;
+        }
+        closed = true;
+        processes.stopRecording();
+        roster.all().parallelStream().forEach(member -> member.process().abandon());
+        store.close();
+        site.close();
+        try {
+            Runtime.getRuntime().removeShutdownHook(atShutdown);
+        } catch (IllegalStateException e) {
+            // the JVM is going down already, and the hook with it
+        }
+    }
+
+    /** The JVM goes down, perhaps by Ctrl-C: no process may outlive it, and no disk stay mounted. */
+    private void abandon() {
+        roster.all().parallelStream().forEach(member -> member.process().abandon());
+        try {
+            site.close();
+        } catch (IOException e) {
+            // empty directories stay behind; there is nobody left to tell
+        }
+    }
+}

@@ -1,0 +1,133 @@
+package io.minos.scenarios.cluster;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
+import io.minos.checker.history.Recorder;
+import io.minos.nemesis.cluster.Processes;
+import io.minos.scenarios.process.Pause;
+import io.minos.scenarios.store.StoreNodes;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Starts and kills the nodes of one cluster, waits until they answer, and records their states. Thread-safe. */
+final class NodeLifecycle implements Processes {
+
+    private static final Duration READY_WITHIN = Duration.ofSeconds(90);
+    private static final Duration READY_UNDER_FAULT_WITHIN = Duration.ofSeconds(5);
+    private static final Duration ANSWER_WITHIN = Duration.ofMillis(700);
+
+    private final Roster roster;
+    private final StoreNodes store;
+    private final Site site;
+    private volatile @Nullable Recorder recorder;
+    private volatile BooleanSupplier mayBeIsolated = () -> false;
+
+    NodeLifecycle(Roster roster, StoreNodes store, Site site) {
+        this.roster = roster;
+        this.store = store;
+        this.site = site;
+    }
+
+    /** Starts all nodes and returns when each of them serves. */
+    void startAll(Recorder to) throws IOException {
+        recorder = to;
+        for (Member member : roster.founders()) {
+            launch(member);
+        }
+        long deadline = System.nanoTime() + READY_WITHIN.toNanos();
+        for (Member member : roster.founders()) {
+            awaitAnswer(member, roster.founders(), deadline, store::serves);
+            record(member.name(), "ready", store.reason(member.name()));
+        }
+    }
+
+    void stopRecording() {
+        recorder = null;
+    }
+
+    /** Sets the query for whether a fault in force may keep a running node from a majority. */
+    void mayBeIsolatedWhile(BooleanSupplier faultInForce) {
+        mayBeIsolated = faultInForce;
+    }
+
+    void launch(Member member) throws IOException {
+        if (member.process().start()) {
+            record(member.name(), "started", member.process().pid().isPresent() ? "pid " + member.process().pid().getAsLong() : "");
+        }
+    }
+
+    /** @param needed those of whom none may end meanwhile */
+    private void awaitAnswer(Member member, Collection<Member> needed, long deadlineNanos, Predicate<String> answers) throws IOException {
+        while (!answers.test(member.name())) {
+            for (Member one : needed) {
+                if (!one.process().isAlive()) {
+                    throw one.complaint("ended instead of serving");
+                }
+            }
+            if (System.nanoTime() > deadlineNanos) {
+                String reason = store.reason(member.name());
+                throw member.complaint("does not serve" + (reason.isEmpty() ? "" : ": " + reason) + site.suspicion());
+            }
+            Pause.brief();
+        }
+    }
+
+    void exited(String node, int status, boolean wanted) {
+        record(node, "exited", (wanted ? "wanted" : "unexpected") + ", exit status " + status);
+    }
+
+    private void record(String node, String state, String detail) {
+        Recorder to = recorder;
+        if (to != null) {
+            var value = JsonNodeFactory.instance.objectNode().put("node", node).put("state", state).put("detail", detail);
+            to.record(Event.RUNNER, null, Event.Type.INFO, F.NODE_STATE, value, null, null);
+        }
+    }
+
+    @Override
+    public OptionalLong pid(String node) {
+        return roster.member(node).process().pid();
+    }
+
+    @Override
+    public boolean hasCrashed(String node) {
+        return roster.member(node).process().hasCrashed();
+    }
+
+    @Override
+    public int kill(String node) throws IOException {
+        return roster.member(node).process().kill();
+    }
+
+    @Override
+    public void start(String node) throws IOException {
+        Member member = roster.member(node);
+        launch(member);
+        if (!roster.majorityRuns()) {
+            return;
+        }
+        // etcd answers only after it has reached a majority, and the fault that prevents it is healed by this thread.
+        boolean isolated = mayBeIsolated.getAsBoolean();
+        long startNanos = System.nanoTime();
+        BooleanSupplier givenUp = () -> isolated && System.nanoTime() - startNanos > READY_UNDER_FAULT_WITHIN.toNanos();
+        awaitAnswer(member, List.of(member), startNanos + READY_WITHIN.toNanos(),
+                one -> givenUp.getAsBoolean() || store.answers(one, ANSWER_WITHIN));
+        if (!givenUp.getAsBoolean()) {
+            record(node, "ready", "");
+        }
+    }
+
+    @Override
+    public void join(String node) throws IOException {
+        roster.member(node).start().joins();
+        start(node);
+        roster.member(node).start().joined();
+    }
+}

@@ -1,0 +1,56 @@
+package io.minos.scenarios.cluster;
+
+import io.minos.nemesis.cluster.DataFiles;
+import io.minos.nemesis.cluster.Nodes;
+import io.minos.nemesis.disk.StoppedFiles;
+import io.minos.nemesis.process.Host;
+import io.minos.scenarios.store.StoreNodes;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** The nodes of a managed cluster, with their machines and data directories. */
+record PlacedNodes(ClusterSpec spec, Roster roster, StoreNodes store, Site site) implements Nodes, DataFiles {
+
+    @Override
+    public List<String> nodes() {
+        return roster.names();
+    }
+
+    @Override
+    public boolean answers(String node, Duration deadline) {
+        return store.answers(node, deadline);
+    }
+
+    @Override
+    public Optional<String> spare() {
+        return roster.spare();
+    }
+
+    @Override
+    public String host(String node) {
+        return site.address(node);
+    }
+
+    @Override
+    public Host machine(String node) {
+        return site.machine(node);
+    }
+
+    /** Beside the nodes' own directory. */
+    @Override
+    public Path commandOutputs() {
+        return spec.directory().resolveSibling("commands");
+    }
+
+    @Override
+    public Path data(String node) {
+        return site.data(node);
+    }
+
+    @Override
+    public StoppedFiles files(String node) {
+        return new StoppedFiles(machine(node), data(node), spec.program().log());
+    }
+}
