@@ -3,24 +3,18 @@ package io.minos.scenarios.runner;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.verdict.Judgement;
-import io.minos.checker.verdict.Verdict;
-import io.minos.reports.Reports;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 
-/** A run whose load and faults are somebody else's: it begins and ends as {@link Run} does, and is judged by what was recorded meanwhile. */
+/** A run whose requests and faults are the caller's own: the {@link Runner} does everything before and after them. */
 public final class DrivenRun implements Closeable {
-    private final Path directory;
     private final SystemUnderTest system;
-    private final HistoryWriter recorder;
-    private final ProcessIds ids = new ProcessIds();
-    private final StatusProbe probe;
+    private final Runner runner;
 
     /**
      * Returns when every node serves.
@@ -30,28 +24,23 @@ public final class DrivenRun implements Closeable {
      * @param facts for the history's first line
      */
     public DrivenRun(Path directory, SystemUnderTest system, ObjectNode facts) throws IOException {
-        this.directory = directory;
         this.system = system;
-        Files.createDirectories(directory);
-        recorder = HistoryWriter.create(directory.resolve(Reports.HISTORY), facts);
+        runner = new Runner(directory, system, facts, new Progress());
         try {
-            Run.enter("setup", recorder);
-            system.start(recorder, ids);
-            Run.enter("load", recorder);
+            runner.setUp();
         } catch (IOException | RuntimeException | Error e) {
-            recorder.close();
+            runner.recorder().close();
             throw e;
         }
-        probe = new StatusProbe(system, recorder, new Progress());
     }
 
     /** For all that clients do and are told. Open until {@link #end}. */
     public HistoryWriter recorder() {
-        return recorder;
+        return runner.recorder();
     }
 
     public ProcessIds ids() {
-        return ids;
+        return runner.ids();
     }
 
     /**
@@ -62,32 +51,14 @@ public final class DrivenRun implements Closeable {
      * @param prefixes of all keys that were written
      */
     public Judgement end(Runnable heal, Duration timeout, Collection<String> prefixes, Duration timePerCheck) throws IOException, InterruptedException {
-        Run.enter("heal", recorder);
-        heal.run();
-        var finals = new FinalPhase(timeout, system, recorder, ids, prefixes);
-        Run.enter("recovery", recorder);
-        finals.awaitRecovery();
-        Run.enter("final", recorder);
-        finals.read();
-        probe.close();
-        Run.enter("done", recorder);
-        system.stop();
-        recorder.close();
-        Judgement judgement = Run.judge(directory, system.logs(), timePerCheck);
-        if (judgement.verdict() != Verdict.VALID) {
-            system.keepData();
-        }
-        return judgement;
+        runner.heal(heal::run);
+        runner.recoverAndRead(new FinalPhase(timeout, system, recorder(), ids(), prefixes), false);
+        return runner.judge(timePerCheck, false);
     }
 
     /** Closes the system too, whatever state it is in. */
     @Override
     public void close() throws IOException {
-        probe.close();
-        try {
-            system.close();
-        } finally {
-            recorder.close();
-        }
+        runner.abandon();
     }
 }

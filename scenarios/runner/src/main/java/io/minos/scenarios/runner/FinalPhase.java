@@ -30,7 +30,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** After the heal: waits until every node serves again, then reads everything from every node. Each attempt is recorded. */
-final class FinalPhase {
+final class FinalPhase implements LoadDriver {
     private static final Duration READ_WITHIN = Duration.ofSeconds(30);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
     /** Beyond what the check of convergence allows a member to be behind. */
@@ -75,7 +75,8 @@ final class FinalPhase {
      *
      * @return whether every node served
      */
-    boolean awaitRecovery() throws InterruptedException {
+    @Override
+    public boolean awaitRecovery() throws InterruptedException {
         down.addAll(system.nodes());
         probe();
         long deadline = System.nanoTime() + RecoveryCheck.BOUND.toNanos();
@@ -127,7 +128,8 @@ final class FinalPhase {
     }
 
     /** Reads everything from every node, and then again where the nodes' own states differ, until they agree or it is too late. */
-    void read() throws InterruptedException {
+    @Override
+    public void readFinalState(boolean recovered) throws InterruptedException {
         long deadline = System.nanoTime() + READ_WITHIN.toNanos();
         Set<String> silent = new HashSet<>();
         Map<String, Map<String, Answer>> states = new LinkedHashMap<>();

@@ -30,8 +30,6 @@ final class Load implements AutoCloseable {
     private static final long ASK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     /** Beyond their own timeout; a busy machine may tell of it late. */
     private static final Duration OUTSTANDING_WITHIN = Duration.ofSeconds(60);
-    /** How much longer than planned a load may be at most, if it is not twice as long. */
-    private static final Duration OVERTIME = Duration.ofMinutes(5);
     private static final Duration RESUMED_MIN = Duration.ofSeconds(1);
     private static final Duration RESUMED_MAX = Duration.ofSeconds(30);
 
@@ -73,23 +71,6 @@ final class Load implements AutoCloseable {
     }
 
     /**
-     * Returns when the scenario's duration is over, or it is to end, and every operation has ended.
-     *
-     * @param isOver asked before every operation
-     * @param mayEnd whether nothing is left to wait for when the duration is over; the load goes on until then, within bounds
-     * @param onOvertime called when it does
-     */
-    void run(BooleanSupplier isOver, BooleanSupplier mayEnd, Runnable onOvertime) throws InterruptedException {
-        long end = System.nanoTime() + scenario.duration().toNanos();
-        workUntil(end, isOver);
-        if (!isOver.getAsBoolean() && !mayEnd.getAsBoolean()) {
-            onOvertime.run();
-            workUntil(end + Math.max(scenario.duration().toNanos(), OVERTIME.toNanos()), () -> isOver.getAsBoolean() || mayEnd.getAsBoolean());
-        }
-        finish();
-    }
-
-    /**
      * Continues the load after everything is healed, to see that the workloads succeed again. Returns after a second, or later
      * if no write has succeeded by then, when every operation has ended.
      */
@@ -100,7 +81,7 @@ final class Load implements AutoCloseable {
         finish();
     }
 
-    private void workUntil(long end, BooleanSupplier isOver) throws InterruptedException {
+    void workUntil(long end, BooleanSupplier isOver) throws InterruptedException {
         for (long now = System.nanoTime(); now - end < 0 && failure == null && !isOver.getAsBoolean(); now = System.nanoTime()) {
             Optional<LoadPlan.Order<ClientProcess>> order = plan.next(now);
             if (order.isPresent()) {
@@ -141,7 +122,7 @@ final class Load implements AutoCloseable {
                 || response instanceof Action.Txn txn && txn.writes();
     }
 
-    private void finish() throws InterruptedException {
+    void finish() throws InterruptedException {
         long deadline = System.nanoTime() + scenario.timeout().plus(OUTSTANDING_WITHIN).toNanos();
         while (plan.underWay() > 0 && failure == null) {
             if (System.nanoTime() > deadline) {

@@ -8,7 +8,6 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
-import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.judge.Judge;
@@ -19,7 +18,7 @@ import io.minos.nemesis.fault.FaultKind;
 import io.minos.reports.ForeignHistory;
 import io.minos.reports.Reports;
 import io.minos.reports.runs.Provenance;
-import io.minos.scenarios.cluster.ProcessIds;
+import io.minos.scenarios.cluster.ClusterLifecycle;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.installation.Version;
@@ -29,10 +28,8 @@ import io.minos.scenarios.scenario.Fitted;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioContent;
 import io.minos.scenarios.scenario.Upgrades;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,36 +42,52 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/**
- * One run of a scenario: set-up, load with faults, heal, recovery, final reads, done; then the judgement. Each phase is an
- * event of the history, which is written as things happen.
- */
+/** One run of a scenario: gives the {@link Runner} a load of the scenario's duration, and its faults on their schedule. */
 public final class Run {
+    /** How much longer than planned a load may be at most, if it is not twice as long. */
+    private static final Duration OVERTIME = Duration.ofMinutes(5);
     /** In this process. The first run of a JVM measures a slower client. */
     private static final AtomicBoolean DRIVEN = new AtomicBoolean();
 
     private final Options options;
-    private final Fitted fitted;
     private final Scenario scenario;
-    private final SystemUnderTest system;
+    private final ClusterLifecycle system;
+    private final TimedLoad.Source loads;
     private final BiFunction<Recorder, RandomGenerator, Faults> faults;
     private final Progress progress;
     private final SplittableRandom random;
-    private final ProcessIds ids = new ProcessIds();
 
     /**
+     * Runs the scenario's own workloads.
+     *
      * @param system not started yet; closed by the caller
      * @param faults makes what injects the scenario's faults, once there is a history to record them in
      */
     public Run(Options options, SystemUnderTest system, BiFunction<Recorder, RandomGenerator, Faults> faults, Progress progress) {
+        this(options, new GeneratedLoad.Of(Fitted.to(options.scenario(), system::answers), system), faults, progress);
+    }
+
+    private Run(Options options, GeneratedLoad.Of load, BiFunction<Recorder, RandomGenerator, Faults> faults, Progress progress) {
+        this(options, load.fitted().scenario(), load.system(), load, faults, progress);
+    }
+
+    /** Runs another load in place of the scenario's workloads. */
+    public Run(Options options, ClusterLifecycle system, TimedLoad.Source loads,
+            BiFunction<Recorder, RandomGenerator, Faults> faults, Progress progress) {
+        this(options, options.scenario(), system, loads, faults, progress);
+    }
+
+    private Run(Options options, Scenario scenario, ClusterLifecycle system, TimedLoad.Source loads,
+            BiFunction<Recorder, RandomGenerator, Faults> faults, Progress progress) {
         this.options = options;
-        this.fitted = Fitted.to(options.scenario(), system::answers);
-        this.scenario = fitted.scenario();
+        this.scenario = scenario;
         this.system = system;
+        this.loads = loads;
         this.faults = faults;
         this.progress = progress;
         this.random = new SplittableRandom(options.seed());
@@ -87,34 +100,33 @@ public final class Run {
      * @throws RuntimeException the harness failed; the history up to then is in the run directory
      */
     public Judgement perform() throws IOException, InterruptedException {
-        Files.createDirectories(options.directory());
-        Path history = options.directory().resolve(Reports.HISTORY);
         ObjectNode facts = facts();
-        Optional<IOException> notStarted;
-        try (HistoryWriter recorder = HistoryWriter.create(history, facts)) {
-            Optional<Vigil> vigil = options.failFast() ? Optional.of(new Vigil(recorder, facts)) : Optional.empty();
+        try (var runner = new Runner(options.directory(), system, facts, progress)) {
+            Optional<Vigil> vigil = options.failFast() ? Optional.of(new Vigil(runner.recorder(), facts)) : Optional.empty();
             try {
-                notStarted = start(recorder);
-                if (notStarted.isEmpty()) {
-                    phases(recorder, vigil);
+                runner.setUp();
+                try (TimedLoad load = loads.open(runner.recorder(), runner.ids(), random.split(), progress)) {
+                    boolean whole = loadWithFaults(runner, load, vigil);
+                    runner.recoverAndRead(load, whole && !scenario.faults().isEmpty());
                 }
+            } catch (IOException notStarted) {
+                return judgeFailedStart(runner, notStarted);
             } finally {
                 vigil.ifPresent(Vigil::close);
-                system.stop();
             }
-            for (ObjectNode log : notStarted.isEmpty() ? system.raftLogs() : List.<ObjectNode>of()) {
-                recorder.record(Event.RUNNER, null, Event.Type.INFO, F.RAFT_LOG, log, null, null);
-            }
+            return runner.judge(options.timePerCheck(), options.keepData());
         }
-        if (notStarted.isPresent() && judge(options.directory(), history, system.logs(), new Judge(Runnable::run, options.timePerCheck())).verdict() != Verdict.INVALID) {
-            throw notStarted.get();
+    }
+
+    /** If a node panicked, that is a verdict on the store and not a failure of Minos. */
+    private Judgement judgeFailedStart(Runner runner, IOException notStarted) throws IOException {
+        runner.close();
+        Path history = options.directory().resolve(Reports.HISTORY);
+        Judge judge = new Judge(Runnable::run, options.timePerCheck());
+        if (judge(options.directory(), history, system.logs(), judge).verdict() != Verdict.INVALID) {
+            throw notStarted;
         }
-        progress.phase("judging");
-        Judgement judgement = judge(options.directory(), system.logs(), options.timePerCheck());
-        if (options.keepData() || judgement.verdict() != Verdict.VALID) {
-            system.keepData();
-        }
-        return judgement;
+        return runner.judgeRecorded(options.timePerCheck(), options.keepData());
     }
 
     /** Judges what a run directory holds, and writes the reports into it. */
@@ -172,8 +184,7 @@ public final class Run {
         system.nodes().forEach(facts.putArray("nodes")::add);
         facts.put("version", Version.MINOS);
         facts.put("java", Runtime.version().toString());
-        fitted.leftOut().forEach(kind -> facts.withArray("workloadsLeftOut").add(kind));
-        system.notJudged().forEach(check -> facts.withArray(RunChecks.NOT_JUDGED).add(check));
+        loads.describe(facts);
         facts.put("rate", scenario.rate());
         facts.put("concurrency", scenario.concurrency());
         facts.put("driver", DRIVEN.getAndSet(true) ? "warm" : "cold");
@@ -203,74 +214,35 @@ public final class Run {
         Sha256.ofFiles(program.files()).ifPresent(digest -> facts.put(Provenance.FINAL_SHA256, digest));
     }
 
-    /** Returns why the cluster did not start. If a node panicked, that is a verdict on the store and not a failure of Minos. */
-    private Optional<IOException> start(Recorder recorder) {
-        phase(recorder, "setup");
+    /** Returns, when all is healed, whether the load ran to its end, without an abort or a violation. */
+    private boolean loadWithFaults(Runner runner, TimedLoad load, Optional<Vigil> vigil) throws InterruptedException {
+        Recorder recorder = runner.recorder();
+        Faults injected = faults.apply(recorder, random.split());
+        if (scenario.experiment().isBounded()) {
+            injected.keepTo(scenario.experiment().nodesMax());
+        }
+        load.connect(random.split());
+        var schedule = new FaultSchedule(scenario.faults(), injected, load.state(), scenario.duration(), progress);
         try {
-            system.start(recorder, ids);
-            return Optional.empty();
-        } catch (IOException e) {
-            return Optional.of(e);
+            var brake = new Brake(scenario.experiment().abort(), progress, recorder, schedule);
+            var stopped = new AtomicBoolean();
+            BooleanSupplier isOver = () -> {
+                stopped.compareAndSet(false, brake.isPulled() || vigil.flatMap(Vigil::found).isPresent());
+                return stopped.get();
+            };
+            long end = System.nanoTime() + scenario.duration().toNanos();
+            load.workUntil(end, isOver);
+            if (!isOver.getAsBoolean() && !schedule.isThrough()) {
+                runner.overtime();
+                load.workUntil(end + Math.max(scenario.duration().toNanos(), OVERTIME.toNanos()),
+                        () -> isOver.getAsBoolean() || schedule.isThrough());
+            }
+            load.drain();
+            vigil.ifPresent(ended -> note(recorder, ended));
+            return !stopped.get();
+        } finally {
+            runner.heal(() -> schedule.end().forEach(new FaultJournal(recorder)::missed));
         }
-    }
-
-    private void phases(Recorder recorder, Optional<Vigil> vigil) throws IOException, InterruptedException {
-        var finals = new FinalPhase(scenario.timeout(), system, recorder, ids, scenario.writtenPrefixes());
-        try (var probe = new StatusProbe(system, recorder, progress);
-                var watchers = new Watchers(scenario.workloads(Workload.Watch.class).findFirst(), scenario.writtenPrefixes(), system, recorder, ids, random.split())) {
-            phase(recorder, "load");
-            Faults injected = faults.apply(recorder, random.split());
-            if (scenario.experiment().isBounded()) {
-                injected.keepTo(scenario.experiment().nodesMax());
-            }
-            var load = new Load(scenario, system, recorder, ids, random.split(), progress); // clients may take a while to connect, and faults count from then
-            var schedule = new FaultSchedule(scenario.faults(), injected, new LoadedState(system, load::leaseEnds, System::nanoTime), scenario.duration(), progress);
-            boolean recovered;
-            try (load) {
-                boolean whole;
-                try {
-                    whole = perform(load, recorder, vigil, schedule);
-                } finally {
-                    phase(recorder, "heal");
-                    schedule.end().forEach(new FaultJournal(recorder)::missed);
-                }
-                phase(recorder, "recovery");
-                recovered = finals.awaitRecovery();
-                if (whole && recovered && !scenario.faults().isEmpty()) {
-                    phase(recorder, "resumed");
-                    load.resume();
-                }
-            }
-            phase(recorder, "final");
-            for (Workload.Operating workload : scenario.workloads(Workload.Operating.class).toList()) {
-                if (!workload.leases().isZero()) {
-                    finals.awaitLeasesEnd(workload.prefix(), workload.leases());
-                }
-            }
-            finals.read();
-            if (recovered) {
-                finals.changeMembers();
-                finals.list();
-            }
-            watchers.awaitRevision(finals::lastRevision);
-        }
-        phase(recorder, "done");
-    }
-
-    /** Returns whether the load ran to its end, without an abort or a violation. */
-    private boolean perform(Load load, Recorder recorder, Optional<Vigil> vigil, FaultSchedule schedule) throws InterruptedException {
-        var brake = new Brake(scenario.experiment().abort(), progress, recorder, schedule);
-        var stopped = new AtomicBoolean();
-        load.run(() -> {
-            stopped.compareAndSet(false, brake.isPulled() || vigil.flatMap(Vigil::found).isPresent());
-            return stopped.get();
-        }, schedule::isThrough, () -> {
-            phase(recorder, "overtime");
-            progress.because("the load is longer than planned, so that every fault has its turn");
-        });
-        recorder.record(Event.RUNNER, null, Event.Type.INFO, F.RATE, load.rate(), null, null);
-        vigil.ifPresent(ended -> note(recorder, ended));
-        return !stopped.get();
     }
 
     private static void note(Recorder recorder, Vigil vigil) {
@@ -281,14 +253,5 @@ public final class Run {
         if (!said.isEmpty()) {
             recorder.record(Event.RUNNER, null, Event.Type.INFO, F.FAIL_FAST, said, null, null);
         }
-    }
-
-    private void phase(Recorder recorder, String name) {
-        progress.phase(name);
-        enter(name, recorder);
-    }
-
-    static void enter(String name, Recorder recorder) {
-        recorder.record(Event.RUNNER, null, Event.Type.INFO, F.PHASE, JsonNodeFactory.instance.objectNode().put("name", name), null, null);
     }
 }

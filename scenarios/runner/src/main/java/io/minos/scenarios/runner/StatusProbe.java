@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
+import io.minos.scenarios.cluster.ClusterLifecycle;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import java.util.Optional;
 
@@ -11,14 +12,14 @@ import java.util.Optional;
 final class StatusProbe implements AutoCloseable {
     private static final long PERIOD_MILLIS = 200;
 
-    private final SystemUnderTest system;
+    private final ClusterLifecycle system;
     private final Recorder recorder;
     private final Progress progress;
     private final Thread thread = new Thread(this::work, "status-probe");
     private volatile boolean closed;
     private Optional<SystemUnderTest.Leadership> last = Optional.empty();
 
-    StatusProbe(SystemUnderTest system, Recorder recorder, Progress progress) {
+    StatusProbe(ClusterLifecycle system, Recorder recorder, Progress progress) {
         this.system = system;
         this.recorder = recorder;
         this.progress = progress;

@@ -12,6 +12,7 @@ import io.minos.node.sim.Observer;
 import io.minos.node.sim.SimulatedCluster;
 import io.minos.node.sim.SimulatedMember;
 import io.minos.node.sim.promise.Promises;
+import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
@@ -121,7 +122,7 @@ public final class SimulatedRun {
 
     private void phases() {
         recordFacts();
-        system.phase("setup");
+        Phase.SETUP.record(recorder);
         runUntil(simulated.settleWithin(), () -> cluster.leader().isPresent(), "elect");
         Tenants tenants = new Tenants(system, simulated.users(), scenario.timeout());
         tenants.begin();
@@ -129,24 +130,24 @@ public final class SimulatedRun {
         SimulatedWatchers watchers = new SimulatedWatchers(system, scenario.workloads(Workload.Watch.class).findFirst(), scenario.writtenPrefixes(), simulated.askProgressEvery());
         LeaseHolders leases = new LeaseHolders(system, simulated.leases(), scenario.timeout());
         new SpaceKeeper(system);
-        system.phase("load");
+        Phase.LOAD.record(recorder);
         SortedSet<Long> healed = load();
         leases.end();
         tenants.end();
         Settling settling = new Settling(system, healed, memberships::newest, simulated.settleWithin(), this::aLittle);
         watchers.keepTo(settling::survivors);
-        system.phase("recovery");
+        Phase.RECOVERY.record(recorder);
         settling.recover(RECOVERY_PREFIX);
         setNodes(settling.survivors());
         settling.admit(tenants);
         settling.runOut(longestLease(leases));
-        system.phase("final");
+        Phase.FINAL.record(recorder);
         settling.read(prefixes());
         settling.deliver(watchers);
         settling.converge();
         settling.agree();
         settling.answer();
-        system.phase("done");
+        Phase.DONE.record(recorder);
     }
 
     /** Under faults, until it is over and a part is healed: that part. */
@@ -156,7 +157,7 @@ public final class SimulatedRun {
         SimulatedFaults faults = new SimulatedNemesis(cluster, recorder, load::invoked, load::leaseEnds);
         faults.schedule(scenario.faults());
         runUntil(scenario.duration().plus(LOAD_ENDS_WITHIN), load::isOver, "answer");
-        system.phase("heal");
+        Phase.HEAL.record(recorder);
         SortedSet<Long> survivors = Survivors.drawn(memberships.newest(), memberships.pending(), faults.lost(), cluster.randomness().stream("survivors", 0));
         faults.healForGood(survivors);
         return survivors;

@@ -1,10 +1,8 @@
 package io.minos.scenarios.sim;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Message;
 import io.minos.checker.history.Event;
-import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
@@ -98,10 +96,6 @@ record SimulatedSystem(SimulatedCluster cluster, Promises promises, Recorder rec
             });
             return null;
         });
-    }
-
-    void phase(String name) {
-        note(F.PHASE, JsonNodeFactory.instance.objectNode().put("name", name));
     }
 
     /** Of the runner's own. */

@@ -1,0 +1,47 @@
+package io.minos.scenarios.cluster;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.history.Recorder;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** What the runner needs of a cluster, whatever protocol its clients speak: to start it, watch it and stop it. */
+public interface ClusterLifecycle extends Closeable {
+    List<String> nodes();
+
+    /** Returns what the run event says about the cluster, in order: target, version, how faults reach it. */
+    Map<String, String> facts();
+
+    /** Starts it, and returns when every node serves. Node states go to the recorder until {@link #stop} returns. */
+    void start(Recorder recorder, ProcessIds ids) throws IOException;
+
+    /** Asks who leads, for about a second at most; empty if no node says. */
+    Optional<SystemUnderTest.Leadership> leadership();
+
+    /** Does what an operator does after the heal: starts dead nodes and frees full disks. May be called repeatedly. */
+    void recover() throws IOException;
+
+    /** Returns each node's log, to be read after {@link #stop}. */
+    Map<String, Supplier<Stream<String>>> logs();
+
+    /** Stops every node, gracefully if it can. The nodes' data stays until {@link #close}. */
+    void stop() throws IOException;
+
+    /**
+     * Returns each member's Raft log after {@link #stop}, in the form of {@link io.minos.checker.history.F#RAFT_LOG};
+     * empty if Minos cannot read it.
+     */
+    List<ObjectNode> raftLogs() throws IOException;
+
+    /** Makes the nodes' data outlive {@link #close}. */
+    void keepData() throws IOException;
+
+    /** Stops whatever is left, and removes the nodes' data. */
+    @Override
+    void close() throws IOException;
+}

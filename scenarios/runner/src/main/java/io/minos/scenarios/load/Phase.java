@@ -1,0 +1,35 @@
+package io.minos.scenarios.load;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
+import io.minos.checker.history.Recorder;
+import java.util.Locale;
+
+/** The phases of every run, real or simulated, in their order. The judgement follows the last one. */
+public enum Phase {
+    SETUP,
+    /** Clients send requests while faults are injected. */
+    LOAD,
+    /** Only if the load has to go on after its duration, so that every fault has its turn. */
+    OVERTIME,
+    HEAL,
+    /** Lasts until the nodes serve again. */
+    RECOVERY,
+    /** Only after faults: the load runs again for a short time, to show that the workloads still succeed. */
+    RESUMED,
+    /** The final reads. */
+    FINAL,
+    DONE;
+
+    /** Returns the name that the history has for this phase. */
+    public String text() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Records that this phase begins now. */
+    public void record(Recorder recorder) {
+        recorder.record(Event.RUNNER, null, Event.Type.INFO, F.PHASE,
+                JsonNodeFactory.instance.objectNode().put("name", text()), null, null);
+    }
+}

@@ -1,0 +1,120 @@
+package io.minos.scenarios.runner;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
+import io.minos.checker.history.Recorder;
+import io.minos.nemesis.fault.ClusterState;
+import io.minos.scenarios.cluster.ProcessIds;
+import io.minos.scenarios.cluster.SystemUnderTest;
+import io.minos.scenarios.scenario.Fitted;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.Workload;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** The workloads of a scenario against a store: its clients, its watchers and its final reads. */
+final class GeneratedLoad implements TimedLoad {
+    /** @param fitted the scenario without the workloads that the store does not support */
+    record Of(Fitted fitted, SystemUnderTest system) implements Source {
+        @Override
+        public void describe(ObjectNode facts) {
+            fitted.leftOut().forEach(kind -> facts.withArray("workloadsLeftOut").add(kind));
+            system.notJudged().forEach(check -> facts.withArray(RunChecks.NOT_JUDGED).add(check));
+        }
+
+        @Override
+        public TimedLoad open(Recorder recorder, ProcessIds ids, SplittableRandom random, Progress progress) {
+            return new GeneratedLoad(fitted.scenario(), system, recorder, ids, random, progress);
+        }
+    }
+
+    private final Scenario scenario;
+    private final SystemUnderTest system;
+    private final Recorder recorder;
+    private final ProcessIds ids;
+    private final Progress progress;
+    private final FinalPhase finals;
+    private final Watchers watchers;
+    private @Nullable Load clients;
+
+    private GeneratedLoad(Scenario scenario, SystemUnderTest system, Recorder recorder, ProcessIds ids,
+            SplittableRandom random, Progress progress) {
+        this.scenario = scenario;
+        this.system = system;
+        this.recorder = recorder;
+        this.ids = ids;
+        this.progress = progress;
+        finals = new FinalPhase(scenario.timeout(), system, recorder, ids, scenario.writtenPrefixes());
+        watchers = new Watchers(scenario.workloads(Workload.Watch.class).findFirst(), scenario.writtenPrefixes(),
+                system, recorder, ids, random);
+    }
+
+    @Override
+    public void connect(RandomGenerator random) {
+        clients = new Load(scenario, system, recorder, ids, random, progress);
+    }
+
+    private Load clients() {
+        return Objects.requireNonNull(clients, "the clients are not connected");
+    }
+
+    @Override
+    public ClusterState state() {
+        return new LoadedState(system, clients()::leaseEnds, System::nanoTime);
+    }
+
+    @Override
+    public void workUntil(long endNanos, BooleanSupplier isOver) throws InterruptedException {
+        clients().workUntil(endNanos, isOver);
+    }
+
+    @Override
+    public void drain() throws InterruptedException {
+        clients().finish();
+        recorder.record(Event.RUNNER, null, Event.Type.INFO, F.RATE, clients().rate(), null, null);
+    }
+
+    @Override
+    public boolean awaitRecovery() throws InterruptedException {
+        return finals.awaitRecovery();
+    }
+
+    @Override
+    public void resume() throws InterruptedException {
+        clients().resume();
+    }
+
+    @Override
+    public void readFinalState(boolean recovered) throws InterruptedException {
+        disconnect();
+        for (Workload.Operating workload : scenario.workloads(Workload.Operating.class).toList()) {
+            if (!workload.leases().isZero()) {
+                finals.awaitLeasesEnd(workload.prefix(), workload.leases());
+            }
+        }
+        finals.readFinalState(recovered);
+        if (recovered) {
+            finals.changeMembers();
+            finals.list();
+        }
+        watchers.awaitRevision(finals::lastRevision);
+    }
+
+    private void disconnect() {
+        if (clients != null) {
+            clients.close();
+            clients = null;
+        }
+    }
+
+    @Override
+    public void close() {
+        try (watchers) {
+            disconnect();
+        }
+    }
+}

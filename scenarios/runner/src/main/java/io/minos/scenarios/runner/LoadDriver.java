@@ -1,0 +1,13 @@
+package io.minos.scenarios.runner;
+
+/** The clients' part in the phases that follow the heal. The {@link Runner} calls it from one thread. */
+public interface LoadDriver {
+    /** Sends requests until the nodes serve again or it is too late, and returns whether they serve. */
+    boolean awaitRecovery() throws InterruptedException;
+
+    /** Continues the load for a short time. Called only after faults, and only if the cluster has recovered. */
+    default void resume() throws InterruptedException {}
+
+    /** @param recovered what {@link #awaitRecovery} returned */
+    void readFinalState(boolean recovered) throws InterruptedException;
+}

@@ -1,0 +1,154 @@
+package io.minos.scenarios.runner;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
+import io.minos.checker.history.HistoryWriter;
+import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Verdict;
+import io.minos.reports.Reports;
+import io.minos.scenarios.cluster.ClusterLifecycle;
+import io.minos.scenarios.cluster.ProcessIds;
+import io.minos.scenarios.load.Phase;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes a cluster through the {@linkplain Phase phases} of a run, and writes the history as things happen. The caller
+ * calls {@link #setUp}, supplies the load and its faults, and then calls {@link #heal}, {@link #recoverAndRead} and
+ * {@link #judge}. The calls are separate because a JUnit test makes its own requests between the first two.
+ */
+final class Runner implements Closeable {
+    /** Heals every fault that is still in force. */
+    interface Healer {
+        void healAll() throws InterruptedException;
+    }
+
+    private final Path directory;
+    private final ClusterLifecycle cluster;
+    private final Progress progress;
+    private final HistoryWriter recorder;
+    private final ProcessIds ids = new ProcessIds();
+    private @Nullable StatusProbe probe;
+    private boolean stopped;
+
+    /**
+     * @param cluster not started yet; the caller closes it
+     * @param facts the run event
+     */
+    Runner(Path directory, ClusterLifecycle cluster, ObjectNode facts, Progress progress) throws IOException {
+        this.directory = directory;
+        this.cluster = cluster;
+        this.progress = progress;
+        Files.createDirectories(directory);
+        recorder = HistoryWriter.create(directory.resolve(Reports.HISTORY), facts);
+    }
+
+    HistoryWriter recorder() {
+        return recorder;
+    }
+
+    ProcessIds ids() {
+        return ids;
+    }
+
+    /** Starts the cluster. The load phase has begun when this returns. */
+    void setUp() throws IOException {
+        enter(Phase.SETUP);
+        cluster.start(recorder, ids);
+        probe = new StatusProbe(cluster, recorder, progress);
+        enter(Phase.LOAD);
+    }
+
+    /** Notes that the load goes on after its duration. */
+    void overtime() {
+        enter(Phase.OVERTIME);
+        progress.because("the load is longer than planned, so that every fault has its turn");
+    }
+
+    void heal(Healer healer) throws InterruptedException {
+        try {
+            enter(Phase.HEAL);
+        } finally {
+            healer.healAll(); // even if the history can no longer be written
+        }
+    }
+
+    /** @param resume whether the load runs again after the recovery */
+    void recoverAndRead(LoadDriver load, boolean resume) throws InterruptedException {
+        enter(Phase.RECOVERY);
+        boolean recovered = load.awaitRecovery();
+        if (resume && recovered) {
+            enter(Phase.RESUMED);
+            load.resume();
+        }
+        enter(Phase.FINAL);
+        load.readFinalState(recovered);
+    }
+
+    /**
+     * Stops the cluster, judges the history and writes the reports. No client may record anything any more.
+     *
+     * @param keepData whether the nodes' data is kept after a VALID too
+     */
+    Judgement judge(Duration timePerCheck, boolean keepData) throws IOException {
+        stopProbe();
+        enter(Phase.DONE);
+        stopCluster();
+        for (ObjectNode log : cluster.raftLogs()) {
+            recorder.record(Event.RUNNER, null, Event.Type.INFO, F.RAFT_LOG, log, null, null);
+        }
+        return judgeRecorded(timePerCheck, keepData);
+    }
+
+    /** Judges what has been recorded so far, of a cluster that is stopped. */
+    Judgement judgeRecorded(Duration timePerCheck, boolean keepData) throws IOException {
+        recorder.close();
+        progress.phase("judging");
+        Judgement judgement = Run.judge(directory, cluster.logs(), timePerCheck);
+        if (keepData || judgement.verdict() != Verdict.VALID) {
+            cluster.keepData();
+        }
+        return judgement;
+    }
+
+    private void enter(Phase phase) {
+        progress.phase(phase.text());
+        phase.record(recorder);
+    }
+
+    private void stopCluster() throws IOException {
+        if (!stopped) {
+            stopped = true;
+            cluster.stop();
+        }
+    }
+
+    private void stopProbe() {
+        if (probe != null) {
+            probe.close();
+        }
+    }
+
+    /** Closes the cluster without stopping it gracefully, since faults may be in force, and closes the history. */
+    void abandon() throws IOException {
+        stopProbe();
+        stopped = true;
+        try (recorder) {
+            cluster.close();
+        }
+    }
+
+    /** Stops the cluster, whatever state it is in, and closes the history. May be called again. */
+    @Override
+    public void close() throws IOException {
+        stopProbe();
+        try (recorder) {
+            stopCluster();
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package io.minos.scenarios.runner;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.history.Recorder;
+import io.minos.nemesis.fault.ClusterState;
+import io.minos.scenarios.cluster.ProcessIds;
+import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
+
+/** A load that Minos generates for as long as a scenario says. A {@link Run} calls it from one thread. */
+public interface TimedLoad extends LoadDriver, AutoCloseable {
+    /** Opens a load once the cluster serves. */
+    interface Source {
+        /** Adds what the judge must know about the load to the run event. */
+        void describe(ObjectNode facts);
+
+        TimedLoad open(Recorder recorder, ProcessIds ids, SplittableRandom random, Progress progress);
+    }
+
+    /** Connects the clients. The load's time and that of the faults count from when this returns. */
+    void connect(RandomGenerator random);
+
+    /** Returns what faults with a {@code when} can wait for; it is read by the nemesis thread. */
+    default ClusterState state() {
+        return ClusterState.UNKNOWN;
+    }
+
+    /**
+     * Sends requests until this reading of {@link System#nanoTime}. Some may still be outstanding on return.
+     *
+     * @param isOver ends the call early; it is asked many times a second
+     */
+    void workUntil(long endNanos, BooleanSupplier isOver) throws InterruptedException;
+
+    /** Sends no more requests, and returns when each has completed or timed out. */
+    void drain() throws InterruptedException;
+
+    @Override
+    void close();
+}
