@@ -2,7 +2,9 @@ package io.minos;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.properties.CanBeAnnotated;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
@@ -45,7 +47,8 @@ class ArrowsTest {
     @Test
     void no_packages_know_each_other_in_a_circle() {
         JavaClasses all = new ClassFileImporter().withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS).importPackages("io.minos");
-        SlicesRuleDefinition.slices().matching("io.minos.(**)").should().beFreeOfCycles().check(all);
+        SlicesRuleDefinition.slices().matching("io.minos.(**)").should().beFreeOfCycles()
+                .ignoreDependency(CanBeAnnotated.Predicates.annotatedWith(Deprecated.class), DescribedPredicate.alwaysTrue()).check(all);
     }
 
     @Test

@@ -2,11 +2,11 @@ package io.minos.reports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.check.Checks;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.Event.Type;
 import io.minos.checker.history.History;
 import io.minos.checker.judge.Judge;
+import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import java.nio.file.Files;
@@ -26,7 +26,7 @@ class JudgedTest {
     @Test
     void a_stale_read_under_a_fault_is_judged_and_drawn_with_its_own_operations() throws Exception {
         List<Event> events = staleRead();
-        Judgement judgement = new Judge(Runnable::run, Duration.ofSeconds(20)).judge(History.of(events), Checks.standard(Map.of()));
+        Judgement judgement = new Judge(Runnable::run, Duration.ofSeconds(20)).judge(History.of(events), CheckRegistry.standard(Map.of()));
         assertThat(judgement.verdict()).isEqualTo(Verdict.INVALID);
         Path kept = System.getProperty("show") == null ? directory : Files.createDirectories(Path.of(System.getProperty("show"), "judged"));
         Histories.write(kept, events);
@@ -48,7 +48,7 @@ class JudgedTest {
         h.revision(4).ok(21, 25, "2", "txn", "{'ops':[['r','y',null],['w','x','2']]}", "{'ops':[['r','y','1',2],['w','x','2']]}");
         List<Event> events = h.runner(400, "phase", "{'name':'done'}").events();
         Histories.write(directory, events);
-        Judgement judgement = new Judge(Runnable::run, Duration.ofSeconds(20)).judge(History.of(events), Checks.standard(Map.of()));
+        Judgement judgement = new Judge(Runnable::run, Duration.ofSeconds(20)).judge(History.of(events), CheckRegistry.standard(Map.of()));
 
         Document page = Xml.parse(Files.readString(Reports.write(directory, judgement).html()));
         Element cycle = Xml.all(page, "ol").stream().filter(each -> each.getAttribute("class").equals("cycle")).findFirst().orElseThrow();

@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * prefix; and list the same members, alarms and leases.
  */
 public final class Convergence implements Check {
+    /** Why the check is skipped in a cluster of one. */
+    public static final String ONE_MEMBER = "there is one member, and no other to compare it with";
+
     private static final Duration CATCH_UP_BOUND = Duration.ofSeconds(10);
 
     private final long catchUpNanos;
@@ -51,7 +54,7 @@ public final class Convergence implements Check {
     @Override
     public Optional<String> skipReason(History history) {
         boolean alone = history.run().path("nodes").size() <= 1 && lastReads(history).values().stream().allMatch(byNode -> byNode.size() <= 1);
-        return alone ? Optional.of("there is one member, and no other to compare it with") : Optional.empty();
+        return alone ? Optional.of(ONE_MEMBER) : Optional.empty();
     }
 
     @Override

@@ -11,6 +11,8 @@ import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.known.KnownBugs;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.registry.CheckContext;
+import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Experiment.Abort;
 import io.minos.checker.verdict.Judgement;
@@ -68,6 +70,16 @@ public final class Judge {
     /** The verdict is the gravest of the checks'; no check at all, a history without operations, or a run that was aborted, is UNKNOWN. */
     public Judgement judge(History history, List<Check> checks) {
         return judge(history, checks, Map.of(), List.of());
+    }
+
+    /** Judges a recorded run by the checks that the registry chooses for it. */
+    public Judgement judgeRun(History history, CheckContext context) {
+        return judge(history, CheckSelection.forRun(history, context), context.logs());
+    }
+
+    /** Judges a history by the chosen checks, and reports the others as skipped. */
+    public Judgement judge(History history, CheckSelection selection, Map<String, Supplier<Stream<String>>> logs) {
+        return judge(history, selection.checks(), logs, selection.skipped());
     }
 
     /**

@@ -1,30 +1,25 @@
 package io.minos.checker.judge;
 
 import io.minos.checker.check.Check;
-import io.minos.checker.check.ModelCheck;
 import io.minos.checker.check.ObjectOrders;
 import io.minos.checker.check.RecordedCheck;
-import io.minos.checker.check.TxnsCheck;
 import io.minos.checker.check.told.NamedCheck;
-import io.minos.checker.check.told.NamedChecks;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.interop.Refusals;
-import io.minos.checker.interop.Transactions;
 import io.minos.checker.linear.Crew;
 import io.minos.checker.linear.Engine;
 import io.minos.checker.linear.justintime.JustInTime;
 import io.minos.checker.linear.zones.UniqueValues;
 import io.minos.checker.model.named.Models;
 import io.minos.checker.model.named.NamedModel;
+import io.minos.checker.registry.CheckRegistry;
+import io.minos.checker.registry.ModelDefinition;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.verdict.Linearization;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,12 +34,6 @@ import org.jspecify.annotations.Nullable;
 public record ModelSpec(String model, @Nullable String initial, List<ConsistencyModel> consistency,
         NamedCheck.Terms terms,
         Recording.Keys keys, @Nullable Set<String> refused) {
-    private static final Map<String, Transactions.Kind> TRANSACTIONS =
-            Map.of("list-append", Transactions.Kind.LISTS, "rw-register", Transactions.Kind.REGISTERS);
-    private static final Map<String, String> MAELSTROM_WORKLOADS =
-            Map.of("broadcast", "g-set", "g-counter", "pn-counter",
-            "lin-kv", "cas-register", "txn-list-append", "list-append", "txn-rw-register", "rw-register");
-
     public ModelSpec {
         model = modelOf(model);
         consistency = consistency.isEmpty() ? List.of(ConsistencyModel.STRICT_SERIALIZABLE) : List.copyOf(consistency);
@@ -52,22 +41,25 @@ public record ModelSpec(String model, @Nullable String initial, List<Consistency
 
     /** Returns the model that judges a Maelstrom workload; any other name is its own. */
     public static String modelOf(String name) {
-        return MAELSTROM_WORKLOADS.getOrDefault(name, name);
+        return CheckRegistry.model(name).map(ModelDefinition::name).orElse(name);
     }
 
     public static List<String> names() {
-        return Stream.of(Models.all().stream().map(NamedModel::name), TRANSACTIONS.keySet().stream().sorted(),
-                NamedChecks.all().stream().map(NamedCheck::name)).flatMap(Function.identity()).toList();
+        return CheckRegistry.models().stream().map(ModelDefinition::name).toList();
     }
 
     /** Returns whether transactions are judged by their dependencies, against {@link #consistency}. */
     public boolean hasConsistencyModels() {
-        return TRANSACTIONS.containsKey(model);
+        return decidesBy(ModelDefinition.Method.DEPENDENCIES);
     }
 
     /** Returns whether an engine searches for a linearization. */
     public boolean isSearched() {
-        return !hasConsistencyModels() && NamedChecks.named(model).isEmpty();
+        return !hasConsistencyModels() && !decidesBy(ModelDefinition.Method.INVARIANT);
+    }
+
+    private boolean decidesBy(ModelDefinition.Method method) {
+        return CheckRegistry.model(model).filter(definition -> definition.method() == method).isPresent();
     }
 
     /** Returns the operation that gives an object its initial value; empty: the model takes none. */
@@ -89,16 +81,10 @@ public record ModelSpec(String model, @Nullable String initial, List<Consistency
 
     /** @throws HarnessFailure one line with the place of a request that the model does not know */
     public Check check(Recording prepared, Engine engine, Optional<Engine> second, Crew crew) {
-        return new RecordedCheck(prepared, model.equals("set"), recording -> {
-            if (isSearched()) return search(Models.named(model), recording, engine, second, crew);
-            if (!hasConsistencyModels()) return NamedChecks.named(model).orElseThrow().of(recording, terms);
-            return new TxnsCheck(model, recording, TRANSACTIONS.get(model), consistency);
-        });
-    }
-
-    private <S, A> Check search(NamedModel<S, A> named, Recording recording, Engine engine, Optional<Engine> second,
-            Crew crew) {
-        return new ModelCheck<>(named, recording.spans(named, refusals(recording)), engine, second, crew);
+        ModelDefinition definition = CheckRegistry.model(model).orElseThrow(() -> new IllegalArgumentException(
+                "there is no model " + model + "; there are " + String.join(", ", names())));
+        return new RecordedCheck(prepared, model.equals("set"), recording -> definition.factory().apply(recording,
+                new ModelDefinition.Settings(consistency, terms, refusals(recording), engine, second, crew)));
     }
 
     private Refusals refusals(Recording recording) {

@@ -1,15 +1,12 @@
 package io.minos.checker.online;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.check.Check;
-import io.minos.checker.check.Checks;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.History;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -18,11 +15,7 @@ import java.util.function.Supplier;
  * may be there all the same: a key is looked at while it is young. For one thread.
  */
 public final class OnlineJudge {
-    /** What a run is found guilty of before it has ended: promises that hold of every beginning of a history that keeps them. */
-    private static final List<String> CHECKS = List.of("linearizable-register", "linearizable-txn", "serializable-txn", "set", "watch", "revision");
-
     private final Window window;
-    private final List<Check> checks = Checks.named(CHECKS, Map.of());
     private final Supplier<Budget> budgets;
 
     /**
@@ -42,18 +35,11 @@ public final class OnlineJudge {
     /** The first check that finds what it has seen so far to be INVALID. Takes as long as judging what is kept. */
     public Optional<CheckResult> look() {
         History history = window.history();
-        for (Check check : checks) {
-            if (standsAside(check, history) || !check.concerns(history)) continue;
+        for (Check check : CheckSelection.online(history).checks()) {
             CheckResult result = check.check(history, budgets.get());
             if (result.verdict() == Verdict.INVALID) return Optional.of(result);
         }
         return Optional.empty();
-    }
-
-    /** Whether the run's first line says that the store does not promise what this judges. */
-    private static boolean standsAside(Check check, History history) {
-        for (JsonNode name : history.run().path("notJudged")) if (name.asText().equals(check.name())) return true;
-        return false;
     }
 
     /** How much is kept. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.history.Notation;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
@@ -422,18 +423,18 @@ class ChecksTest {
 
     @Test
     void every_check_has_a_name_of_its_own_and_is_found_by_it() {
-        assertThat(Checks.names()).doesNotHaveDuplicates().hasSize(25);
-        assertThat(Checks.named(List.of("watch", "set"), Map.of())).extracting(Check::name).containsExactly("set", "watch");
-        org.assertj.core.api.Assertions.assertThatThrownBy(() -> Checks.named(List.of("sett"), Map.of())).hasMessageContaining("sett").hasMessageContaining("linearizable-register");
+        assertThat(CheckRegistry.names()).doesNotHaveDuplicates().hasSize(25);
+        assertThat(CheckRegistry.named(List.of("watch", "set"), Map.of())).extracting(Check::name).containsExactly("set", "watch");
+        org.assertj.core.api.Assertions.assertThatThrownBy(() -> CheckRegistry.named(List.of("sett"), Map.of())).hasMessageContaining("sett").hasMessageContaining("linearizable-register");
     }
 
     @Test
     void checks_that_the_history_gives_nothing_to_judge_are_left_out() {
-        assertThat(Checks.concerning(Notation.history("0 w x 1 | 0 r x 1"), Map.of())).extracting(Check::name)
+        assertThat(CheckRegistry.concerning(Notation.history("0 w x 1 | 0 r x 1"), Map.of())).extracting(Check::name)
                 .containsExactly("linearizable-register", "responses", "evidence");
-        assertThat(Checks.concerning(Notation.history("0 w x 1 @2 | 0 r x 1~2 @2"), Map.of())).extracting(Check::name)
+        assertThat(CheckRegistry.concerning(Notation.history("0 w x 1 @2 | 0 r x 1~2 @2"), Map.of())).extracting(Check::name)
                 .containsExactly("linearizable-register", "revision", "versions", "responses", "evidence");
-        assertThat(Checks.concerning(Notation.history("nodes n1 | 0 w x 1 | 0 r x 1"), Map.of())).extracting(Check::name)
+        assertThat(CheckRegistry.concerning(Notation.history("nodes n1 | 0 w x 1 | 0 r x 1"), Map.of())).extracting(Check::name)
                 .containsExactly("linearizable-register", "durability", "convergence", "revision", "responses", "recovery", "evidence");
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.history.Notation;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.registry.CheckRegistry;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
@@ -256,8 +257,8 @@ class ClusterChecksTest {
     @Test
     void checks_of_the_cluster_are_asked_only_where_there_is_something_to_judge() {
         String quiet = "0 w x 1 @2 | 0 r x 1~2 @2 | 9 member-list a b | 9 alarms | 0 compact 2";
-        assertThat(Checks.concerning(Notation.history(quiet), Map.of())).extracting(Check::name).doesNotContain("serializable-reads", "session", "compaction", "quota", "membership", "raft-log");
+        assertThat(CheckRegistry.concerning(Notation.history(quiet), Map.of())).extracting(Check::name).doesNotContain("serializable-reads", "session", "compaction", "quota", "membership", "raft-log");
         String busy = "0 w x 1 @2 | 0:n2 r x 1~2 @2 | 0 compact 2 | 0 rat x 2 1~2 @2 | 1 sr x 1~2 @2 | 9 alarms NOSPACE,a | 9 member-remove b | log n1 commit 1 1a";
-        assertThat(Checks.concerning(Notation.history(busy), Map.of())).extracting(Check::name).contains("serializable-reads", "session", "compaction", "quota", "membership", "raft-log");
+        assertThat(CheckRegistry.concerning(Notation.history(busy), Map.of())).extracting(Check::name).contains("serializable-reads", "session", "compaction", "quota", "membership", "raft-log");
     }
 }

@@ -6,6 +6,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.History;
 import io.minos.checker.history.SimulatedEtcd;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
@@ -48,7 +49,7 @@ class MutatedHistoriesTest {
             List<Event> events = SimulatedEtcd.events(seed + i, new SimulatedEtcd.Load(operations + 10 * i, 4, 45, 0.04, false));
             Optional<List<Event>> mutated = mutation.of(events, new SplittableRandom(seed));
             if (mutated.isEmpty()) continue;
-            Check check = Checks.named(List.of(mutation.check), Map.of()).get(0);
+            Check check = CheckRegistry.named(List.of(mutation.check), Map.of()).get(0);
             CheckResult found = check.check(History.of(mutated.get()), Budget.unlimited());
             assertThat(found.verdict()).as("%s, seed %d, %d operations: %s", mutation, seed + i, operations, found.reason()).isEqualTo(Verdict.INVALID);
             if (!mutation.kinds.isEmpty()) assertThat(found.anomalies()).as("%s, seed %d", mutation, seed + i).extracting(Anomaly::kind).containsAnyElementsOf(mutation.kinds);
@@ -61,7 +62,7 @@ class MutatedHistoriesTest {
     /** A history as short as these may give other checks too little to judge. */
     private static void nothingIsFound(List<Event> events, String certainly) {
         History history = History.of(events);
-        for (Check check : Checks.concerning(history, Map.of())) {
+        for (Check check : CheckRegistry.concerning(history, Map.of())) {
             CheckResult found = check.check(history, Budget.unlimited());
             assertThat(found.verdict()).as("%s: %s", check.name(), found.reason()).isIn(Verdict.VALID, check.name().equals(certainly) ? Verdict.VALID : Verdict.UNKNOWN);
         }

@@ -9,6 +9,7 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.Notation;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.SkippedCheck;
@@ -127,7 +128,7 @@ class NoPassWithoutEvidenceTest {
     void the_first_finding_is_the_lost_write_and_not_the_probe_that_reuses_its_revision() {
         History history = Notation.history("nodes n1 | 0 add s/1 @2 | 0 add s/2 @3 | phase recovery | 1 w p/n1 1 @3 | 1 r p/n1 1~3 @3 | 2 final s/ s/1~2 @3");
 
-        Judgement judgement = new Judge(Runnable::run, Duration.ofSeconds(10)).judge(history, Checks.concerning(history, Map.of()));
+        Judgement judgement = new Judge(Runnable::run, Duration.ofSeconds(10)).judge(history, CheckRegistry.concerning(history, Map.of()));
 
         assertThat(judgement.reason()).startsWith("set: s/2 is lost");
         assertThat(judgement.checks()).filteredOn(check -> check.check().equals("revision")).extracting(CheckResult::verdict).containsExactly(Verdict.INVALID);

@@ -11,6 +11,7 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.Notation;
 import io.minos.checker.history.SimulatedEtcd;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
 import java.util.List;
@@ -175,7 +176,7 @@ class ResponseFieldsTest {
     void a_plain_read_of_a_leased_key_is_no_violation() {
         History history = Notation.history("0 grant 7 2 | 0 put 7 l/a 1 @2 | 0 r l/a 1~2.2.1^7 @2 | +3000 | 0 r l/a - @3");
 
-        assertThat(Checks.concerning(history, Map.of())).allSatisfy(check ->
+        assertThat(CheckRegistry.concerning(history, Map.of())).allSatisfy(check ->
                 assertThat(check.check(history, Budget.unlimited()).verdict()).as(check.name()).isNotEqualTo(Verdict.INVALID));
     }
 

@@ -11,6 +11,7 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.SimulatedEtcd;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
@@ -50,7 +51,7 @@ class SimulatedHistoriesTest {
     @ParameterizedTest
     @EnumSource
     void every_lie_is_found_by_the_promise_it_breaks(Mutation lie) {
-        Check check = Checks.named(List.of(lie.check), Map.of()).get(0);
+        Check check = CheckRegistry.named(List.of(lie.check), Map.of()).get(0);
         List<Event> events = lie.of(SimulatedEtcd.events(lie.ordinal(), MIXED), new SplittableRandom(lie.ordinal())).orElseThrow();
         CheckResult found = check.check(History.of(events), new Budget(System::nanoTime, Duration.ofSeconds(30).toNanos(), 64L << 20));
         assertThat(found.verdict()).as("%s: %s", lie, found.reason()).isEqualTo(Verdict.INVALID);
@@ -88,7 +89,7 @@ class SimulatedHistoriesTest {
 
     private static Judgement judge(List<Event> events) {
         History history = History.of(events);
-        return new Judge(Runnable::run, Duration.ofSeconds(30)).judge(history, Checks.concerning(history, Map.of()));
+        return new Judge(Runnable::run, Duration.ofSeconds(30)).judge(history, CheckRegistry.concerning(history, Map.of()));
     }
 
     private static Event withoutFacts(Event event) {

@@ -3,11 +3,11 @@ package io.minos.checker.judge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.minos.checker.check.Checks;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Notation;
+import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.verdict.Experiment;
 import io.minos.checker.verdict.Experiment.Bound;
 import io.minos.checker.verdict.Experiment.Driver;
@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What was to stay true, how much was broken for it, and how busy the clients were. */
 class ExperimentsTest {
     private static Judgement judged(History history) {
-        return new Judge(Runnable::run, Duration.ofSeconds(10)).judge(history, Checks.named(List.of("linearizable-register", "availability", "faults"), Map.of()));
+        return new Judge(Runnable::run, Duration.ofSeconds(10)).judge(history, CheckRegistry.named(List.of("linearizable-register", "availability", "faults"), Map.of()));
     }
 
     private static Judgement judged(String line) {
@@ -55,7 +55,7 @@ class ExperimentsTest {
     @Test
     void without_limits_all_checks_decide_on_it() {
         String lost = "hypothesis nothing-is-lost | 0 w x 1 | fault f1 kill n1 | healed f1 true | 0 r x -";
-        Judgement judgement = new Judge(Runnable::run, Duration.ofSeconds(10)).judge(Notation.history(lost), Checks.named(List.of("linearizable-register"), Map.of()));
+        Judgement judgement = new Judge(Runnable::run, Duration.ofSeconds(10)).judge(Notation.history(lost), CheckRegistry.named(List.of("linearizable-register"), Map.of()));
 
         assertThat(judgement.experiment().hypothesis()).isEqualTo(new Hypothesis("nothing-is-lost", Verdict.INVALID, judgement.reason()));
     }

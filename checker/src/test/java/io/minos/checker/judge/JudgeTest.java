@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.Check;
-import io.minos.checker.check.Checks;
 import io.minos.checker.check.EnoughEvidence;
 import io.minos.checker.check.LinearizableRegister;
 import io.minos.checker.check.WatchCheck;
@@ -14,6 +13,7 @@ import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Notation;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Distribution;
 import io.minos.checker.verdict.Judgement;
@@ -87,7 +87,7 @@ class JudgeTest {
 
     @Test
     void nothing_to_judge_is_unknown() {
-        assertThat(judge.judge(Notation.history(""), Checks.standard(Map.of())).verdict()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(judge.judge(Notation.history(""), CheckRegistry.standard(Map.of())).verdict()).isEqualTo(Verdict.UNKNOWN);
         assertThat(judge.judge(Notation.history(""), List.of()).verdict()).isEqualTo(Verdict.UNKNOWN);
         assertThat(judge.judge(VALID, List.of()).verdict()).isEqualTo(Verdict.UNKNOWN);
     }
@@ -96,8 +96,8 @@ class JudgeTest {
     void many_threads_give_the_same_judgement_in_the_same_order() {
         ExecutorService threads = Executors.newFixedThreadPool(3);
         try {
-            Judgement one = judge.judge(VALID, Checks.concerning(VALID, Map.of()));
-            Judgement other = new Judge(threads, Duration.ofSeconds(10)).judge(VALID, Checks.concerning(VALID, Map.of()));
+            Judgement one = judge.judge(VALID, CheckRegistry.concerning(VALID, Map.of()));
+            Judgement other = new Judge(threads, Duration.ofSeconds(10)).judge(VALID, CheckRegistry.concerning(VALID, Map.of()));
             assertThat(other.checks()).extracting(result -> result.in(0)).isEqualTo(one.checks().stream().map(result -> result.in(0)).toList());
         } finally {
             threads.shutdownNow();
@@ -107,7 +107,7 @@ class JudgeTest {
     @Test
     void a_judgement_survives_its_file(@TempDir Path directory) throws IOException {
         History history = Notation.history("nodes n1 n2 | leader n1 2 | 0 w x 1 | fault f1 kill n1 | +1500 | leader n2 3 | 0:n2 w x 2 | healed f1 true | 0 r x - | 0:n2 r x 2 | 1? w x 9");
-        Judgement judgement = judge.judge(history, Checks.concerning(history, Map.of()));
+        Judgement judgement = judge.judge(history, CheckRegistry.concerning(history, Map.of()));
         Path file = directory.resolve("result.json");
         JudgementFile.write(judgement, file);
         assertThat(JudgementFile.read(file).verdict()).isEqualTo(Verdict.INVALID);
@@ -120,7 +120,7 @@ class JudgeTest {
     @Test
     void windows_recoveries_and_leaders_are_told_in_their_times() {
         History history = Notation.history("nodes n1 n2 | leader n1 2 | 0 w x 1 | fault f1 kill n1 | +1500 | leader n2 3 | leader n2 3 | 0:n2 w x 2 | healed f1 true | 0:n1 w x 3 | 0:n2 w x 4 | 1! w x 5 | 2? w x 6");
-        Judgement judgement = judge.judge(history, Checks.concerning(history, Map.of()));
+        Judgement judgement = judge.judge(history, CheckRegistry.concerning(history, Map.of()));
         assertThat(judgement.availability().windows()).containsExactly(new Judgement.Window(4_000_000, 1_509_000_000));
         assertThat(judgement.availability().leaderChanges()).extracting(Judgement.LeaderChange::node).containsExactly("n1", "n2");
         assertThat(judgement.availability().recoveries()).containsExactly(new Judgement.Recovery("f1", 1501L, 1504L, 4L, 1504L));

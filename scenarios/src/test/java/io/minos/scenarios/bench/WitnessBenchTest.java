@@ -3,11 +3,11 @@ package io.minos.scenarios.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.check.Check;
-import io.minos.checker.check.Checks;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.Operation;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
 import java.io.IOException;
@@ -29,11 +29,11 @@ class WitnessBenchTest {
         EtcdLoad.write(file, 4_000, 40, 7);
         History history = HistoryReader.read(file);
         assertThat(history.operations()).hasSize(4_000).filteredOn(Operation::indefinite).hasSize(40);
-        for (Check check : Checks.named(List.of("linearizable-register", "linearizable-txn", "revision"), Map.of())) {
+        for (Check check : CheckRegistry.named(List.of("linearizable-register", "linearizable-txn", "revision"), Map.of())) {
             CheckResult result = check.check(history, Budget.unlimited());
             assertThat(result.verdict()).as("%s", result).isEqualTo(check.concerns(history) ? Verdict.VALID : Verdict.UNKNOWN);
         }
-        CheckResult txn = Checks.named(List.of("linearizable-txn"), Map.of()).get(0).check(history, Budget.unlimited());
+        CheckResult txn = CheckRegistry.named(List.of("linearizable-txn"), Map.of()).get(0).check(history, Budget.unlimited());
         assertThat(txn.facts()).containsEntry("decidedBy", "revision witness");
     }
 

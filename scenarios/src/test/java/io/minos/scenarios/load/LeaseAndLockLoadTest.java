@@ -2,7 +2,6 @@ package io.minos.scenarios.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.check.Checks;
 import io.minos.checker.check.LockCheck;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
@@ -12,6 +11,7 @@ import io.minos.checker.history.Recorder;
 import io.minos.checker.history.Value;
 import io.minos.checker.history.WatchStream;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
 import io.minos.client.CallError;
@@ -82,7 +82,7 @@ class LeaseAndLockLoadTest {
 
     private static List<CheckResult> results(Bug bug, long seed) {
         History history = History.of(new World(bug, seed).play());
-        return Checks.named(List.of("lease", "lock", "watch", "revision"), Map.of()).stream().map(check -> check.check(history, Budget.unlimited())).toList();
+        return CheckRegistry.named(List.of("lease", "lock", "watch", "revision"), Map.of()).stream().map(check -> check.check(history, Budget.unlimited())).toList();
     }
 
     /** Clients, a watcher and the store, one event after the other. */

@@ -1,9 +1,9 @@
 package io.minos.scenarios.bench;
 
 import io.minos.checker.check.Check;
-import io.minos.checker.check.Checks;
 import io.minos.checker.history.History;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.registry.CheckRegistry;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
@@ -94,7 +94,7 @@ public final class SimBench {
         spent.operations += played.operations();
         History history = History.of(played.history());
         spent.pairing += now() - end;
-        for (Check check : Checks.concerning(history, Map.of())) {
+        for (Check check : CheckRegistry.concerning(history, Map.of())) {
             long before = now();
             check.check(history, Budget.unlimited());
             spent.checking.merge(check.name(), now() - before, Long::sum);

@@ -1,8 +1,8 @@
 package io.minos.scenarios.cli;
 
-import io.minos.checker.check.Checks;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.campaign.RunDirectory;
@@ -84,7 +84,7 @@ final class SimulationFailures {
             out.println("  " + SimulationText.violation(violation));
         }
         out.println("  version " + Version.withCommit());
-        if (!Checks.names().contains(violation.promise())) {
+        if (!CheckRegistry.names().contains(violation.promise())) {
             out.println();
             out.println("the last transitions (" + RunDirectory.EVENTS + " has all, and a legend at its head):");
             SimulationText.transitions(played).forEach(line -> out.println("  " + line));

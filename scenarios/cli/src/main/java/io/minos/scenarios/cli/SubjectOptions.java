@@ -1,11 +1,10 @@
 package io.minos.scenarios.cli;
 
 import io.minos.checker.check.told.NamedCheck;
-import io.minos.checker.check.told.NamedChecks;
 import io.minos.checker.interop.DeclaredModel;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.judge.ModelSpec;
-import io.minos.checker.model.named.Models;
+import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.verdict.Judgement;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -98,10 +97,7 @@ final class SubjectOptions {
 
     /** All that {@code --model} can be, with their operations. */
     static void list(PrintWriter out) {
-        Models.all().forEach(named -> list(out, named.name(), named.description(), named.words()));
-        list(out, "list-append", "transactions over lists, judged by what depends on what", List.of("txn [[append key element] [r key elements] …]"));
-        list(out, "rw-register", "transactions over registers, judged by what depends on what", List.of("txn [[w key value] [r key value] …]"));
-        NamedChecks.all().forEach(named -> list(out, named.name(), named.description(), named.words()));
+        CheckRegistry.models().forEach(model -> list(out, model.name(), model.description(), model.operations()));
     }
 
     private static void list(PrintWriter out, String name, String description, List<String> words) {

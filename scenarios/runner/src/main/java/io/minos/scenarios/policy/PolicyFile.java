@@ -1,6 +1,6 @@
 package io.minos.scenarios.policy;
 
-import io.minos.checker.check.Checks;
+import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Measure;
 import io.minos.reports.gate.Amount;
@@ -144,8 +144,8 @@ public final class PolicyFile {
     private static Map<String, Integer> checks(Fields top) {
         Map<String, Integer> checks = runs(top, CHECKS);
         checks.keySet().forEach(check -> {
-            if (Checks.names().stream().noneMatch(check::equalsIgnoreCase)) {
-                throw top.unknown(CHECKS, check, Checks.names());
+            if (CheckRegistry.names().stream().noneMatch(check::equalsIgnoreCase)) {
+                throw top.unknown(CHECKS, check, CheckRegistry.names());
             }
         });
         return checks;
@@ -189,8 +189,8 @@ public final class PolicyFile {
 
     private static Waiver waiver(Fields fields) {
         Fingerprint fingerprint = fields.optional("fingerprint", "promise/operation/what, as reports have it", Fingerprint::of).orElseThrow(() -> missing(fields, "fingerprint"));
-        if (!Checks.names().contains(fingerprint.promise())) {
-            throw fields.unknown("fingerprint", fingerprint.promise(), Checks.names());
+        if (!CheckRegistry.names().contains(fingerprint.promise())) {
+            throw fields.unknown("fingerprint", fingerprint.promise(), CheckRegistry.names());
         }
         if (said(fields, "reason").equals("WHY") || said(fields, "owner").equals("WHO")) {
             throw fields.complaint(fields.pathOf("owner"), "and the reason must be filled in, in place of WHO and WHY");

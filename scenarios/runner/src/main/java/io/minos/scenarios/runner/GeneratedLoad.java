@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
+import io.minos.checker.registry.CheckSelection;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
@@ -23,7 +24,7 @@ final class GeneratedLoad implements TimedLoad {
         @Override
         public void describe(ObjectNode facts) {
             fitted.leftOut().forEach(kind -> facts.withArray("workloadsLeftOut").add(kind));
-            system.notJudged().forEach(check -> facts.withArray(RunChecks.NOT_JUDGED).add(check));
+            system.notJudged().forEach(check -> facts.withArray(CheckSelection.NOT_JUDGED).add(check));
         }
 
         @Override

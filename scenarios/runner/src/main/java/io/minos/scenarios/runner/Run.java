@@ -11,6 +11,8 @@ import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.judge.Judge;
+import io.minos.checker.registry.CheckContext;
+import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultJournal;
@@ -22,6 +24,7 @@ import io.minos.scenarios.cluster.ClusterLifecycle;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.installation.Version;
+import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.maelstrom.run.MaelstromHistory;
 import io.minos.scenarios.maelstrom.run.MaelstromJudge;
 import io.minos.scenarios.scenario.Fitted;
@@ -30,10 +33,10 @@ import io.minos.scenarios.scenario.ScenarioContent;
 import io.minos.scenarios.scenario.Upgrades;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -165,12 +168,13 @@ public final class Run {
             throw new HarnessFailure(directory + " has a history that others recorded: judge it again with " + run.path("command").asText());
         });
         History history = HistoryReader.read(file);
-        return RunChecks.judge(judge, history, logs, SeenLogs.missing(directory, history, logs));
+        boolean expectsLogs = !logs.isEmpty() || Files.isDirectory(directory.resolve(RunLogs.NODES));
+        return judge.judgeRun(history, expectsLogs ? CheckContext.expectingLogs(history, logs) : CheckContext.withLogs(logs));
     }
 
     /** Judges a history in memory as a run's, without the nodes' logs. */
     public static Judgement judge(History history, Judge judge) {
-        return RunChecks.judge(judge, history, Map.of(), List.of());
+        return judge.judgeRun(history, CheckContext.NONE);
     }
 
     private ObjectNode facts() {
@@ -197,8 +201,8 @@ public final class Run {
         if (scenario.faultKinds().contains(FaultKind.UPGRADE)) {
             recordFinalProgram(facts);
         }
-        scenario.checks().forEach(facts.putArray(RunChecks.CHECKS)::add);
-        scenario.faults().forEach(fault -> facts.withArray(RunChecks.PLANNED_FAULTS).add(fault.kind().text()));
+        scenario.checks().forEach(facts.putArray(CheckSelection.NAMED)::add);
+        scenario.faults().forEach(fault -> facts.withArray(CheckSelection.PLANNED_FAULTS).add(fault.kind().text()));
         return facts.put("started", Instant.now().toString()); // last: the logs' timestamps are matched with the history's clock by it
     }
 

@@ -1,6 +1,6 @@
 package io.minos.scenarios.scenario;
 
-import io.minos.checker.check.Checks;
+import io.minos.checker.registry.CheckRegistry;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Ground;
 import io.minos.nemesis.fault.Moment;
@@ -57,7 +57,7 @@ public final class RealRun {
         for (int i = 0; i < scenario.faults().size(); i++) {
             check(scenario.faults().get(i), "faults[" + i + "]");
         }
-        List<String> checks = Checks.names();
+        List<String> checks = CheckRegistry.names();
         for (int i = 0; i < scenario.checks().size(); i++) {
             String name = scenario.checks().get(i);
             if (!checks.contains(name)) {

@@ -2,13 +2,13 @@ package io.minos.scenarios.campaign;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.minos.checker.check.Checks;
 import io.minos.checker.check.FaultsEffective;
 import io.minos.checker.check.InnerPromises;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryWriter;
+import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.verdict.Judgement;
 import io.minos.node.sim.EventLog;
 import io.minos.reports.Reports;
@@ -91,7 +91,7 @@ public final class RunDirectory {
     private static List<Event> events(Played played, Origin origin) {
         List<Event> events = new ArrayList<>(played.history().size() + 1);
         played.history().forEach(event -> events.add(event.f().equals(F.RUN) && event.value() instanceof ObjectNode run ? run(event, run.deepCopy(), played, origin) : event));
-        played.violation().filter(violation -> !Checks.names().contains(violation.promise())).ifPresent(violation -> events.add(broken(played, violation)));
+        played.violation().filter(violation -> !CheckRegistry.names().contains(violation.promise())).ifPresent(violation -> events.add(broken(played, violation)));
         return events;
     }
 
@@ -106,7 +106,7 @@ public final class RunDirectory {
     private static Set<String> checks(Played played) {
         Set<String> names = new LinkedHashSet<>(played.scenario().scenario().checks());
         if (names.isEmpty()) {
-            Checks.concerning(History.of(played.history()), Map.of()).forEach(check -> names.add(check.name()));
+            CheckRegistry.concerning(History.of(played.history()), Map.of()).forEach(check -> names.add(check.name()));
         }
         names.remove(FAULTS);
         played.scenario().skippedChecks().forEach(names::remove);

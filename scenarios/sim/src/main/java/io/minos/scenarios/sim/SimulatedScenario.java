@@ -1,5 +1,6 @@
 package io.minos.scenarios.sim;
 
+import io.minos.checker.registry.CheckSelection;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.node.sim.WorldOptions;
 import io.minos.scenarios.scenario.Overrides;
@@ -77,7 +78,7 @@ public record SimulatedScenario(Scenario scenario, WorldOptions world, Duration 
 
     /** Returns the checks that the scenario names and the simulator does not have. */
     public List<String> skippedChecks() {
-        return scenario.checks().stream().filter(check -> !HistoryChecks.names().contains(check)).toList();
+        return scenario.checks().stream().filter(check -> !CheckSelection.simulated().contains(check)).toList();
     }
 
     private String load() {

@@ -1,7 +1,8 @@
 package io.minos.scenarios.sim;
 
-import io.minos.checker.check.Checks;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.registry.CheckRegistry;
+import io.minos.checker.registry.CheckSelection;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.node.sim.WorldOptions;
@@ -80,12 +81,12 @@ public final class SimulatedScenarioFile {
     /** A file that also serves real runs may name checks that only those have, but not only such checks. */
     private static void requireChecks(Fields top, List<String> checks) {
         for (int i = 0; i < checks.size(); i++) {
-            if (!Checks.names().contains(checks.get(i))) {
-                throw top.unknown("checks[" + i + "]", checks.get(i), Checks.names());
+            if (!CheckRegistry.names().contains(checks.get(i))) {
+                throw top.unknown("checks[" + i + "]", checks.get(i), CheckRegistry.names());
             }
         }
-        if (!checks.isEmpty() && checks.stream().noneMatch(HistoryChecks.names()::contains)) {
-            throw top.complaint("checks", "names no check that the simulator has; it has " + String.join(", ", HistoryChecks.names()));
+        if (!checks.isEmpty() && checks.stream().noneMatch(CheckSelection.simulated()::contains)) {
+            throw top.complaint("checks", "names no check that the simulator has; it has " + String.join(", ", CheckSelection.simulated()));
         }
     }
 

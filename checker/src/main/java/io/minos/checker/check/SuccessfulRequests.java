@@ -1,15 +1,12 @@
-package io.minos.scenarios.maelstrom.run;
+package io.minos.checker.check;
 
 import io.minos.checker.availability.Faults;
-import io.minos.checker.check.Check;
-import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.interop.Recorded;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
-import io.minos.scenarios.maelstrom.ErrorCode;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
@@ -22,11 +19,10 @@ import java.util.stream.Collectors;
  *
  * @param required from 0 to 1
  */
-record SuccessfulRequests(Recording recording, double required) implements Check {
+public record SuccessfulRequests(Recording recording, double required) implements Check {
     private static final int SHOWN_MAX = 3;
     private static final long OUTAGE_NANOS_MIN = 1_000_000_000;
-    private static final Set<String> COMPARE_FAILED =
-            Set.of(ErrorCode.PRECONDITION_FAILED.text(), ErrorCode.KEY_DOES_NOT_EXIST.text());
+    private static final Set<String> COMPARE_FAILED = Set.of("precondition-failed", "key-does-not-exist");
 
     @Override
     public String name() {

@@ -1,6 +1,5 @@
-package io.minos.scenarios.runner;
+package io.minos.checker.check;
 
-import io.minos.checker.check.Check;
 import io.minos.checker.history.History;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
@@ -12,7 +11,7 @@ import java.util.Locale;
  * Judges the logs of a cluster that never served. A panic is a bug of the store. An orderly exit with a fatal message is how
  * a store refuses a wrong flag, and a port that is taken is the machine's doing, so neither says anything about the store.
  */
-record FailedStart(Check logs) implements Check {
+public record FailedStart(Check logs) implements Check {
     @Override
     public String name() {
         return logs.name();

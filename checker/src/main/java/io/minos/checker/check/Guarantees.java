@@ -1,0 +1,146 @@
+package io.minos.checker.check;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.history.History;
+import io.minos.checker.txn.ConsistencyModel;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * What a store guarantees: the {@code promises} of a scenario. A history carries them in its first line.
+ *
+ * @param durable whether an acknowledged write survives faults
+ * @param faults the kinds of fault under which the guarantees hold
+ * @param settle how long the store may take to catch up after the last write or heal
+ * @param stated false for {@link #UNSTATED} alone
+ */
+public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durable, Coverage faults, Duration settle,
+        boolean stated) {
+    /** The field of a scenario file and of the run event. */
+    public static final String FIELD = "promises";
+
+    /** What is expected of a store that states nothing: the strongest guarantees, under every fault. */
+    public static final Guarantees UNSTATED = new Guarantees(Reads.LINEARIZABLE, ConsistencyModel.STRICT_SERIALIZABLE,
+            true, Coverage.ALL, Duration.ofSeconds(10), false);
+
+    /** The consistency of reads, the strongest first. */
+    public enum Reads {
+        LINEARIZABLE, SEQUENTIAL, READ_YOUR_WRITES, EVENTUAL;
+
+        /** @throws IllegalArgumentException if there is no such level */
+        public static Reads named(String name) {
+            return Stream.of(values()).filter(level -> level.toString().equals(name)).findFirst()
+                    .orElseThrow(() -> new IllegalArgumentException("there are no " + name + " reads"));
+        }
+
+        /** Returns the isolation level of a store that has these reads and names no level. */
+        public ConsistencyModel defaultIsolation() {
+            return switch (this) {
+                case LINEARIZABLE -> ConsistencyModel.STRICT_SERIALIZABLE;
+                case SEQUENTIAL -> ConsistencyModel.STRONG_SESSION_SERIALIZABLE;
+                case READ_YOUR_WRITES, EVENTUAL -> ConsistencyModel.READ_UNCOMMITTED;
+            };
+        }
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    /** Only these kinds of fault or, with {@code except}, all others. */
+    public record Coverage(List<String> kinds, boolean except) {
+        public static final Coverage ALL = new Coverage(List.of(), true);
+
+        public Coverage {
+            kinds = List.copyOf(new TreeSet<>(kinds));
+        }
+
+        /** Returns the name of the field that lists the kinds. */
+        public String field() {
+            return except ? "except" : "faults";
+        }
+    }
+
+    public Guarantees {
+        if (settle.isNegative()) throw new IllegalArgumentException("settle must not be negative");
+        settle = Duration.ofMillis(settle.toMillis());
+    }
+
+    /** Returns whether the guarantees are said to hold under this kind of fault, such as {@code power-cut}. */
+    public boolean covers(String faultKind) {
+        return faults.kinds().contains(faultKind) != faults.except();
+    }
+
+    public boolean hasLinearizableReads() {
+        return reads == Reads.LINEARIZABLE;
+    }
+
+    /** Returns whether transactions and plain reads have one order, which respects real time. */
+    public boolean isStrictlySerializable() {
+        return hasLinearizableReads() && isolation == ConsistencyModel.STRICT_SERIALIZABLE;
+    }
+
+    /** Returns how long a run must wait after its last write before final reads can prove that a write is lost. */
+    public Duration waitBeforeFinalReads() {
+        return hasLinearizableReads() ? Duration.ZERO : settle;
+    }
+
+    /** Returns a phrase for each way in which these are weaker than {@link #UNSTATED}. */
+    public List<String> weaknesses() {
+        List<String> weaknesses = new ArrayList<>();
+        if (!hasLinearizableReads()) weaknesses.add("reads are " + reads + ", not linearizable");
+        if (isolation != reads.defaultIsolation()) weaknesses.add("transactions are " + isolation);
+        if (!durable) weaknesses.add("acknowledged writes may be lost");
+        if (!faults.equals(Coverage.ALL)) {
+            String kinds = String.join(", ", faults.kinds());
+            weaknesses.add(faults.except() ? "nothing is promised under " + kinds
+                    : "nothing is promised under faults" + (kinds.isEmpty() ? "" : " other than " + kinds));
+        }
+        return weaknesses;
+    }
+
+    /** Adds them to a run event, if they are stated. */
+    public void writeTo(ObjectNode run) {
+        if (!stated) return;
+        ObjectNode value = run.putObject(FIELD).put("reads", reads.toString()).put("isolation", isolation.toString())
+                .put("durable", durable).put("settleMillis", settle.toMillis());
+        if (!faults.equals(Coverage.ALL)) faults.kinds().forEach(value.putArray(faults.field())::add);
+    }
+
+    /** @throws HarnessFailure one line, if the run event states them wrongly */
+    public static Guarantees of(History history) {
+        return of(history.run());
+    }
+
+    /** @throws HarnessFailure one line, if the run event states them wrongly */
+    public static Guarantees of(JsonNode run) {
+        JsonNode value = run.path(FIELD);
+        if (value.isMissingNode()) return UNSTATED;
+        try {
+            if (!value.path("durable").isBoolean() || !value.path("settleMillis").canConvertToInt()) {
+                throw new IllegalArgumentException("durable must be true or false, and settleMillis an integer");
+            }
+            return new Guarantees(Reads.named(value.path("reads").asText()),
+                    ConsistencyModel.named(value.path("isolation").asText()), value.get("durable").asBoolean(),
+                    coverage(value), Duration.ofMillis(value.get("settleMillis").asLong()), true);
+        } catch (IllegalArgumentException e) {
+            throw new HarnessFailure("The promises in the history's first line are damaged: " + e.getMessage() + ".", e);
+        }
+    }
+
+    private static Coverage coverage(JsonNode value) {
+        boolean except = !value.has("faults");
+        JsonNode list = value.path(except ? "except" : "faults");
+        if (!list.isMissingNode() && !list.isArray()) throw new IllegalArgumentException("faults must be a list");
+        List<String> kinds = new ArrayList<>();
+        list.forEach(kind -> kinds.add(kind.asText()));
+        return new Coverage(kinds, except);
+    }
+}

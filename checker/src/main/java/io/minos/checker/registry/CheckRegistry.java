@@ -1,0 +1,174 @@
+package io.minos.checker.registry;
+
+import static io.minos.checker.registry.CheckDefinition.Trait.IMPLIED;
+import static io.minos.checker.registry.CheckDefinition.Trait.NEEDS_LOGS;
+import static io.minos.checker.registry.CheckDefinition.Trait.NEEDS_TWO_NODES;
+import static io.minos.checker.registry.CheckDefinition.Trait.ONLINE;
+import static io.minos.checker.registry.CheckDefinition.Trait.SIMULATED;
+import static io.minos.checker.registry.CheckDefinition.Trait.SIMULATED_IF_NAMED;
+import static io.minos.checker.registry.CheckDefinition.of;
+
+import io.minos.checker.check.AvailabilityCheck;
+import io.minos.checker.check.Backups;
+import io.minos.checker.check.Check;
+import io.minos.checker.check.Compactions;
+import io.minos.checker.check.Convergence;
+import io.minos.checker.check.Durability;
+import io.minos.checker.check.EnoughEvidence;
+import io.minos.checker.check.FaultsEffective;
+import io.minos.checker.check.Guarantees;
+import io.minos.checker.check.InnerPromises;
+import io.minos.checker.check.KeyVersions;
+import io.minos.checker.check.LeaseCheck;
+import io.minos.checker.check.LinearizableRegister;
+import io.minos.checker.check.LinearizableTxn;
+import io.minos.checker.check.LockCheck;
+import io.minos.checker.check.Members;
+import io.minos.checker.check.NodeLogs;
+import io.minos.checker.check.Quota;
+import io.minos.checker.check.RaftLog;
+import io.minos.checker.check.RecoveryCheck;
+import io.minos.checker.check.Responses;
+import io.minos.checker.check.RevisionMonotonic;
+import io.minos.checker.check.SeenLogs;
+import io.minos.checker.check.SerializableReads;
+import io.minos.checker.check.SerializableTxn;
+import io.minos.checker.check.Sessions;
+import io.minos.checker.check.SetCheck;
+import io.minos.checker.check.WatchCheck;
+import io.minos.checker.check.told.NamedChecks;
+import io.minos.checker.history.F;
+import io.minos.checker.history.History;
+import io.minos.checker.interop.Transactions;
+import io.minos.checker.model.named.Models;
+import io.minos.checker.registry.CheckDefinition.Need;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Every check that Minos has. To add one, add its entry here; {@link CheckSelection} does all the choosing. */
+public final class CheckRegistry {
+    /** The simulator checks liveness by itself; a bound here would depend on how bad the simulated world is. */
+    private static final Duration UNBOUNDED = Duration.ofDays(1);
+
+    private static final Need LINEARIZABLE = new Need("linearizable reads", Guarantees::hasLinearizableReads);
+    private static final Need STRICT = new Need("strictly serializable transactions with linearizable reads",
+            Guarantees::isStrictlySerializable);
+    private static final Need DURABLE = new Need("durable writes", Guarantees::durable);
+
+    /** In the order in which reports show them. */
+    private static final List<CheckDefinition> CHECKS = List.of(
+            of(new LinearizableRegister(), ONLINE, SIMULATED).judging(F.READ, F.WRITE).needing(LINEARIZABLE),
+            of(new LinearizableTxn(), ONLINE, SIMULATED).judging(F.TXN).needing(STRICT),
+            of(new SerializableTxn(), ONLINE, SIMULATED_IF_NAMED).judging(F.TXN).needing(STRICT),
+            of(new SetCheck(), ONLINE, SIMULATED).judging(F.ADD).needing(LINEARIZABLE),
+            of(CheckRegistry::watch, ONLINE, SIMULATED).judging(F.WATCH),
+            of(CheckRegistry::lease, SIMULATED).judging(F.LEASE_GRANT).needing(LINEARIZABLE),
+            of(CheckRegistry::lock, SIMULATED).judging(F.LOCK_TRY).needing(LINEARIZABLE),
+            of(new Durability(), SIMULATED).needing(LINEARIZABLE, DURABLE),
+            of(CheckRegistry::convergence, SIMULATED, NEEDS_TWO_NODES),
+            of(new RevisionMonotonic(), ONLINE, SIMULATED).needing(LINEARIZABLE),
+            of(new SerializableReads(), SIMULATED),
+            of(new Sessions(), SIMULATED).judging(F.READ_AT).needing(LINEARIZABLE),
+            of(new Compactions(), SIMULATED).judging(F.READ_AT).needing(LINEARIZABLE),
+            of(new KeyVersions(), SIMULATED),
+            of(new Responses(), SIMULATED, IMPLIED),
+            of(new Quota(), SIMULATED).judging(F.ALARMS),
+            of(new Members(), SIMULATED).judging(F.MEMBER_ADD),
+            of(new Backups()),
+            of(context -> new RaftLog(context.logs()), NEEDS_LOGS),
+            of(CheckRegistry::nodeLogs, NEEDS_LOGS),
+            of(new InnerPromises(), SIMULATED),
+            of(new RecoveryCheck(), IMPLIED),
+            of(new AvailabilityCheck(), SIMULATED),
+            of(new FaultsEffective()),
+            of(new EnoughEvidence(), SIMULATED, IMPLIED));
+
+    private static final List<ModelDefinition> MODELS = Stream.of(
+            Models.all().stream().map(ModelDefinition::searching),
+            Stream.of(
+                    ModelDefinition.ofTransactions("list-append", "lists", Transactions.Kind.LISTS,
+                            "txn [[append key element] [r key elements] …]"),
+                    ModelDefinition.ofTransactions("rw-register", "registers", Transactions.Kind.REGISTERS,
+                            "txn [[w key value] [r key value] …]")),
+            NamedChecks.all().stream().map(ModelDefinition::ofInvariant))
+            .<ModelDefinition>flatMap(models -> models).toList();
+
+    /** The Maelstrom workloads whose model has another name. */
+    private static final Map<String, String> MODEL_OF_WORKLOAD = Map.of("broadcast", "g-set", "g-counter", "pn-counter",
+            "lin-kv", "cas-register", "txn-list-append", "list-append", "txn-rw-register", "rw-register");
+
+    private CheckRegistry() {}
+
+    /** Returns the checks of runs, in the order in which reports show them. */
+    public static List<CheckDefinition> checks() {
+        return CHECKS;
+    }
+
+    /** Returns the names of {@link #checks}. */
+    public static List<String> names() {
+        return CHECKS.stream().map(CheckDefinition::name).toList();
+    }
+
+    /** Returns the models for operations in Jepsen's terms. */
+    public static List<ModelDefinition> models() {
+        return MODELS;
+    }
+
+    /** Returns the model of this name, or the one that judges the Maelstrom workload of this name. */
+    public static Optional<ModelDefinition> model(String name) {
+        String wanted = MODEL_OF_WORKLOAD.getOrDefault(name, name);
+        return MODELS.stream().filter(model -> model.name().equals(wanted)).findFirst();
+    }
+
+    /** Returns every check of runs. */
+    public static List<Check> standard(Map<String, Supplier<Stream<String>>> logs) {
+        return named(names(), logs);
+    }
+
+    /** Returns the checks that the history concerns, whatever the store guarantees. */
+    public static List<Check> concerning(History history, Map<String, Supplier<Stream<String>>> logs) {
+        return standard(logs).stream().filter(check -> check.concerns(history)).toList();
+    }
+
+    /** @throws IllegalArgumentException one line, which names the unknown check and the known ones */
+    public static List<Check> named(List<String> names, Map<String, Supplier<Stream<String>>> logs) {
+        requireKnown(names);
+        return CHECKS.stream().filter(check -> names.contains(check.name()))
+                .map(check -> check.factory().apply(CheckContext.withLogs(logs))).toList();
+    }
+
+    static void requireKnown(Collection<String> names) {
+        for (String name : names) {
+            if (!names().contains(name)) {
+                throw new IllegalArgumentException(
+                        "There is no check \"" + name + "\"; there are: " + String.join(", ", names()));
+            }
+        }
+    }
+
+    private static Check watch(CheckContext context) {
+        return context.isSimulation() ? new WatchCheck(UNBOUNDED) : new WatchCheck();
+    }
+
+    private static Check lease(CheckContext context) {
+        return context.isSimulation() ? new LeaseCheck(context.clockDrift().orElseThrow(), UNBOUNDED) : new LeaseCheck();
+    }
+
+    private static Check lock(CheckContext context) {
+        return context.isSimulation() ? new LockCheck(context.clockDrift().orElseThrow()) : new LockCheck();
+    }
+
+    private static Check convergence(CheckContext context) {
+        return context.isSimulation() ? new Convergence(UNBOUNDED) : new Convergence();
+    }
+
+    private static Check nodeLogs(CheckContext context) {
+        Check logs = new NodeLogs(context.logs());
+        return context.missingLogs().isEmpty() ? logs : new SeenLogs(logs, context.missingLogs());
+    }
+}
