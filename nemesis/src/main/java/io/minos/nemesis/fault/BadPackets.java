@@ -100,6 +100,7 @@ final class BadPackets implements Fault {
             });
         }
         attempts.attempt(filter::lift);
+        filter.lapses().forEach(lapse -> seen.accept(Evidence.against("heartbeat", lapse)));
         attempts.finish();
     }
 }

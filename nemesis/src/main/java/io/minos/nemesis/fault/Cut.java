@@ -201,6 +201,7 @@ final class Cut implements Fault {
             attempts.attempt(() -> look(seen).forEach((way, traffic) -> swallowed(way, traffic).ifPresent(seen)));
         }
         attempts.attempt(interference::lift);
+        interference.lapses().forEach(lapse -> seen.accept(Evidence.against("heartbeat", lapse)));
         attempts.finish();
         healed = true;
         atCut.clear();

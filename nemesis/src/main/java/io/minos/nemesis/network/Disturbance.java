@@ -1,6 +1,7 @@
 package io.minos.nemesis.network;
 
 import java.io.IOException;
+import java.util.List;
 
 /** What one fault does to some ways, to be taken away together. */
 public interface Disturbance {
@@ -17,4 +18,9 @@ public interface Disturbance {
      * @throws IOException the first failure
      */
     void lift() throws IOException;
+
+    /** Returns, after {@link #lift}, why parts of it may have ended earlier; empty if all of it has lasted. */
+    default List<String> lapses() {
+        return List.of();
+    }
 }

@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -54,7 +53,7 @@ public final class HostNetwork implements Network, AutoCloseable {
     private final Optional<Fabric> clients;
     private final Map<String, HostedNode> nodes = new LinkedHashMap<>();
     private final String run;
-    private final Set<String> metered = new HashSet<>();
+    private final Map<String, Held> metered = new HashMap<>();
     private final Set<Held> onHosts = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
         Thread thread = new Thread(task, "hosts");
@@ -123,10 +122,23 @@ public final class HostNetwork implements Network, AutoCloseable {
     /** @param rules by the name of their table */
     Held filter(String label, String node, UnaryOperator<String> rules) throws IOException {
         String table = table(label, node);
+        Host host = nodes.get(node).host();
+        boolean expires = !label.equals(METER) && !host.heartbeatTimeout().isZero();
+        String expiry = expires ? PacketRules.expiry(table, host.heartbeatTimeout().multipliedBy(2)) : "";
         try {
-            return kept(Held.on(nodes.get(node).host(), FILTER, UNFILTER, table, rules.apply(table)));
+            return kept(Held.renewed(host, FILTER, expires ? PacketRules.RENEW : "true", UNFILTER,
+                    table, rules.apply(table) + expiry));
         } catch (IOException e) {
             throw new IOException(node + ": nft: " + e.getMessage(), e);
+        }
+    }
+
+    /** Removes a {@link #filter} by a new connection, if it is still there. */
+    String unfilter(String label, String node) throws IOException {
+        try {
+            return nodes.get(node).host().run("nft \"add table ip $1; delete table ip $1\"", table(label, node));
+        } catch (IOException e) {
+            throw new IOException(node + " has not confirmed that its rules are removed: " + e.getMessage(), e);
         }
     }
 
@@ -222,9 +234,12 @@ public final class HostNetwork implements Network, AutoCloseable {
 
     private String counters(String node) throws IOException {
         synchronized (metered) {
-            if (!metered.contains(node)) {
-                filter(METER, node, table -> PacketRules.meter(table, nodes.get(node), nodes.values().stream().filter(other -> !other.name().equals(node)).toList()));
-                metered.add(node);
+            if (!metered.containsKey(node) || metered.get(node).hasEnded()) {
+                if (metered.containsKey(node)) {
+                    unfilter(METER, node);
+                }
+                Held meter = filter(METER, node, table -> PacketRules.meter(table, nodes.get(node), nodes.values().stream().filter(other -> !other.name().equals(node)).toList()));
+                metered.put(node, meter);
             }
         }
         return listed(METER, node);

@@ -6,8 +6,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A disturbance between hosts: what their packet filters do to the packets of one fault. Parts of the packets are more than 0 and at most 1. */
 public final class PacketFilter implements Disturbance {
@@ -18,6 +21,7 @@ public final class PacketFilter implements Disturbance {
     private final Optional<Disturbance> ofClients;
     private final Map<String, Held> tables = new ConcurrentHashMap<>();
     private final Map<String, Held> lanes = new ConcurrentHashMap<>();
+    private final Set<String> lapses = new ConcurrentSkipListSet<>();
 
     private interface Rules {
         String of(String table, HostedNode node);
@@ -80,12 +84,20 @@ public final class PacketFilter implements Disturbance {
 
     @Override
     public void lift() throws IOException {
-        for (Map<String, Held> inForce : List.of(tables, lanes)) {
-            network.letGo(inForce.values());
-            inForce.clear();
-        }
+        network.letGo(Stream.concat(tables.values().stream(), lanes.values().stream()).toList());
+        tables.forEach((node, held) -> held.lapse().ifPresent(why -> lapses.add("the rules on " + node + " " + why)));
+        lanes.forEach((node, held) -> held.lapse().ifPresent(why -> lapses.add("the queue on " + node + " " + why)));
+        lanes.clear();
+        tables.values().removeIf(Held::isRemoved);
         if (ofClients.isPresent()) {
             ofClients.get().lift();
         }
+        network.atOnce(tables.keySet(), node -> network.unfilter(label, node));
+        tables.clear();
+    }
+
+    @Override
+    public List<String> lapses() {
+        return List.copyOf(lapses);
     }
 }

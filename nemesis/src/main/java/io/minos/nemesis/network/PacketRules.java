@@ -1,5 +1,6 @@
 package io.minos.nemesis.network;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -13,6 +14,9 @@ import java.util.stream.Stream;
  * else these hosts say to each other is left in peace. The counters stand before and behind the faults.
  */
 final class PacketRules {
+    /** Argument: the table. It is one transaction, which fails if the {@link #expiry} has passed. */
+    static final String RENEW = "nft \"delete element ip $1 alive { 0.0.0.0 }; add element ip $1 alive { 0.0.0.0 }\"";
+
     private static final int BEFORE_TRANSLATION = -110;
     private static final int BEFORE_FAULTS = -30;
     private static final int FAULTS = -20;
@@ -74,6 +78,17 @@ final class PacketRules {
     /** Of the whole host, since a question does not tell which program asks. It comes before addresses are translated, which gives Docker's name server another port. */
     static String refuseLookups(String table) {
         return table(table, counter(HIT) + chain("faults", "output", BEFORE_TRANSLATION, Stream.of("udp", "tcp").map(protocol -> hitting(protocol + " dport " + DNS_PORT, "reject"))));
+    }
+
+    /**
+     * Returns commands that make the kernel ignore a fault's rules after the timeout, unless {@link #RENEW} is run.
+     * That ends a fault whose script was killed, as happens when a debug container ends.
+     */
+    static String expiry(String table, Duration timeout) {
+        return "add set ip " + table + " alive { type ipv4_addr; flags timeout; timeout "
+                + timeout.toSeconds() + "s; }\n"
+                + "add element ip " + table + " alive { 0.0.0.0 }\n"
+                + "insert rule ip " + table + " faults ip saddr & 0.0.0.0 != @alive accept\n";
     }
 
     private static String some(double part) {

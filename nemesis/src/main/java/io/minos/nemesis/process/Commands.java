@@ -1,10 +1,7 @@
 package io.minos.nemesis.process;
 
+import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +16,7 @@ public final class Commands {
     /**
      * Runs to the end, at most 10 s, without input.
      *
-     * @return what it printed, both streams
+     * @return what it printed on stdout
      * @throws IOException it could not start, failed or took too long; the message has its last words
      */
     public static String run(List<String> command) throws IOException {
@@ -28,38 +25,36 @@ public final class Commands {
 
     /** The same for one that may take longer. */
     public static String run(List<String> command, Duration within) throws IOException {
-        Path output = Files.createTempFile("minos-command", ".out");
-        try {
-            Process process = new ProcessBuilder(command)
-                    .redirectInput(Path.of("/dev/null").toFile())
-                    .redirectErrorStream(true)
-                    .redirectOutput(output.toFile())
-                    .start();
-            try (InputStream said = Files.newInputStream(output)) {
-                Files.delete(output); // from here on it is gone with us, however we end
-                int status = status(process, command, within);
-                String printed = new String(said.readAllBytes(), StandardCharsets.UTF_8).strip();
-                if (status != 0) {
-                    throw new IOException(typed(command) + " failed with status " + status + (printed.isEmpty() ? "" : ": " + printed));
-                }
-                return printed;
-            }
-        } finally {
-            Files.deleteIfExists(output);
+        CommandOutput output = complete(command, typed(command), within);
+        int status = output.process().exitValue();
+        if (status != 0) {
+            String printed = output.explain(output.stdout());
+            throw new IOException(typed(command) + " failed with status " + status + (printed.isEmpty() ? "" : ": " + printed));
         }
+        return output.stdout().strip();
     }
 
-    private static int status(Process process, List<String> command, Duration within) throws IOException {
-        try {
-            if (process.waitFor(within.toMillis(), TimeUnit.MILLISECONDS)) {
-                return process.exitValue();
+    /**
+     * Runs a command to its end, without input, whatever its exit status.
+     *
+     * @param name how a message refers to it
+     * @throws IOException it could not start, or took too long
+     */
+    static CommandOutput complete(List<String> command, String name, Duration within) throws IOException {
+        try (var output = new CommandOutput(new ProcessBuilder(command).redirectInput(new File("/dev/null")))) {
+            try {
+                if (output.process().waitFor(within.toMillis(), TimeUnit.MILLISECONDS)) {
+                    return output;
+                }
+                String printed = output.explain("");
+                throw new IOException(name + " did not end within " + within.toSeconds() + " s"
+                        + (printed.isEmpty() ? "" : ": " + printed));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new IOException("interrupted while running " + name, e);
+            } finally {
+                kill(output.process());
             }
-            throw new IOException(typed(command) + " did not end within " + within.toSeconds() + " s");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while running " + typed(command), e);
-        } finally {
-            kill(process);
         }
     }
 

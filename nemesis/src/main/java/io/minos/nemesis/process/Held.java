@@ -1,36 +1,49 @@
 package io.minos.nemesis.process;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Iterator;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
- * Something that a script keeps on a host for as long as this process wants it. The script waits at the end of a pipe from here, and so takes it away even when this
- * process is killed or the host is cut off.
+ * Something that a script keeps on a host for as long as this process wants it. The script removes it when its input
+ * ends or the {@link Heartbeat} stops, and so also when this process is killed or the host is cut off. Thread-safe.
  */
 public final class Held {
-    private static final long SECONDS_MAX = 15;
-    private static final String READY = "ready";
-    private static final String HOLD = "hold";
-    private static final String BEFORE = """
+    private static final Duration WITHIN = Duration.ofSeconds(15);
+    private static final long LOOK_MILLIS = 2;
+    private static final String REVOKED = "revoked";
+    private static final String BEFORE = Framed.BEGIN + """
             trap '' INT HUP TERM PIPE
             read -r word
-            [ "$word" = hold ] || { echo 'it passes no input on, and so would not learn that Minos is gone; docker exec and kubectl exec do with -i'; exit 1; }
+            [ "$word" = hold ] || {
+              echo 'it passes no input on, and so would not learn that Minos is gone; docker and kubectl do with -i'
+              exit 1
+            }
             """;
-    private static final String UNTIL_LET_GO = "\necho " + READY + "\nwhile read -r nothing; do :; done\n";
+    /** The arguments are the word that revokes, and the script that removes it. */
+    private static final String AFTER = """
+            heard=$(listen "$@")
+            [ "$heard" = %s ] || (:
+            %s
+            ) </dev/null >&2
+            printf '\\n--minos-removed-- %%s %%s\\n' $? "$heard"
+            """;
+    private static final Pattern REMOVED = Pattern.compile("\n--minos-removed-- (\\d+) (\\w*)");
 
+    private final CommandOutput output;
     private final Process script;
-    private final List<String> said;
+    private final Duration heartbeatTimeout;
+    private boolean released;
+    private boolean endedBeforeRelease;
 
-    private Held(Process script, List<String> said) {
-        this.script = script;
-        this.said = List.copyOf(said);
+    private Held(CommandOutput output, Duration heartbeatTimeout) {
+        this.output = output;
+        this.script = output.process();
+        this.heartbeatTimeout = heartbeatTimeout;
     }
 
     /**
@@ -39,60 +52,68 @@ public final class Held {
      * @param make makes it, and ends the script if that fails
      * @param takeAway is run at the end; after it nothing is left
      * @param arguments of both, {@code $1} and so on
-     * @throws IOException it could not be made; the message has the script's last words
+     * @throws IOException it could not be made; the message has the end of the script's stdout and stderr
      */
     public static Held on(Host host, String make, String takeAway, String... arguments) throws IOException {
-        List<String> words = new ArrayList<>(List.of("sh", "-c", BEFORE + make + UNTIL_LET_GO + takeAway, "minos"));
-        words.addAll(List.of(arguments));
-        Process script = new ProcessBuilder(host.words(words)).redirectErrorStream(true).start();
-        boolean ready = false;
-        try {
-            tell(script);
-            List<String> said = CompletableFuture.supplyAsync(() -> untilReady(script)).get(SECONDS_MAX, TimeUnit.SECONDS);
-            ready = said.contains(READY);
-            if (ready) {
-                return new Held(script, said.subList(0, said.size() - 1));
-            }
-            throw new IOException(said.isEmpty() ? "it ended and said nothing" : String.join("; ", said));
-        } catch (TimeoutException e) {
-            throw new IOException("no answer within " + SECONDS_MAX + " s", e);
-        } catch (ExecutionException e) {
-            throw new IOException(e.getCause().getMessage(), e.getCause());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        } finally {
-            if (!ready) {
-                new Held(script, List.of()).letGo();
-            }
-        }
+        return renewed(host, make, "true", takeAway, arguments);
     }
 
-    private static void tell(Process script) {
+    /**
+     * The same for something that expires by itself, so that it also ends when the script is killed.
+     *
+     * @param renew one command, which a host with a heartbeat runs repeatedly; it must fail if it comes too late
+     */
+    public static Held renewed(Host host, String make, String renew, String takeAway, String... arguments)
+            throws IOException {
+        String script = Heartbeat.listener(host.heartbeatTimeout(), renew) + BEFORE + make + Framed.END
+                + AFTER.formatted(REVOKED, takeAway);
+        Held held = new Held(new CommandOutput(new ProcessBuilder(host.script(script, arguments))),
+                host.heartbeatTimeout());
+        Heartbeat.tell(held.script, "hold");
+        Heartbeat.send(held.script, host.heartbeatTimeout());
         try {
-            script.getOutputStream().write((HOLD + "\n").getBytes(StandardCharsets.US_ASCII));
-            script.getOutputStream().flush();
+            held.awaitMade();
+            return held;
         } catch (IOException e) {
-            // it has ended already, and has said why
+            held.letGo();
+            throw e;
         }
     }
 
-    private static List<String> untilReady(Process script) {
-        List<String> said = new ArrayList<>();
-        Iterator<String> lines = script.inputReader(StandardCharsets.UTF_8).lines().iterator();
-        while (!said.contains(READY) && lines.hasNext()) {
-            said.add(lines.next());
+    private void awaitMade() throws IOException {
+        long endNanos = System.nanoTime() + WITHIN.toNanos();
+        boolean ended = false;
+        while (Framed.in(output.stdout()).status().isEmpty()) {
+            if (ended || System.nanoTime() - endNanos > 0) {
+                String reason = output.explain(Framed.in(output.stdout()).text());
+                throw new IOException(ended ? reason.isEmpty() ? "it ended and printed nothing" : reason
+                        : "no answer within " + WITHIN.toSeconds() + " s" + (reason.isEmpty() ? "" : ": " + reason));
+            }
+            try {
+                ended = script.waitFor(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new IOException("interrupted", e);
+            }
         }
-        return said;
     }
 
-    /** What it printed when it was made, line by line. */
+    /** What the script printed on stdout when it made it, line by line. */
     public List<String> said() {
-        return said;
+        return Framed.in(output.stdout()).text().lines().toList();
+    }
+
+    /** Returns whether the script is known to have ended, so that it holds nothing any more. */
+    public boolean hasEnded() {
+        return !script.isAlive();
     }
 
     /** Has it taken away, and does not wait for that. */
-    public void release() {
+    public synchronized void release() {
+        if (!released) {
+            released = true;
+            endedBeforeRelease = hasEnded();
+        }
         try {
             script.getOutputStream().close();
         } catch (IOException e) {
@@ -104,11 +125,43 @@ public final class Held {
     public void letGo() {
         release();
         try {
-            if (!script.waitFor(SECONDS_MAX, TimeUnit.SECONDS)) {
+            if (!script.waitFor(WITHIN.toMillis(), TimeUnit.MILLISECONDS)) {
                 script.destroyForcibly();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } finally {
+            output.close();
         }
+    }
+
+    /** Like {@link #letGo}, but the script takes nothing away, because the caller has done that. */
+    public void revoke() {
+        Heartbeat.tell(script, REVOKED);
+        letGo();
+    }
+
+    /** Returns whether the host has confirmed that nothing is left. */
+    public boolean isRemoved() {
+        Matcher removed = REMOVED.matcher(output.stdout());
+        return removed.find() && removed.group(1).equals("0");
+    }
+
+    /** After {@link #letGo}: returns why it may have ended earlier; empty if the host confirms that it lasted. */
+    public synchronized Optional<String> lapse() {
+        Matcher removed = REMOVED.matcher(output.stdout());
+        boolean answered = removed.find();
+        if (answered && removed.group(2).equals(Heartbeat.EXPIRED)) {
+            return Optional.of("expired early, because the host received no heartbeat for "
+                    + heartbeatTimeout.toSeconds() + " s");
+        }
+        if (answered && removed.group(2).equals(Heartbeat.GONE)) {
+            return Optional.of("ended early, because it had timed out on the host or somebody had removed it");
+        }
+        if (!answered || endedBeforeRelease) {
+            return Optional.of("may have ended early, because the connection to the host was lost");
+        }
+        return isRemoved() ? Optional.empty()
+                : Optional.of("may have ended early, because its removal failed: " + output.explain(""));
     }
 }

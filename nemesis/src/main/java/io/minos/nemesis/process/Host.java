@@ -1,60 +1,134 @@
 package io.minos.nemesis.process;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
- * The machine that a node is on, or what stands for one: this machine, or whatever a prefix leads commands to, such as {@code ssh n1},
- * {@code docker exec -i n2} or {@code ip netns exec n4}. Files, processes and network rules of the node are there, and are reached by commands alone.
+ * The machine that a node is on, or what stands for one: this machine, or whatever a prefix leads commands to, such as
+ * {@code ssh n1}, {@code docker exec -i n2} or {@code ip netns exec n4}. Files, processes and network rules of the node
+ * are there, and are reached by commands alone.
  *
  * @param prefix of each command; empty: this machine
  * @param parsesAgain whether a shell on the way takes the words apart, as ssh's does
+ * @param heartbeatTimeout after so long without a {@link Heartbeat}, the host undoes what Minos keeps there; zero:
+ *     never, for a host that is reached by a pipe alone, which cannot be half-open
  */
-public record Host(List<String> prefix, boolean parsesAgain) {
+public record Host(List<String> prefix, boolean parsesAgain, Duration heartbeatTimeout) {
     /** This machine. */
     public static final Host HERE = new Host(List.of(), false);
 
-    private static final String TWO_SPACES = "a  b";
+    private static final Duration WITHIN = Duration.ofSeconds(10);
+    private static final Duration FETCH_WITHIN = Duration.ofMinutes(5);
+    /** How runc, crun, nsenter, env and shells say that a program is missing. */
+    private static final Pattern NO_PROGRAM = Pattern.compile("\\b(printf|sh)\\b.*(not found|[Nn]o such file)");
+    /** Arguments: a directory of this machine, and a command that prints an archive after the first marker. */
+    private static final String UNPACK = """
+            to=$1; shift
+            unpack() {
+              while read -r line && [ "$line" != %s ]; do :; done
+              tar -C "$to" -xf - && cat >/dev/null
+            }
+            failed=$({ { "$@" 3>&- || echo yes >&3; } | unpack; } 3>&1) && [ -z "$failed" ]
+            """.formatted(Framed.BEGIN_LINE);
 
     public Host {
         prefix = List.copyOf(prefix);
     }
 
+    /** Creates a host that needs no heartbeat, such as a namespace of this machine. */
+    public Host(List<String> prefix, boolean parsesAgain) {
+        this(prefix, parsesAgain, Duration.ZERO);
+    }
+
     /**
-     * Finds out how it takes its words.
+     * Returns the host behind a prefix, which may be remote, after finding out how it takes its words.
      *
-     * @throws IOException no command comes through; the message has what the prefix said
+     * @throws IOException no script runs there; the message has what the prefix printed
      */
     public static Host through(List<String> prefix) throws IOException {
         List<String> command = new ArrayList<>(prefix);
-        command.addAll(List.of("printf", "%s.", TWO_SPACES));
-        return new Host(prefix, !Commands.run(command).endsWith(TWO_SPACES + "."));
+        command.addAll(List.of("printf", "%s.", "minos  words"));
+        try {
+            CommandOutput probe = Commands.complete(command, "a command", WITHIN);
+            boolean isSplit = probe.stdout().contains("minos.words.");
+            if (!isSplit && !probe.stdout().contains("minos  words.")) {
+                throw notRun(probe, probe.stdout());
+            }
+            Host host = new Host(prefix, isSplit, Heartbeat.TIMEOUT);
+            host.run("true");
+            return host;
+        } catch (IOException e) {
+            if (!NO_PROGRAM.matcher(String.valueOf(e.getMessage())).find()) {
+                throw e;
+            }
+            throw new IOException(e.getMessage() + "; an image without a shell, such as etcd's, needs a debug container"
+                    + " or the node's host as its prefix: see docs/attach.md", e);
+        }
     }
 
     /** The words that run this command there. */
     public List<String> words(List<String> command) {
         List<String> words = new ArrayList<>(prefix);
-        command.forEach(word -> words.add(parsesAgain ? "'" + word.replace("'", "'\\''") + "'" : word));
+        command.forEach(word -> words.add(parsesAgain ? quoted(word) : word));
         return words;
+    }
+
+    private static String quoted(String word) {
+        return "'" + word.replace("'", "'\\''") + "'";
+    }
+
+    /** Returns the words that run a shell script there, with {@code $1}, {@code $2} and so on. */
+    List<String> script(String script, String... arguments) {
+        List<String> command = new ArrayList<>(List.of("sh", "-c", script, "minos"));
+        command.addAll(List.of(arguments));
+        return words(command);
     }
 
     /**
      * Runs a script of the shell there to its end, at most 10 s, without input.
      *
      * @param arguments the script's {@code $1}, {@code $2} and so on
-     * @return what it printed, both streams
-     * @throws IOException it could not start, failed or took too long; the message has its last words
+     * @return what the script itself printed on stdout
+     * @throws IOException it could not start, failed or took too long; the message has the end of stdout and stderr
      */
     public String run(String script, String... arguments) throws IOException {
-        return run(Duration.ofSeconds(10), script, arguments);
+        return run(WITHIN, script, arguments);
     }
 
     /** The same for one that may take longer. */
     public String run(Duration within, String script, String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of("sh", "-c", script, "minos"));
-        command.addAll(List.of(arguments));
-        return Commands.run(words(command), within);
+        CommandOutput output = Commands.complete(script(Framed.around(script), arguments), "a command", within);
+        Framed framed = Framed.in(output.stdout());
+        int status = framed.status().orElseThrow(() -> notRun(output, framed.text()));
+        if (status != 0) {
+            throw new IOException(failure(status, output, framed.text()));
+        }
+        return framed.text();
+    }
+
+    private static IOException notRun(CommandOutput output, String printed) {
+        return new IOException("a command did not run to its end; the prefix gave "
+                + failure(output.process().exitValue(), output, printed));
+    }
+
+    private static String failure(int status, CommandOutput output, String printed) {
+        String reason = output.explain(printed);
+        return "exit status " + status + (reason.isEmpty() ? "" : ": " + reason);
+    }
+
+    /**
+     * Copies the contents of a directory there into one of this machine, with {@code tar}.
+     *
+     * @throws IOException the archive did not arrive completely within five minutes
+     */
+    public void fetch(Path from, Path to) throws IOException {
+        List<String> arguments = new ArrayList<>(List.of(Files.createDirectories(to).toString()));
+        arguments.addAll(script(Framed.BEGIN + "tar -C \"$1\" -cf - .", from.toString()));
+        HERE.run(FETCH_WITHIN, UNPACK, arguments.toArray(String[]::new));
     }
 }

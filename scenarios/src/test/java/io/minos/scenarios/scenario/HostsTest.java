@@ -34,7 +34,10 @@ class HostsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "docker exec web | docker,exec,-i,web", "docker exec -it web | docker,exec,-it,web", "kubectl -n db exec p -- | kubectl,-n,db,exec,-i,p,--", "ssh exec | ssh,exec"})
+        "docker exec web | docker,exec,-i,web", "docker exec -it web | docker,exec,-it,web", "kubectl -n db exec p -- | kubectl,-n,db,exec,-i,p,--", "ssh exec | ssh,exec",
+        "ssh -i key a sudo docker exec web | ssh,-i,key,a,sudo,docker,exec,-i,web",
+        "docker run --network container:etcd tools | docker,run,-i,--network,container:etcd,tools",
+        "kubectl -n debug exec p -c debug -- | kubectl,-n,debug,exec,-i,p,-c,debug,--"})
     void docker_and_kubectl_are_told_to_pass_input_on(String run, String words) {
         assertThat(new Hosts.Place(run, Optional.empty(), "/tmp").words()).isEqualTo(List.of(words.split(",")));
     }
@@ -45,6 +48,7 @@ class HostsTest {
         "cluster: {hosts: {n1: ssh a, n3: ssh c}} | kill | far.yaml line 1, column 11: cluster.hosts.n2 is missing, and there is n3",
         "cluster: {nodes: 3, hosts: {n1: ssh a}} | kill | there must be a host for each of the 3 nodes, not 1",
         "cluster: {hosts: {n1: {run: ssh a, address: a.example}}} | kill | address must look like 10.0.0.1",
+        "cluster: {hosts: {n1: kubectl -n db debug etcd-0 --image=tools --}} | kill | cannot be kubectl debug",
         "cluster: {hosts: {n1: \"ssh {host}\"}} | kill | cannot have {host}: Minos fills no names into the prefix of a host",
         "cluster: {hosts: namespaces} | disk-full | cannot be disk-full, which exists only where Minos starts all nodes on its own machine",
         "cluster: {nodes: 3} | loss | cannot be loss, which needs a network for each node: add --hosts namespaces"})

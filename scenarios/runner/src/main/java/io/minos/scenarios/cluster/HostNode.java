@@ -1,11 +1,13 @@
 package io.minos.scenarios.cluster;
 
+import io.minos.nemesis.process.Heartbeat;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.Signal;
 import io.minos.scenarios.process.Tether;
 import io.minos.scenarios.process.TiedProcess;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -16,28 +18,35 @@ import java.util.function.Supplier;
 
 /**
  * A node's process on another host. What runs here is the command that leads there, and it ends when the node does, with its exit status. A script there ends the node when its
- * input does: when this process is gone, or the way to the host.
+ * input does or the {@link Heartbeat} stops: when this process is gone, or the way to the host.
  */
 final class HostNode extends NodeProcess {
-    /** Arguments: a file for the node's pid, and the node's command, which begins a session. In the background it would ignore SIGINT and SIGQUIT. */
+    /**
+     * Arguments: a file for the node's pid, a script that returns when Minos is gone, and the node's command, which
+     * begins a session. In the background it would ignore SIGINT and SIGQUIT.
+     */
     private static final String RUN = """
-            pid=$1; shift
+            pid=$1 listen=$2; shift 2
             exec 3<&0
             signals='env --default-signal'; $signals true 2>/dev/null || signals=
             $signals setsid "$@" </dev/null 3<&- &
             node=$!
-            end() { kill -s KILL -- "-$node" || kill -s KILL "$node"; } 2>/dev/null
+            end='kill -s KILL -- "-$1" || kill -s KILL "$1"'
+            end() { eval "$end"; } 2>/dev/null
             trap '' INT HUP TERM
             echo "$node" >"$pid.new" && mv "$pid.new" "$pid"
-            { while read -r nothing; do :; done <&3; end; } >/dev/null 2>&1 &
+            setsid sh -c "$listen; $end" minos "$node" <&3 >/dev/null 2>&1 &
             watch=$!
             exec 3<&-
             wait "$node" 2>/dev/null; status=$?
-            end
-            kill -s KILL "$watch"
+            end "$node"
+            end "$watch"
             exit "$status"
             """;
-    private static final String PID = "until [ -s \"$1\" ]; do sleep 0.05; done; cat \"$1\"";
+    /** It gives up, because the host does not end a command whose connection is lost. */
+    private static final String PID = """
+            tries=0; until [ -s "$1" ] || [ $tries = 200 ]; do tries=$((tries + 1)); sleep 0.05; done; cat "$1"
+            """;
     private static final long SECONDS_MAX = 5;
 
     private final String node;
@@ -64,11 +73,15 @@ final class HostNode extends NodeProcess {
     @Override
     TiedProcess launch(ProcessBuilder builder) throws IOException {
         lives++;
-        List<String> there = new ArrayList<>(List.of("sh", "-c", RUN, "minos", pidFile()));
+        // The node must end before its directory expires, or it would crash on its missing files.
+        Duration timeout = host.heartbeatTimeout().multipliedBy(2).dividedBy(3);
+        String listen = Heartbeat.listener(timeout) + "listen";
+        List<String> there = new ArrayList<>(List.of("sh", "-c", RUN, "minos", pidFile(), listen));
         there.addAll(builder.command());
         List<String> words = new ArrayList<>(Tether.words());
         words.addAll(host.words(there));
         TiedProcess way = TiedProcess.startWithInput(builder.command(words));
+        Heartbeat.send(way.root(), timeout);
         try {
             pid = Long.parseLong(host.run(PID, pidFile()));
             return way;

@@ -20,7 +20,6 @@ import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -30,7 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +50,6 @@ final class OtherHosts implements Site {
             """;
     /** A node that is killed at the same time may still write for a moment. */
     private static final String CLEAR = "for try in 1 2 3 4 5; do rm -rf \"$1\" && exit; sleep 1; done";
-    private static final long FETCH_MINUTES_MAX = 5;
 
     private record Seat(String name, String called, Host host, Path directory, Held kept, String address) {}
 
@@ -175,21 +172,10 @@ final class OtherHosts implements Site {
 
     @Override
     public void fetch(String node, Path to) throws IOException {
-        Files.createDirectories(to);
-        List<Process> both = ProcessBuilder.startPipeline(List.of(
-                new ProcessBuilder(machine(node).words(List.of("tar", "-C", data(node).toString(), "-cf", "-", "."))).redirectError(ProcessBuilder.Redirect.DISCARD),
-                new ProcessBuilder("tar", "-C", to.toString(), "-xf", "-").redirectError(ProcessBuilder.Redirect.DISCARD)));
         try {
-            for (Process tar : both) {
-                if (!tar.waitFor(FETCH_MINUTES_MAX, TimeUnit.MINUTES) || tar.exitValue() != 0) {
-                    throw new IOException("the data of " + node + " could not be fetched from its host; it needs tar there");
-                }
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        } finally {
-            both.forEach(Process::destroyForcibly);
+            machine(node).fetch(data(node), to);
+        } catch (IOException e) {
+            throw new IOException("the data of " + node + " could not be fetched from its host: " + e.getMessage(), e);
         }
     }
 

@@ -24,6 +24,11 @@ public record Hosts(List<Place> places) {
     private static final String DIRECTORY = "directory";
     private static final String TEMPORARY = "/tmp";
     private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
+    private static final Pattern CONTAINER_TOOL = Pattern.compile(".*(docker|podman|nerdctl|kubectl|crictl)");
+    private static final Pattern CONTAINER_VERB = Pattern.compile("exec|run");
+    private static final Pattern INPUT_FLAG = Pattern.compile("--stdin|--interactive|-[dqt]*i[dqt]*");
+    /** The word may also be the value of an option, or follow {@code exec} as a name. */
+    private static final Pattern KUBECTL_DEBUG = Pattern.compile("(?!.* exec ).*kubectl( .*)? debug .*");
     private static final List<String> NODES = IntStream.rangeClosed(1, Scenario.NODES_MAX).mapToObj(i -> "n" + i).toList();
 
     /**
@@ -35,7 +40,10 @@ public record Hosts(List<Place> places) {
      */
     public record Place(String run, Optional<String> address, String directory) {
         public Place {
-            Template.words(run); // complains
+            if (KUBECTL_DEBUG.matcher(String.join(" ", Template.words(run))).matches()) {
+                throw new IllegalArgumentException("cannot be kubectl debug, which would add a container for each"
+                        + " command: run it once with --container minos, and write kubectl exec POD -c minos --");
+            }
             Placeholders.unknown(run, List.of()).ifPresent(name -> {
                 throw new IllegalArgumentException("cannot have {" + name + "}: Minos fills no names into the prefix of a host");
             });
@@ -47,15 +55,28 @@ public record Hosts(List<Place> places) {
             }
         }
 
-        /** The prefix's words. Docker and kubectl pass on no input unless they are told to, and by its end a node learns that Minos is gone. */
+        /**
+         * Returns the prefix's words. Container tools pass on no input unless they are told to, and the host needs it
+         * for the heartbeat, so {@code -i} is added to their {@code exec} and {@code run}.
+         */
         public List<String> words() {
             List<String> words = new ArrayList<>(Template.words(run));
-            int exec = words.indexOf("exec");
-            boolean needsFlag = exec > 0 && List.of("docker", "kubectl", "podman").stream().anyMatch(words.get(0)::endsWith);
-            if (needsFlag && words.stream().noneMatch(word -> word.equals("--stdin") || word.matches("-[a-z]*i[a-z]*"))) {
-                words.add(exec + 1, "-i");
+            int verb = verb(words);
+            if (verb > 0 && words.stream().skip(verb).noneMatch(INPUT_FLAG.asMatchPredicate())) {
+                words.add(verb + 1, "-i");
             }
             return words;
+        }
+
+        /** Returns the index of a container tool's subcommand, also behind ssh or sudo; -1 if there is none. */
+        private static int verb(List<String> words) {
+            int tool = indexOf(CONTAINER_TOOL, words, 0);
+            return tool < 0 ? -1 : indexOf(CONTAINER_VERB, words, tool + 1);
+        }
+
+        private static int indexOf(Pattern wanted, List<String> words, int from) {
+            return IntStream.range(from, words.size()).filter(i -> wanted.matcher(words.get(i)).matches())
+                    .findFirst().orElse(-1);
         }
     }
 
