@@ -2,6 +2,7 @@ package io.minos.nemesis.process;
 
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -56,6 +57,16 @@ public final class Placeholders {
     /** Returns whether the command has this name. */
     public static boolean has(String command, String name) {
         return NAME.matcher(command).results().anyMatch(found -> found.group(1).equals(name));
+    }
+
+    /**
+     * Returns the script with these words in place of their names, quoted so that the shell reads them as text,
+     * whichever quotes are open around a name.
+     */
+    public static String filledScript(String script, Map<String, List<String>> values) {
+        return NAME.matcher(script).replaceAll(found -> Matcher.quoteReplacement(values.containsKey(found.group(1))
+                ? ShellQuoting.quoted(script.substring(0, found.start()), values.get(found.group(1)))
+                : found.group()));
     }
 
     /** Returns the command with these values in place of their names. */

@@ -75,6 +75,14 @@ public final class Fields {
         return of(file, pathOf(name), node.get(name), allowed);
     }
 
+    /** Returns the names in a mapping whose names the user chooses; none if there is no such field. */
+    List<String> namesIn(String name) {
+        if (has(name) && !node.get(name).isObject()) {
+            throw complaint(pathOf(name), "must be a mapping of names to values");
+        }
+        return node.path(name).properties().stream().map(Map.Entry::getKey).toList();
+    }
+
     /** As {@link #mapping}, and one without fields when there is none of this name. */
     public Fields section(String name, List<String> allowed) {
         return has(name) ? mapping(name, allowed) : of(file, pathOf(name), JsonNodeFactory.instance.objectNode(), allowed);

@@ -1,12 +1,16 @@
 package io.minos.scenarios.scenario;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * A store of any kind, as commands that a scenario's cluster has in place of a target.
@@ -18,8 +22,14 @@ import java.util.TreeSet;
  * @param ready succeeds when a node can be asked; empty: it can be when it listens
  * @param leader prints which node leads; empty: nobody says
  * @param speaks the workloads of Maelstrom that the adapter answers, of {@link #SPEECHES}
+ * @param setup forms the cluster, once, when all nodes listen
+ * @param version prints the store's version
+ * @param timeouts the time limits of the commands that end, by their fields
+ * @param leaderOnly whether the scenario says that followers refuse requests
  */
-public record Programs(String name, Path directory, Template start, Template adapter, Optional<Template> ready, Optional<Template> leader, Set<String> speaks) {
+public record Programs(String name, Path directory, Template start, Template adapter, Optional<Template> ready,
+        Optional<Template> leader, Set<String> speaks, NodeLayout layout, Optional<Template> setup,
+        Optional<Template> version, Map<String, Duration> timeouts, boolean leaderOnly) {
     public static final String LIN_KV = "lin-kv";
     public static final String TXN_RW_REGISTER = "txn-rw-register";
     public static final String G_SET = "g-set";
@@ -27,14 +37,39 @@ public record Programs(String name, Path directory, Template start, Template ada
 
     /** The store that is described in a scenario file, as a target: this and the file. */
     static final String TARGET = "program:";
-    static final List<String> FIELDS = List.of("start", "adapter", "ready", "leader", "speaks");
+    static final List<String> FIELDS = Stream.concat(
+            Stream.of("start", "adapter", "ready", "leader", "speaks", "setup", "version", "timeouts", "leaderOnly"),
+            NodeLayout.FIELDS.stream()).toList();
 
-    private static final List<String> TOLD_ADAPTERS = List.of("name", "id", "host", "port");
-    private static final List<String> TOLD_QUESTIONS = List.of("name", "id", "host", "port", "peer-port", "peers", "cluster");
-    private static final List<String> TOLD_NODES = List.of("name", "id", "host", "port", "peer-port", "peers", "cluster", "data");
+    private static final Map<String, Duration> DEFAULT_TIMEOUTS = new TreeMap<>(Map.of(
+            "setup", Duration.ofSeconds(60), "ready", Duration.ofSeconds(5),
+            "leader", Duration.ofSeconds(3), "version", Duration.ofSeconds(10)));
+    /** Its arguments are the directory, pairs of a file and its text, "--", and the command. */
+    private static final String WRITE_AND_RUN = """
+            while [ "$1" != -- ]; do
+              mkdir -p "${1%/*}" && printf %s "$2" >"$1" || exit 1
+              shift 2
+            done
+            shift
+            echo "+ $*" >&2
+            cd "$0" && exec "$@"
+            """;
 
     public Programs {
         speaks = Set.copyOf(speaks);
+        timeouts = Map.copyOf(timeouts);
+    }
+
+    /** Creates a store with one port for its peers, and without files, a setup or a version. */
+    public Programs(String name, Path directory, Template start, Template adapter, Optional<Template> ready,
+            Optional<Template> leader, Set<String> speaks) {
+        this(name, directory, start, adapter, ready, leader, speaks, NodeLayout.DEFAULT, Optional.empty(),
+                Optional.empty(), DEFAULT_TIMEOUTS, false);
+    }
+
+    /** Returns the time limit of the command {@code setup}, {@code ready}, {@code leader} or {@code version}. */
+    public Duration timeout(String command) {
+        return Objects.requireNonNull(timeouts.get(command), command);
     }
 
     static boolean areIn(Fields cluster) {
@@ -49,8 +84,24 @@ public record Programs(String name, Path directory, Template start, Template ada
             }
         }
         Path directory = file.toAbsolutePath().normalize().getParent();
-        return new Programs(name, directory, required(cluster, "start", TOLD_NODES), required(cluster, "adapter", TOLD_ADAPTERS),
-                template(cluster, "ready", TOLD_QUESTIONS), template(cluster, "leader", TOLD_QUESTIONS), speeches(cluster));
+        NodeLayout layout = NodeLayout.read(cluster);
+        return new Programs(name, directory, required(cluster, "start", layout.namesWithData()),
+                required(cluster, "adapter", NodeLayout.NODE_NAMES), template(cluster, "ready", layout.names()),
+                template(cluster, "leader", layout.names()), speeches(cluster), layout,
+                template(cluster, "setup", layout.names()), template(cluster, "version", List.of()),
+                timeouts(cluster), cluster.truth("leaderOnly", false));
+    }
+
+    private static Map<String, Duration> timeouts(Fields cluster) {
+        Fields given = cluster.section("timeouts", List.copyOf(DEFAULT_TIMEOUTS.keySet()));
+        Map<String, Duration> timeouts = new TreeMap<>();
+        DEFAULT_TIMEOUTS.forEach((command, otherwise) -> {
+            timeouts.put(command, given.duration(command, otherwise));
+            if (timeouts.get(command).isZero()) {
+                throw given.complaint(given.pathOf(command), "must be longer than 0s");
+            }
+        });
+        return timeouts;
     }
 
     private static Template required(Fields cluster, String field, List<String> names) {
@@ -82,17 +133,27 @@ public record Programs(String name, Path directory, Template start, Template ada
 
     /** The command, as it is run in the right directory. */
     public List<String> command(Template template, Map<String, String> values) {
-        return run("", template, values);
+        return commandOf(template, Template.asWords(values));
+    }
+
+    /** Returns the command as it is run in the right directory, with values that may be several words. */
+    public List<String> commandOf(Template template, Map<String, List<String>> values) {
+        List<String> words = new ArrayList<>(List.of("sh", "-c", "cd \"$0\" && exec \"$@\"", directory.toString()));
+        words.addAll(template.arguments(values));
+        return words;
     }
 
     /** The same, which first says on its standard error what is run: a log begins with it, also that of a program that says nothing. */
     public List<String> loggedCommand(Template template, Map<String, String> values) {
-        return run("echo \"+ $*\" >&2; ", template, values);
+        return loggedCommand(template, Template.asWords(values), Map.of());
     }
 
-    private List<String> run(String first, Template template, Map<String, String> values) {
-        List<String> words = new ArrayList<>(List.of("sh", "-c", first + "cd \"$0\" && exec \"$@\"", directory.toString()));
-        words.addAll(template.filled(values));
+    /** Returns a logged command that first writes these files, so that they are written where the command runs. */
+    public List<String> loggedCommand(Template template, Map<String, List<String>> values, Map<Path, String> files) {
+        List<String> words = new ArrayList<>(List.of("sh", "-c", WRITE_AND_RUN, directory.toString()));
+        files.forEach((file, text) -> words.addAll(List.of(file.toAbsolutePath().toString(), text)));
+        words.add("--");
+        words.addAll(template.arguments(values));
         return words;
     }
 }

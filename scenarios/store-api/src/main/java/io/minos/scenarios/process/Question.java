@@ -5,14 +5,18 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 
 /** What a program says when it is asked something: for its version, its flags, or how it is. */
 public final class Question {
     private static final int SECONDS_MAX = 5;
     private static final int BYTES_MAX = 1 << 20;
+    /** The status with which a shell reports a program that it cannot start. */
+    private static final int NOT_FOUND = 127;
 
     /**
      * An answer.
@@ -21,6 +25,14 @@ public final class Question {
      * @param succeeded whether the program ended with 0, and in time
      */
     public record Said(String text, boolean succeeded) {}
+
+    /**
+     * How a program ended.
+     *
+     * @param text what it printed on both streams
+     * @param status its exit status; empty if it did not end in time
+     */
+    public record Ended(String text, OptionalInt status) {}
 
     private Question() {}
 
@@ -33,24 +45,31 @@ public final class Question {
 
     /** As {@link #answer}, within so many seconds, and with whether it ended well. */
     public static Said ask(List<String> command, int seconds) {
+        Ended ended = run(command, Duration.ofSeconds(seconds));
+        return new Said(ended.text(), ended.status().equals(OptionalInt.of(0)));
+    }
+
+    /** Runs a program for at most this time, after which nothing is left of it. */
+    public static Ended run(List<String> command, Duration limit) {
         List<String> tied = new ArrayList<>(Tether.words());
         tied.addAll(command);
         try {
-            return said(tied, seconds);
+            return ended(tied, limit);
         } catch (IOException e) {
-            return new Said("", false);
+            return new Ended("", OptionalInt.of(NOT_FOUND));
         }
     }
 
-    private static Said said(List<String> command, int seconds) throws IOException {
+    private static Ended ended(List<String> command, Duration limit) throws IOException {
         Path file = Files.createTempFile("minos-answer", null); // a pipe may be held by others, and is full at some time
         try {
             TiedProcess asked = TiedProcess.start(new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(file.toFile()));
             try (InputStream said = Files.newInputStream(file)) {
                 Files.delete(file); // from here on it is gone with us, however we end
-                boolean succeeded = asked.root().waitFor(seconds, TimeUnit.SECONDS) && asked.root().exitValue() == 0;
+                OptionalInt status = asked.root().waitFor(limit.toNanos(), TimeUnit.NANOSECONDS)
+                        ? OptionalInt.of(asked.root().exitValue()) : OptionalInt.empty();
                 asked.end();
-                return new Said(new String(said.readNBytes(BYTES_MAX), StandardCharsets.UTF_8), succeeded);
+                return new Ended(new String(said.readNBytes(BYTES_MAX), StandardCharsets.UTF_8), status);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new IOException("interrupted", e);

@@ -64,7 +64,7 @@ final class Adapters implements Closeable {
     }
 
     private Adapter started(NodePlace node, InetSocketAddress entrance) throws IOException {
-        List<String> command = programs.loggedCommand(programs.adapter(), DescribedProgram.toldAdapters(node, entrance));
+        List<String> command = programs.loggedCommand(programs.adapter(), NodeValues.ofAdapter(node, entrance));
         Adapter adapter = Adapter.start(command, log(node.name()), node.name(), "c" + clients.incrementAndGet(), List.copyOf(node.reached().keySet()));
         all.add(adapter);
         if (closed) {

@@ -2,24 +2,26 @@ package io.minos.scenarios.store.program;
 
 import io.minos.checker.history.F;
 import io.minos.scenarios.scenario.Programs;
+import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.Executables;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreNodes;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** A store that has neither revisions nor leases nor watches, as far as anybody knows. */
 record DescribedProgram(Programs programs) implements StoreProgram {
+    private static final Pattern VERSION_NUMBER = Pattern.compile("\\d++(\\.\\d++)++([-+][\\w.+-]*\\w)?");
     private static final Map<String, List<String>> ANSWERED = Map.of(
             Programs.LIN_KV, List.of(F.CAS),
             Programs.TXN_RW_REGISTER, List.of(F.TXN),
@@ -30,9 +32,23 @@ record DescribedProgram(Programs programs) implements StoreProgram {
         return programs.name();
     }
 
+    /**
+     * Returns the first version number that the command prints, or else its first line.
+     *
+     * @throws ScenarioException if the command fails
+     */
     @Override
     public String version() {
-        return "";
+        if (programs.version().isEmpty()) {
+            return "";
+        }
+        CommandResult result = CommandResult.run(programs, "version", programs.version().get(), Map.of());
+        result.failure().ifPresent(failure -> {
+            throw new ScenarioException(name() + ": " + failure);
+        });
+        String text = result.ended().text().strip();
+        Matcher number = VERSION_NUMBER.matcher(text);
+        return number.find() ? number.group() : text.lines().findFirst().orElse("");
     }
 
     @Override
@@ -62,28 +78,19 @@ record DescribedProgram(Programs programs) implements StoreProgram {
 
     @Override
     public List<String> command(NodePlace node, Map<String, String> flags) {
-        return programs.loggedCommand(programs.start(), told(node));
+        Map<Path, String> files = new LinkedHashMap<>();
+        NodeValues.files(programs.layout(), node).forEach((path, text) -> files.put(node.data().resolve(path), text));
+        return programs.loggedCommand(programs.start(), NodeValues.of(programs.layout(), node), files);
     }
 
-    /** What commands may be told of a node, by the names in their templates. */
-    static Map<String, String> told(NodePlace node) {
-        Map<String, InetSocketAddress> peers = node.peers();
-        Map<String, String> told = new HashMap<>(toldAdapters(node, node.client()));
-        told.put("peer-port", Integer.toString(node.peer().getPort()));
-        told.put("peers", peers.keySet().stream().filter(name -> !name.equals(node.name())).map(name -> text(peers.get(name))).collect(Collectors.joining(",")));
-        told.put("cluster", peers.keySet().stream().map(name -> name + "=" + text(peers.get(name))).collect(Collectors.joining(",")));
-        told.put("data", node.data().toAbsolutePath().toString());
-        return told;
+    @Override
+    public int peerPorts() {
+        return programs.layout().peerPorts().size() - (peersUseClientPort() ? 1 : 0);
     }
 
-    /** @param entrance where clients reach the node: itself, or a proxy */
-    static Map<String, String> toldAdapters(NodePlace node, InetSocketAddress entrance) {
-        int id = List.copyOf(node.reached().keySet()).indexOf(node.name()) + 1;
-        return Map.of("name", node.name(), "id", Integer.toString(id), "host", entrance.getAddress().getHostAddress(), "port", Integer.toString(entrance.getPort()));
-    }
-
-    static String text(InetSocketAddress address) {
-        return address.getAddress().getHostAddress() + ":" + address.getPort();
+    @Override
+    public boolean peersUseClientPort() {
+        return programs.layout().peersUseClientPort();
     }
 
     @Override

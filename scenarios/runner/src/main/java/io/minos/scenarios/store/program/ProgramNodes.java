@@ -1,6 +1,7 @@
 package io.minos.scenarios.store.program;
 
 import io.minos.checker.history.F;
+import io.minos.checker.history.HarnessFailure;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Operation;
@@ -8,7 +9,6 @@ import io.minos.client.operation.Store;
 import io.minos.nemesis.network.DirectAccess;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.maelstrom.ErrorCode;
-import io.minos.scenarios.process.Question;
 import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.scenario.Template;
 import io.minos.scenarios.store.DateHeader;
@@ -39,13 +39,15 @@ final class ProgramNodes implements StoreNodes {
     private static final Duration TRY_WITHIN = Duration.ofSeconds(3);
     private static final Duration PUT_WITHIN = Duration.ofMillis(2500);
     private static final int CONNECT_MILLIS = 500;
-    private static final int READY_SECONDS = 5;
     /** What is written at once, whether the adapter reads it or not. */
     private static final int PUT_BYTES_MAX = 32 * 1024;
     /** How long a node that listens is tried, by what its adapter does: whoever wrote it waits for the reason. */
     private static final Duration ENDS_MAX = Duration.ofSeconds(5);
     private static final Duration HANGS_MAX = Duration.ofSeconds(15);
     private static final Duration FAILS_MAX = Duration.ofSeconds(30);
+
+    /** How long the leader command may fail at the start, while all nodes serve. */
+    private static final Duration LEADER_FAILS_MAX = Duration.ofSeconds(10);
 
     /** How long followers must refuse before that counts as the store's habit, and not as a slow start. */
     private static final Duration REFUSES_MIN = Duration.ofSeconds(5);
@@ -65,6 +67,8 @@ final class ProgramNodes implements StoreNodes {
     private volatile boolean leaderOnly;
     /** The nodes that have ever passed a trial. */
     private final Set<String> served = ConcurrentHashMap.newKeySet();
+    private volatile boolean setUp;
+    private volatile boolean leaderWorks;
     private volatile DirectAccess direct = DirectAccess.UNWATCHED;
 
     ProgramNodes(Programs programs, List<NodePlace> places, Predicate<String> runs, Journal journal, Path directory) throws IOException {
@@ -72,8 +76,10 @@ final class ProgramNodes implements StoreNodes {
         this.places = places.stream().collect(Collectors.toMap(NodePlace::name, place -> place, (one, other) -> one, LinkedHashMap::new));
         this.journal = journal;
         this.adapters = new Adapters(programs, directory.resolve("adapters"));
-        this.leader = new LeaderCommand(places.stream().map(NodePlace::name).toList(), runs, node -> programs.leader().map(template -> command(template, node)),
-                () -> programs.leader().isPresent() ? direct : DirectAccess.UNWATCHED);
+        this.leader = new LeaderCommand(places, runs,
+                node -> direct.during(() -> run("leader", programs.leader().orElseThrow(), node)));
+        this.leaderOnly = programs.leaderOnly();
+        this.setUp = programs.setup().isEmpty();
     }
 
     @Override
@@ -81,8 +87,8 @@ final class ProgramNodes implements StoreNodes {
         direct = to.get();
     }
 
-    private List<String> command(Template template, String node) {
-        return programs.command(template, DescribedProgram.told(place(node)));
+    private CommandResult run(String field, Template command, String node) {
+        return CommandResult.run(programs, field, command, NodeValues.of(programs.layout(), place(node)));
     }
 
     private NodePlace place(String node) {
@@ -119,6 +125,48 @@ final class ProgramNodes implements StoreNodes {
 
     @Override
     public boolean serves(String node) {
+        Optional<String> awaited = direct.during(this::setUpOnce);
+        awaited.ifPresent(reason -> reasons.put(node, reason));
+        return awaited.isEmpty() && servesClients(node) && leaderCommandWorks(node);
+    }
+
+    /**
+     * Runs the setup command when all nodes listen, unless it has run. Some stores open the port for clients only then.
+     *
+     * @return what the command still waits for
+     */
+    private synchronized Optional<String> setUpOnce() {
+        if (setUp) {
+            return Optional.empty();
+        }
+        for (NodePlace place : places.values()) {
+            if (!listens(place.client()) && place.peerPorts().stream().noneMatch(ProgramNodes::listens)) {
+                return Optional.of("the command setup waits for " + place.name() + " to listen at "
+                        + NodeValues.text(place.client()));
+            }
+        }
+        run("setup", programs.setup().orElseThrow(), places.keySet().iterator().next()).failure().ifPresent(failure -> {
+            throw new HarnessFailure(failure);
+        });
+        setUp = true;
+        return Optional.empty();
+    }
+
+    /** Tries the leader command when the last node serves: one that never works would misdirect every fault. */
+    private boolean leaderCommandWorks(String node) {
+        if (leaderWorks || programs.leader().isEmpty() || !node.equals(List.copyOf(places.keySet()).get(places.size() - 1))) {
+            return true;
+        }
+        Optional<String> failure = leader.ask().isPresent() ? Optional.empty() : leader.failure();
+        if (failure.isPresent() && troubledFor("leader").compareTo(LEADER_FAILS_MAX) > 0) {
+            throw new HarnessFailure("all nodes serve, but " + failure.get());
+        }
+        failure.ifPresent(reason -> reasons.put(node, reason));
+        leaderWorks = failure.isEmpty();
+        return leaderWorks;
+    }
+
+    private boolean servesClients(String node) {
         Optional<String> problem = direct.during(() -> problem(node));
         if (problem.isPresent() && refusing.contains(node) && isLeaderOnly(node)) {
             troubledSince.remove(node);
@@ -154,13 +202,15 @@ final class ProgramNodes implements StoreNodes {
 
     private Optional<String> problem(String node) {
         refusing.remove(node);
-        if (!listens(node)) {
-            return Optional.of("nothing listens at " + DescribedProgram.text(place(node).client()));
+        if (!listens(place(node).client())) {
+            return Optional.of("nothing listens at " + NodeValues.text(place(node).client()));
         }
         if (programs.ready().isPresent()) {
-            Question.Said said = Question.ask(command(programs.ready().get(), node), READY_SECONDS);
-            if (!said.succeeded()) {
-                return Optional.of("its command ready fails" + said.text().lines().reduce((line, next) -> next).map(": "::concat).orElse(""));
+            CommandResult ready = run("ready", programs.ready().get(), node);
+            if (ready.couldNotRun()) {
+                throw new HarnessFailure(ready.failure().orElseThrow());
+            } else if (ready.failure().isPresent()) {
+                return ready.failure();
             }
         }
         Optional<CallError> error = tryOut(node);
@@ -172,9 +222,9 @@ final class ProgramNodes implements StoreNodes {
         return error.map(failure -> told(node, failure));
     }
 
-    private boolean listens(String node) {
+    private static boolean listens(InetSocketAddress address) {
         try (Socket socket = new Socket()) {
-            socket.connect(place(node).client(), CONNECT_MILLIS);
+            socket.connect(address, CONNECT_MILLIS);
             return true;
         } catch (IOException e) {
             return false;
@@ -201,7 +251,7 @@ final class ProgramNodes implements StoreNodes {
         return answers(operation) && (!operation.f().equals(F.CAS) || programs.speaks().contains(Programs.LIN_KV));
     }
 
-    /** @throws io.minos.checker.history.HarnessFailure this has been so for too long */
+    /** @throws HarnessFailure this has been so for too long */
     private String told(String node, CallError error) {
         boolean silent = AdapterStore.isSilence(error);
         String did = silent ? error.detail() : "answers " + error;
@@ -215,7 +265,7 @@ final class ProgramNodes implements StoreNodes {
     /** Only what listens can answer: an adapter may well have an error to tell of a node that is dead. */
     @Override
     public boolean answers(String node, Duration within) {
-        if (!direct.during(() -> listens(node))) {
+        if (!direct.during(() -> listens(place(node).client()))) {
             return false;
         }
         Outcome<?> outcome = connect(node, place(node).client(), within).perform(new Operation.Read(SystemUnderTest.OWN_PREFIX + "first-" + node)).join();
@@ -230,7 +280,7 @@ final class ProgramNodes implements StoreNodes {
 
     @Override
     public Optional<Leader> leader() {
-        return leader.ask();
+        return programs.leader().isPresent() ? leader.ask() : Optional.empty();
     }
 
     @Override

@@ -1,0 +1,71 @@
+package io.minos.scenarios.scenario;
+
+import io.minos.nemesis.process.Placeholders;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * A list of nodes in the format that a store wants, such as {@code -join=10.0.0.2:8301 -join=10.0.0.3:8301}.
+ *
+ * @param each the format of one node
+ * @param separator joins the nodes into one word; without it, every word of {@code each} is an argument of its own
+ */
+public record AddressList(Of of, String each, Optional<String> separator) {
+    static final List<String> FIELDS = List.of("of", "each", "separator");
+
+    /** Which nodes a list has. */
+    public enum Of {
+        OTHERS, ALL, SELF, FIRST;
+
+        /** Returns those of all nodes that the list has when it is given to the node {@code self}. */
+        public List<String> select(List<String> nodes, String self) {
+            return switch (this) {
+                case OTHERS -> nodes.stream().filter(node -> !node.equals(self)).toList();
+                case ALL -> nodes;
+                case SELF -> List.of(self);
+                case FIRST -> nodes.subList(0, 1);
+            };
+        }
+    }
+
+    static AddressList joined(Of of, String each, String separator) {
+        return new AddressList(of, each, Optional.of(separator));
+    }
+
+    /** @param names the placeholders that {@code each} may have */
+    static AddressList read(Fields list, List<String> names) {
+        List<String> choices = Arrays.stream(Of.values()).map(of -> of.name().toLowerCase(Locale.ROOT)).toList();
+        String of = list.text("of");
+        if (!choices.contains(of)) {
+            throw list.unknown("of", of, choices);
+        }
+        String each = list.text("each");
+        Placeholders.unknown(each, names).ifPresent(name -> {
+            String remedy = name.equals("port") ? "; add client to ports if nodes reach each other there" : "";
+            throw list.complaint(list.pathOf("each"), Template.unknown(name, names) + remedy);
+        });
+        Optional<String> separator = list.optionalText("separator");
+        try {
+            if (separator.isEmpty()) {
+                Template.words(each);
+            }
+        } catch (IllegalArgumentException e) {
+            throw list.complaint(list.pathOf("each"), e.getMessage());
+        }
+        return new AddressList(Of.values()[choices.indexOf(of)], each, separator);
+    }
+
+    /** Returns the words of the list, given the values of the placeholders for each of its nodes. */
+    public List<String> words(List<Map<String, String>> nodes) {
+        if (separator.isEmpty()) {
+            Template arguments = new Template(Template.words(each));
+            return nodes.stream().flatMap(node -> arguments.filled(node).stream()).toList();
+        }
+        return List.of(nodes.stream().map(node -> Placeholders.filled(each, node))
+                .collect(Collectors.joining(separator.get())));
+    }
+}

@@ -1,0 +1,55 @@
+package io.minos.scenarios.store.program;
+
+import io.minos.scenarios.process.Question;
+import io.minos.scenarios.scenario.Programs;
+import io.minos.scenarios.scenario.Template;
+import io.minos.scenarios.scenario.YamlText;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * How one run of a scenario's {@code setup}, {@code ready}, {@code leader} or {@code version} command ended.
+ *
+ * @param field which of these it was
+ */
+record CommandResult(String field, Duration limit, Question.Ended ended) {
+    private static final int LINE_MAX = 300;
+    /** A shell ends with these if the program is not executable, or not found. */
+    private static final List<Integer> NOT_RUN = List.of(126, 127);
+
+    /** Runs the command on this machine, for at most the time that the scenario gives it. */
+    static CommandResult run(Programs programs, String field, Template command, Map<String, List<String>> values) {
+        Duration limit = programs.timeout(field);
+        return new CommandResult(field, limit, Question.run(programs.commandOf(command, values), limit));
+    }
+
+    /** Returns the last line that is not blank, of both streams. */
+    String lastLine() {
+        return ended.text().lines().map(String::strip).filter(line -> !line.isEmpty())
+                .reduce((line, next) -> next).orElse("");
+    }
+
+    /** Returns whether the program is missing, so that no later attempt can succeed. */
+    boolean couldNotRun() {
+        return ended.status().stream().anyMatch(NOT_RUN::contains);
+    }
+
+    /** Returns what went wrong, as a sentence without a full stop; empty if the command succeeded. */
+    Optional<String> failure() {
+        if (ended.status().isEmpty()) {
+            return Optional.of("the command " + field + " did not end within " + YamlText.duration(limit)
+                    + " (raise cluster.timeouts." + field + " if it needs longer)" + output());
+        }
+        int status = ended.status().getAsInt();
+        return status == 0 ? Optional.empty()
+                : Optional.of("the command " + field + " ended with exit status " + status + output());
+    }
+
+    /** Returns a colon and the last line, or nothing if the command printed nothing. */
+    String output() {
+        String line = lastLine();
+        return line.isEmpty() ? "" : ": " + (line.length() > LINE_MAX ? line.substring(0, LINE_MAX) + "…" : line);
+    }
+}

@@ -1,0 +1,65 @@
+package io.minos.scenarios.store.program;
+
+import io.minos.nemesis.process.Placeholders;
+import io.minos.scenarios.scenario.NodeLayout;
+import io.minos.scenarios.store.NodePlace;
+import java.net.InetSocketAddress;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Computes what the placeholders in a node's commands and files stand for. */
+final class NodeValues {
+    private NodeValues() {}
+
+    /** Returns the values for the commands of this node; each is one word, except a list without a separator. */
+    static Map<String, List<String>> of(NodeLayout layout, NodePlace node) {
+        Map<String, List<String>> values = new HashMap<>();
+        addresses(layout, node, node.name(), node.client(), node.peerPorts())
+                .forEach((name, value) -> values.put(name, List.of(value)));
+        values.put("data", List.of(node.data().toAbsolutePath().toString()));
+        List<String> nodes = List.copyOf(node.reached().keySet());
+        layout.lists().forEach((name, list) -> values.put(name, list.words(
+                list.of().select(nodes, node.name()).stream().map(other -> reached(layout, node, other)).toList())));
+        return values;
+    }
+
+    /** Returns the contents of the node's files, by their paths. */
+    static Map<String, String> files(NodeLayout layout, NodePlace node) {
+        Map<String, String> values = new HashMap<>();
+        of(layout, node).forEach((name, words) -> values.put(name, String.join(" ", words)));
+        Map<String, String> files = new LinkedHashMap<>();
+        layout.files().forEach((path, template) -> files.put(path, Placeholders.filled(template, values)));
+        return files;
+    }
+
+    /** @param entrance where clients reach the node: the node itself, or a proxy */
+    static Map<String, String> ofAdapter(NodePlace node, InetSocketAddress entrance) {
+        return identity(node, node.name(), entrance);
+    }
+
+    private static Map<String, String> reached(NodeLayout layout, NodePlace from, String other) {
+        List<InetSocketAddress> ports = from.reached().get(other);
+        return addresses(layout, from, other, ports.get(0), ports);
+    }
+
+    private static Map<String, String> addresses(NodeLayout layout, NodePlace from, String node,
+            InetSocketAddress first, List<InetSocketAddress> ports) {
+        Map<String, String> values = new HashMap<>(identity(from, node, first));
+        for (int i = 0; i < Math.min(ports.size(), layout.peerPorts().size()); i++) {
+            values.put(NodeLayout.placeholder(layout.peerPorts().get(i)), Integer.toString(ports.get(i).getPort()));
+        }
+        return values;
+    }
+
+    private static Map<String, String> identity(NodePlace from, String node, InetSocketAddress address) {
+        int id = List.copyOf(from.reached().keySet()).indexOf(node) + 1;
+        return Map.of("name", node, "id", Integer.toString(id), "host", address.getAddress().getHostAddress(),
+                "port", Integer.toString(address.getPort()));
+    }
+
+    static String text(InetSocketAddress address) {
+        return address.getAddress().getHostAddress() + ":" + address.getPort();
+    }
+}
