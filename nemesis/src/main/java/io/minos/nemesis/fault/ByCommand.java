@@ -1,6 +1,7 @@
 package io.minos.nemesis.fault;
 
 import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.DataFiles;
 import io.minos.nemesis.fault.Particulars.Part;
 import io.minos.nemesis.process.LastWill;
 import io.minos.nemesis.process.Placeholders;
@@ -8,6 +9,7 @@ import io.minos.nemesis.process.Shell;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +42,7 @@ final class ByCommand implements Fault {
     /** One that waits for the fault must not keep it from being injected. */
     private static final Duration SEEN_BEFORE_WITHIN = Duration.ofSeconds(3);
     private static final String PID = "pid";
+    private static final String DATA = "data";
 
     private final String id;
     private final Map<String, String> parameters;
@@ -75,8 +78,8 @@ final class ByCommand implements Fault {
 
     private static String line(String name, Map<String, String> given) {
         String line = given.getOrDefault(name, "").strip();
-        Placeholders.unknown(line, List.of("node", "host", PID)).ifPresent(unknown -> {
-            throw new IllegalArgumentException(name + " cannot have {" + unknown + "}; there are {node}, {host}, {pid}, and ${" + unknown + "} is the shell's");
+        Placeholders.unknown(line, List.of("node", "host", PID, DATA)).ifPresent(unknown -> {
+            throw new IllegalArgumentException(name + " cannot have {" + unknown + "}; there are {node}, {host}, {pid}, {data}, and ${" + unknown + "} is the shell's");
         });
         return line;
     }
@@ -154,12 +157,19 @@ final class ByCommand implements Fault {
     }
 
     private String filled(Parameter<String> command, String node) throws IOException {
-        String line = Placeholders.filled(command.in(parameters), Map.of("node", node, "host", cluster.nodes().host(node)));
-        if (!Placeholders.has(line, PID)) {
-            return line;
+        String line = command.in(parameters);
+        Map<String, List<String>> values = new HashMap<>(
+                Map.of("node", List.of(node), "host", List.of(cluster.nodes().host(node))));
+        if (Placeholders.has(line, PID)) {
+            long pid = cluster.pid(node).orElseThrow(() -> new IOException("Minos knows no process of " + node + " to put in place of {pid}"));
+            values.put(PID, List.of(Long.toString(pid)));
         }
-        long pid = cluster.pid(node).orElseThrow(() -> new IOException("Minos knows no process of " + node + " to put in place of {pid}"));
-        return Placeholders.filled(line, Map.of(PID, Long.toString(pid)));
+        if (Placeholders.has(line, DATA)) {
+            DataFiles files = cluster.find(DataFiles.class).orElseThrow(() ->
+                    new IOException("Minos knows no data directory of " + node + " to put in place of {data}"));
+            values.put(DATA, List.of(files.data(node).toAbsolutePath().toString()));
+        }
+        return Placeholders.filledScript(line, values);
     }
 
     private Shell.Ended run(String node, String line) throws IOException {

@@ -45,9 +45,9 @@ final class ShellQuoting {
         Deque<Character> open = new ArrayDeque<>();
         for (int at = 0; at < script.length(); at++) {
             char next = script.charAt(at);
-            char within = open.isEmpty() ? ' ' : open.peek();
+            char within = open.isEmpty() ? UNQUOTED : open.peek();
             if (next == within && next != '(' || next == ')' && within == '(') {
-                open.pop();
+                open.poll();
             } else if (within == '\'') {
                 continue;
             } else if (next == '\\') {

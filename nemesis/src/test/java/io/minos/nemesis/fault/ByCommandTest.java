@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minos.checker.history.F;
+import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.DataFiles;
+import io.minos.nemesis.disk.StoppedFiles;
+import io.minos.nemesis.process.Host;
 import io.minos.nemesis.testkit.ListRecorder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -183,6 +187,30 @@ final class ByCommandTest {
     }
 
     @Test
+    void the_data_directory_is_text_to_the_shell_whatever_its_name() throws Exception {
+        Path data = Files.createDirectory(directory.resolve("it's $(a) {pid}"));
+        Capabilities withData = Capabilities.of(cluster).with(DataFiles.class, new DataFiles() {
+            @Override
+            public Path data(String node) {
+                return data;
+            }
+
+            @Override
+            public StoppedFiles files(String node) {
+                return new StoppedFiles(Host.HERE, data, "*");
+            }
+        });
+        var own = new Nemesis(withData, history, new SplittableRandom(1));
+
+        ActiveFault fault = own.inject(spec("n1", Map.of("inject", "touch {data}/broken",
+                "evidence", "test -e \"{data}/broken\"", "heal", "mv '{data}/broken' {data}/healed")));
+        own.healAll();
+
+        assertThat(fault.effective()).as("%s", seen(fault)).isTrue();
+        assertThat(data.resolve("healed")).exists();
+    }
+
+    @Test
     void a_cluster_that_others_started_has_no_other_faults() {
         ActiveFault fault = nemesis.inject(FaultSpec.of(FaultKind.KILL, new Target.Leader()));
 
@@ -193,7 +221,7 @@ final class ByCommandTest {
     void a_command_that_is_missing_is_one_clear_line() {
         assertThatThrownBy(() -> spec("n1", Map.of("inject", "true"))).hasMessage("command needs heal, the command that mends it");
         assertThatThrownBy(() -> spec("n1", Map.of("heal", "true", "inject", " "))).hasMessage("command needs inject, the command that breaks a node");
-        assertThatThrownBy(() -> breaking("n1", "heal", "ssh {hots} true")).hasMessage("heal cannot have {hots}; there are {node}, {host}, {pid}, and ${hots} is the shell's");
+        assertThatThrownBy(() -> breaking("n1", "heal", "ssh {hots} true")).hasMessage("heal cannot have {hots}; there are {node}, {host}, {pid}, {data}, and ${hots} is the shell's");
         assertThatThrownBy(() -> breaking("n1", "timeout", "soon")).hasMessage("timeout must look like 200ms or 2s, not: soon");
     }
 

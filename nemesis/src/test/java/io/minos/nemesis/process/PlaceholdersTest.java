@@ -43,4 +43,23 @@ final class PlaceholdersTest {
         assertThat(Placeholders.filled("{host} ${host} {print} {\"n\":{node}}", Map.of("host", "$1\\", "node", "{host}")))
                 .isEqualTo("$1\\ ${host} {print} {\"n\":{host}}");
     }
+
+    /** Each script prints the value between brackets. */
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "printf '[%s]' {data}",
+        "printf %s '[{data}]'",
+        "printf %s \"[{data}]\"",
+        "printf %s \"$(printf '[%s]' {data})\"",
+        "printf %s \"$(printf %s \"[{data}]\")\"",
+        "x=`printf '[%s]' {data}`; printf %s \"$x\"",
+        ": \"it's (\" \\' '\"'; (:); printf '[%s]' {data}",
+        "# it's a comment\nprintf '[%s]' {data}"})
+    void a_value_is_text_to_the_shell_within_any_quotes(String script) throws Exception {
+        String value = "a  b'c\"d $HOME $(echo e) `echo f` \\g; * {node}";
+
+        String filled = Placeholders.filledScript(script, Map.of("data", List.of(value), "node", List.of("n1")));
+
+        assertThat(Host.HERE.run(filled)).isEqualTo("[" + value + "]");
+    }
 }

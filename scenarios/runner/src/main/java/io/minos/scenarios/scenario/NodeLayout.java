@@ -50,8 +50,8 @@ public record NodeLayout(List<String> peerPorts, Map<String, AddressList> lists,
 
     /** Returns the placeholders of the commands that Minos runs on its own machine. */
     List<String> names() {
-        return Stream.of(NODE_NAMES.stream(), peerPorts.stream().map(NodeLayout::placeholder), lists.keySet().stream())
-                .flatMap(names -> names).toList();
+        return Stream.of(NODE_NAMES.stream(), peerPorts.stream().map(NodeLayout::placeholder), lists.keySet().stream(),
+                Stream.of("nodes")).flatMap(names -> names).toList();
     }
 
     /** Returns the placeholders of the start command and of the files. */
@@ -97,7 +97,7 @@ public record NodeLayout(List<String> peerPorts, Map<String, AddressList> lists,
         Map<String, AddressList> lists = standardLists(ports.get(0));
         List<String> taken = new NodeLayout(ports, lists, Map.of()).namesWithData();
         // Another node's port for clients has no proxy between the nodes, unless it is among the ports.
-        List<String> inEach = taken.stream().filter(name -> !lists.containsKey(name) && !name.equals("data"))
+        List<String> inEach = taken.stream().filter(name -> NODE_NAMES.contains(name) || name.endsWith("-port"))
                 .filter(name -> !name.equals("port") || ports.contains(CLIENT)).toList();
         List<String> names = cluster.namesIn("lists");
         Fields all = cluster.section("lists", names);

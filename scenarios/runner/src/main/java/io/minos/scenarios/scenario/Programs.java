@@ -51,7 +51,7 @@ public record Programs(String name, Path directory, Template start, Template ada
               shift 2
             done
             shift
-            echo "+ $*" >&2
+            printf '+ %s\\n' "$*" >&2
             cd "$0" && exec "$@"
             """;
 

@@ -20,6 +20,7 @@ final class NodeValues {
                 .forEach((name, value) -> values.put(name, List.of(value)));
         values.put("data", List.of(node.data().toAbsolutePath().toString()));
         List<String> nodes = List.copyOf(node.reached().keySet());
+        values.put("nodes", List.of(Integer.toString(nodes.size())));
         layout.lists().forEach((name, list) -> values.put(name, list.words(
                 list.of().select(nodes, node.name()).stream().map(other -> reached(layout, node, other)).toList())));
         return values;
