@@ -3,8 +3,8 @@ package io.minos;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.domain.properties.CanBeAnnotated;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
@@ -13,7 +13,12 @@ import org.junit.jupiter.api.Test;
 /** The arrows between the rooms: the judge shares nothing with the judged. */
 class ArrowsTest {
     private static final JavaClasses MINOS = new ClassFileImporter().withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .importPackages("io.minos.checker", "io.minos.client", "io.minos.nemesis", "io.minos.reports", "io.minos.scenarios");
+            .withImportOption(location -> !location.contains("/io/minos/etcd/api/")).importPackages("io.minos");
+
+    /** A forwarder may point in any direction, since nothing that is in use depends on it. */
+    private static boolean isDeprecated(JavaClass type) {
+        return type.isAnnotatedWith(Deprecated.class) || type.getEnclosingClass().filter(ArrowsTest::isDeprecated).isPresent();
+    }
 
     @Test
     void the_checker_knows_no_other_room() {
@@ -34,21 +39,23 @@ class ArrowsTest {
 
     @Test
     void only_the_driver_of_the_simulator_knows_the_insides_of_the_node() {
-        noClasses().that().resideOutsideOfPackages("io.minos.scenarios.sim..", "io.minos.scenarios.campaign..")
+        noClasses().that().resideOutsideOfPackages("io.minos.node..", "io.minos.scenarios.sim..")
                 .should().dependOnClassesThat().resideInAPackage("io.minos.node..").check(MINOS);
     }
 
     @Test
     void of_the_node_the_simulator_knows_the_pure_core_alone() {
-        noClasses().should().dependOnClassesThat().resideInAnyPackage("io.minos.node.runtime..", "io.minos.node.front..", "io.minos.node.transport..",
+        noClasses().that().resideOutsideOfPackage("io.minos.node..").should().dependOnClassesThat().resideInAnyPackage("io.minos.node.runtime..", "io.minos.node.front..", "io.minos.node.transport..",
                 "io.minos.node.config..", "io.minos.node.wal..", "io.minos.node.snapshot..", "io.minos.node.tool..").check(MINOS);
     }
 
     @Test
     void no_packages_know_each_other_in_a_circle() {
-        JavaClasses all = new ClassFileImporter().withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS).importPackages("io.minos");
         SlicesRuleDefinition.slices().matching("io.minos.(**)").should().beFreeOfCycles()
-                .ignoreDependency(CanBeAnnotated.Predicates.annotatedWith(Deprecated.class), DescribedPredicate.alwaysTrue()).check(all);
+                .ignoreDependency(DescribedPredicate.describe("deprecated", ArrowsTest::isDeprecated), DescribedPredicate.alwaysTrue())
+                // only the deprecated Front.bind and Front.start
+                .ignoreDependency("io.minos.node.front.Front", "io.minos.node.front.port.ClientPort")
+                .check(MINOS);
     }
 
     @Test

@@ -73,4 +73,10 @@ public final class AppendRegister implements Model<String, AppendRegister.Action
         if (action instanceof Action.Get get) return "get " + key + " → \"" + get.seen() + "\"";
         return action instanceof Action.Put put ? "put " + key + "=\"" + put.value() + "\"" : "append \"" + ((Action.Append) action).value() + "\" to " + key;
     }
+
+    // The same as the default, but code that was compiled against 0.1.0 links to this signature.
+    @Override
+    public Action withoutRevisions(Action action) {
+        return action;
+    }
 }

@@ -72,4 +72,10 @@ public final class FifoQueue implements Model<List<String>, FifoQueue.Action> {
         Cell taken = ((Action.Dequeue) action).taken();
         return "dequeue from " + name + (taken == null ? "" : taken.missing() ? " → empty" : " → " + taken.value());
     }
+
+    // The same as the default, but code that was compiled against 0.1.0 links to this signature.
+    @Override
+    public Action withoutRevisions(Action action) {
+        return action;
+    }
 }

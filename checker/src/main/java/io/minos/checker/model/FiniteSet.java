@@ -120,4 +120,10 @@ public final class FiniteSet implements Model<SortedSet<String>, FiniteSet.Actio
     private static String told(@Nullable Boolean changed, String yes, String no) {
         return changed == null ? "" : changed ? yes : no;
     }
+
+    // The same as the default, but code that was compiled against 0.1.0 links to this signature.
+    @Override
+    public Action withoutRevisions(Action action) {
+        return action;
+    }
 }

@@ -102,4 +102,10 @@ public record Mutex(String name, boolean reentrant) implements Model<Mutex.State
         String told = acquire.acquired() == null ? "" : acquire.acquired() ? " → acquired" : " → refused";
         return "acquire of " + name + " by " + acquire.process() + told + (acquire.fence() == 0 ? "" : " with fence " + acquire.fence());
     }
+
+    // The same as the default, but code that was compiled against 0.1.0 links to this signature.
+    @Override
+    public Action withoutRevisions(Action action) {
+        return action;
+    }
 }

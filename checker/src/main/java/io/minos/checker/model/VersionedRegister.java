@@ -98,4 +98,10 @@ public record VersionedRegister(String key) implements Model<VersionedRegister.S
     private static String value(@Nullable String value) {
         return value == null ? "missing" : value;
     }
+
+    // The same as the default, but code that was compiled against 0.1.0 links to this signature.
+    @Override
+    public Action withoutRevisions(Action action) {
+        return action;
+    }
 }

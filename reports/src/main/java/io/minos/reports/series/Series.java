@@ -51,10 +51,31 @@ public record Series(
         }
     }
 
-    /** The ok operations of one kind, by the bucket that they were invoked in. */
-    public record Kind(String f, List<Long> perBucket) {
+    /**
+     * The operations of one kind.
+     *
+     * @param perBucket the ok operations, by the bucket that they were invoked in
+     * @param latency of the ok operations
+     */
+    public record Kind(String f, List<Long> perBucket, long ok, long fail, long info, Percentiles latency) {
         public Kind {
             perBucket = List.copyOf(perBucket);
+        }
+
+        /** @deprecated Use the constructor with all components; this one knows no failures and no latencies. */
+        @Deprecated
+        public Kind(String f, List<Long> perBucket) {
+            this(f, perBucket, perBucket.stream().mapToLong(Long::longValue).sum(), 0, 0, Percentiles.of(new long[0]));
+        }
+
+        /** @deprecated Use the constructor with all components; this one has no buckets. */
+        @Deprecated
+        public Kind(String f, long ok, long fail, long info, Percentiles latency) {
+            this(f, List.of(), ok, fail, info, latency);
+        }
+
+        public long operations() {
+            return ok + fail + info;
         }
     }
 

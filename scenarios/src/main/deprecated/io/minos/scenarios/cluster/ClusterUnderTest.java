@@ -43,6 +43,15 @@ public final class ClusterUnderTest extends ManagedCluster implements Forwarding
                 RandomGenerator random) {
             this(program, cluster, directory, toxiproxy, random, Set.of());
         }
+
+        public Plan(NodeBinary binary, Scenario.Cluster cluster, Path directory, Optional<URI> toxiproxy,
+                RandomGenerator random) {
+            this((StoreProgram) binary, cluster, directory, toxiproxy, random);
+        }
+
+        public NodeBinary binary() {
+            return program instanceof NodeBinary binary ? binary : new NodeBinary.Found(program);
+        }
     }
 
     public ClusterUnderTest(Plan plan) throws IOException {

@@ -36,7 +36,7 @@ public sealed interface Testimony {
             steps = List.copyOf(steps);
         }
 
-        Contradicted(String kind, String summary, @Nullable String key, List<Long> operations, List<String> steps) {
+        public Contradicted(String kind, String summary, @Nullable String key, List<Long> operations, List<String> steps) {
             this(kind, summary, key, operations, steps, null);
         }
     }

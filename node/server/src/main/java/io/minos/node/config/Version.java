@@ -12,17 +12,17 @@ public final class Version {
     /** The cluster version that goes with it. */
     public static final String ETCD_CLUSTER = "3.4.0";
     /** Written by the build. */
-    private static final String MINOS = "version.txt";
+    public static final String MINOS = minos();
 
     private Version() {}
 
     /** What {@code --version} prints; the first line as etcd has it, for scripts that look. */
     static String text() {
-        return "etcd Version: " + ETCD + "\nMinos Version: " + minos() + "\nJava Version: " + Runtime.version() + "\n";
+        return "etcd Version: " + ETCD + "\nMinos Version: " + MINOS + "\nJava Version: " + Runtime.version() + "\n";
     }
 
     private static String minos() {
-        try (InputStream in = Version.class.getResourceAsStream(MINOS)) {
+        try (InputStream in = Version.class.getResourceAsStream("version.txt")) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

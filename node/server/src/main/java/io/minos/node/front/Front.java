@@ -2,6 +2,7 @@ package io.minos.node.front;
 
 import io.minos.node.config.ClientConnections;
 import io.minos.node.front.connection.Connectors;
+import io.minos.node.front.port.ClientPort;
 import io.minos.node.tls.Tls;
 import java.io.Closeable;
 import java.io.IOException;
@@ -185,5 +186,19 @@ public final class Front implements AutoCloseable {
         server.setHandler(handler);
         server.setErrorHandler(served.errors());
         return server;
+    }
+
+    /** @deprecated Use {@link ClientPort#bind}. */
+    @Deprecated
+    public static Front bind(Options options, Backend backend, Optional<V2Backend> v2) throws IOException {
+        return ClientPort.bind(options, backend, v2);
+    }
+
+    /** @deprecated Use {@link ClientPort#bind}, and then {@link #serve}. */
+    @Deprecated
+    public static Front start(Options options, Backend backend) throws IOException {
+        Front front = ClientPort.bind(options, backend, Optional.empty());
+        front.serve();
+        return front;
     }
 }

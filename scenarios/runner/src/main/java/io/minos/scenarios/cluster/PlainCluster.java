@@ -118,4 +118,17 @@ public final class PlainCluster implements Closeable {
             // the JVM is going down already, and the hook with it
         }
     }
+
+    /** @deprecated Use the overload that takes a {@link StoreProgram}. */
+    @Deprecated
+    public static PlainCluster start(NodeBinary binary, int nodes, Path directory, HttpTransport http) throws IOException {
+        return start((StoreProgram) binary, nodes, directory, http);
+    }
+
+    /** @deprecated Use the overload that takes a {@link StoreProgram}. */
+    @Deprecated
+    public static PlainCluster start(NodeBinary binary, int nodes, Path directory, boolean tls, Predicate<String> isReady)
+            throws IOException {
+        return start((StoreProgram) binary, nodes, directory, tls, isReady);
+    }
 }

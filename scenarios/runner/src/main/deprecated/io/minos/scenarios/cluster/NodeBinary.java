@@ -20,6 +20,10 @@ import java.util.function.Predicate;
 /** @deprecated The port is {@link StoreProgram}, and {@link Stores#program} finds one. */
 @Deprecated(since = "0.2.0")
 public interface NodeBinary extends StoreProgram {
+    String COMMAND_PROPERTY = "minos.node.command";
+    String COMMAND_VARIABLE = "MINOS_NODE_COMMAND";
+    String HOME_PROPERTY = "minos.home";
+
     /** @throws ScenarioException when there is no such program here */
     static NodeBinary parse(String target) {
         try {
