@@ -27,6 +27,7 @@
     <module>scenarios</module>
     <module>scenarios/distribution</module>
     <module>scenarios/junit</module>
+    <module>.ci/api</module>
   </modules>
 
   <properties>
