@@ -31,7 +31,7 @@ final class ClientGate {
     /** Accepts new connections, or has the kernel refuse them. Must be called from a task of the loop. */
     ClientGate accepting(boolean accepting) throws IOException {
         if (accepting && listener == null) {
-            listener = loop.listen(address, wire -> Gate.lead(loop, wire, link));
+            listener = loop.listen(address, wire -> Gate.lead(loop, wire, link, 0));
         } else if (!accepting && listener != null) {
             listener.close();
             listener = null;

@@ -5,6 +5,7 @@ import eu.rekawek.toxiproxy.model.ToxicDirection;
 import io.minos.nemesis.relay.EventLoop;
 import io.minos.nemesis.toxiproxy.ToxiproxyServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
@@ -15,11 +16,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * </pre>
  *
  * The gate is the one peer address that B advertises to all; it finds out who dials. A node that listens to its peers on several
- * ports has so many gates, and a link of each node to each of them. Gate and outlet are ours and count bytes on
+ * ports has so many gates, which share its links. In {@link Namespaces} the switch brings a connection to a gate of its link. Gate and outlet are ours and count bytes on
  * both sides of Toxiproxy, so evidence does not depend on what Toxiproxy says of itself. Thread-safe.
  */
 public final class Fabric implements Network, AutoCloseable {
@@ -56,11 +60,16 @@ public final class Fabric implements Network, AutoCloseable {
     private final Map<String, List<Gate>> gates = new LinkedHashMap<>();
     private final Map<String, ClientGate> clientGates = new LinkedHashMap<>();
     private final DirectTraffic direct;
-    /** One for each port that leads the way. */
-    private final Map<Way, List<Link>> links = new LinkedHashMap<>();
+    private final Map<Way, Link> links = new LinkedHashMap<>();
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    private Fabric(@Nullable ToxiproxyServer embedded, URI toxiproxy, Map<String, NodeAddress> nodes, NodePids pids) throws IOException {
+    /** Says where the outlet of a link between nodes dials, given the port that the link's gate was asked for. */
+    interface Route {
+        InetSocketAddress to(Way link, int port);
+    }
+
+    private Fabric(@Nullable ToxiproxyServer embedded, URI toxiproxy, Map<String, NodeAddress> nodes, NodePids pids,
+            @Nullable Route route) throws IOException {
         this.embedded = embedded;
         toxics = new Toxics(toxiproxy, ports(nodes.values()));
         this.nodes = nodes;
@@ -74,9 +83,9 @@ public final class Fabric implements Network, AutoCloseable {
         });
         try {
             version = toxics.version();
-            openLinks();
+            openLinks(route != null ? route : (link, port) -> nodes.get(link.to()).peers().get(port));
             for (NodeAddress node : nodes.values()) {
-                gates.put(node.name(), openGates(node, pids));
+                gates.put(node.name(), route != null ? List.of() : openGates(node, pids));
                 var forClients = new ClientGate(loop, toxics.untaken(), clients(node.name()));
                 clientGates.put(node.name(), loop.call(() -> forClients.accepting(true)));
             }
@@ -90,7 +99,7 @@ public final class Fabric implements Network, AutoCloseable {
         List<Gate> opened = new ArrayList<>();
         for (int i = 0; i < node.peers().size(); i++) {
             int port = i;
-            opened.add(loop.call(() -> new Gate(loop, node.name(), node.peers().get(port), pids, finder, dialer -> link(dialer, node.name(), port), direct::dialedByProxy)));
+            opened.add(loop.call(() -> new Gate(loop, node, port, pids, finder, dialer -> link(dialer, node.name()), direct::dialedByProxy)));
         }
         return opened;
     }
@@ -112,27 +121,22 @@ public final class Fabric implements Network, AutoCloseable {
         return nodes.stream().flatMap(node -> Stream.concat(node.peers().stream(), Stream.of(node.client()))).map(InetSocketAddress::getPort).collect(Collectors.toSet());
     }
 
-    private void openLinks() throws IOException {
+    private void openLinks(Route route) throws IOException {
         for (NodeAddress to : nodes.values()) {
-            openLinks(Way.CLIENTS, to.name(), List.of(to.client()));
-            for (String from : nodes.keySet()) {
-                if (!from.equals(to.name())) {
-                    openLinks(from, to.name(), to.peers());
-                }
+            openLink(new Way(Way.CLIENTS, to.name()), port -> to.client());
+            for (Way way : Way.fromTo(nodes.keySet(), List.of(to.name()))) {
+                openLink(way, port -> route.to(way, port));
             }
         }
     }
 
-    private void openLinks(String from, String to, List<InetSocketAddress> ports) throws IOException {
-        List<Link> opened = links.computeIfAbsent(new Way(from, to), way -> new ArrayList<>());
-        for (InetSocketAddress node : ports) {
-            Meter meter = new Meter();
-            Outlet outlet = loop.call(() -> new Outlet(loop, node, meter, probes, direct::dialedByProxy));
-            // The pid keeps the proxies of two runs at one Toxiproxy apart.
-            String name = "minos-" + ProcessHandle.current().pid() + "-" + from + "-to-" + to + (opened.isEmpty() ? "" : "-" + (opened.size() + 1));
-            Proxy proxy = toxics.open(name, outlet.address());
-            opened.add(new Link(from, to, proxy, address(proxy.getListen()), meter, outlet));
-        }
+    private void openLink(Way way, IntFunction<InetSocketAddress> ports) throws IOException {
+        Meter meter = new Meter();
+        Outlet outlet = loop.call(() -> new Outlet(loop, ports, meter, probes, direct::dialedByProxy));
+        // The pid keeps the proxies of two runs at one Toxiproxy apart.
+        String name = "minos-" + ProcessHandle.current().pid() + "-" + way.from() + "-to-" + way.to();
+        Proxy proxy = toxics.open(name, outlet.address());
+        links.put(way, new Link(way.from(), way.to(), proxy, address(proxy.getListen()), meter));
     }
 
     private static InetSocketAddress address(String hostPort) {
@@ -148,7 +152,7 @@ public final class Fabric implements Network, AutoCloseable {
     public static Fabric embedded(List<NodeAddress> nodes, NodePids pids, RandomGenerator random) throws IOException {
         Map<String, NodeAddress> checked = byName(nodes);
         ToxiproxyServer server = ToxiproxyServer.start(random);
-        return new Fabric(server, server.uri(), checked, pids);
+        return new Fabric(server, server.uri(), checked, pids, null);
     }
 
     /**
@@ -158,7 +162,31 @@ public final class Fabric implements Network, AutoCloseable {
      * @throws IOException nobody answers there; the message says so
      */
     public static Fabric external(URI toxiproxy, List<NodeAddress> nodes, NodePids pids) throws IOException {
-        return new Fabric(null, toxiproxy, byName(nodes), pids);
+        return new Fabric(null, toxiproxy, byName(nodes), pids, null);
+    }
+
+    /** Opens one whose nodes dial each other's real addresses; the caller brings those connections to {@link #gate}. */
+    static Fabric routed(Optional<URI> toxiproxy, List<NodeAddress> nodes, RandomGenerator random, Route route)
+            throws IOException {
+        Map<String, NodeAddress> checked = byName(nodes);
+        ToxiproxyServer server = toxiproxy.isPresent() ? null : ToxiproxyServer.start(random);
+        return new Fabric(server, server == null ? toxiproxy.orElseThrow() : server.uri(), checked, Map::of, route);
+    }
+
+    /**
+     * Opens a gate to one link on a free port of this address.
+     *
+     * @param ports returns the port that a connection from an address is meant for; empty for a stranger
+     */
+    InetSocketAddress gate(Way link, InetAddress at, Function<InetAddress, OptionalInt> ports) throws IOException {
+        return loop.call(() -> loop.listen(new InetSocketAddress(at, 0), wire -> {
+            try {
+                ports.apply(wire.remote().getAddress())
+                        .ifPresentOrElse(port -> Gate.lead(loop, wire, links.get(link), port), wire::close);
+            } catch (IOException e) {
+                wire.close();
+            }
+        }).address());
     }
 
     public List<String> nodes() {
@@ -181,8 +209,9 @@ public final class Fabric implements Network, AutoCloseable {
      */
     public List<InetSocketAddress> peersFor(String dialer, String node) throws IOException {
         List<InetSocketAddress> addresses = new ArrayList<>();
-        for (Link link : links.get(new Way(known(dialer), known(node)))) {
-            addresses.add(loop.call(() -> Gate.alone(loop, link)));
+        Link link = links.get(new Way(known(dialer), known(node)));
+        while (addresses.size() < nodes.get(node).peers().size()) {
+            addresses.add(loop.call(() -> Gate.alone(loop, link, addresses.size())));
         }
         return addresses;
     }
@@ -205,7 +234,7 @@ public final class Fabric implements Network, AutoCloseable {
     @Override
     public Interference interference(String label, Collection<Way> ways) {
         ways.stream().flatMap(way -> Stream.of(way.from(), way.to())).filter(party -> !party.equals(Way.CLIENTS)).forEach(this::known);
-        return new Interference(toxics, loop, label, List.copyOf(ways), lanes(ways));
+        return new Interference(toxics, label, List.copyOf(ways), lanes(ways));
     }
 
     /** Bytes on the way since the fabric opened, whoever dialed. */
@@ -222,7 +251,7 @@ public final class Fabric implements Network, AutoCloseable {
 
     @Override
     public long dials(Collection<Way> ways) {
-        return ways.stream().flatMap(way -> links.getOrDefault(way, List.of()).stream()).mapToLong(link -> link.meter().dials.get()).sum();
+        return ways.stream().flatMap(way -> link(way.from(), way.to()).stream()).mapToLong(link -> link.meter().dials.get()).sum();
     }
 
     @Override
@@ -301,19 +330,19 @@ public final class Fabric implements Network, AutoCloseable {
         return node;
     }
 
-    private Optional<Link> link(String from, String to, int port) {
-        return Optional.ofNullable(links.get(new Way(from, to))).map(ports -> ports.get(port));
+    private Optional<Link> link(String from, String to) {
+        return Optional.ofNullable(links.get(new Way(from, to)));
     }
 
     private Link clients(String node) {
-        return links.get(new Way(Way.CLIENTS, known(node))).get(0);
+        return links.get(new Way(Way.CLIENTS, known(node)));
     }
 
     private List<Lane> lanes(Collection<Way> ways) {
         List<Lane> lanes = new ArrayList<>();
         for (Way way : ways) {
-            links.getOrDefault(way, List.of()).forEach(link -> lanes.add(new Lane(link, ToxicDirection.UPSTREAM)));
-            links.getOrDefault(way.back(), List.of()).forEach(link -> lanes.add(new Lane(link, ToxicDirection.DOWNSTREAM)));
+            link(way.from(), way.to()).ifPresent(link -> lanes.add(new Lane(link, ToxicDirection.UPSTREAM)));
+            link(way.to(), way.from()).ifPresent(link -> lanes.add(new Lane(link, ToxicDirection.DOWNSTREAM)));
         }
         return lanes;
     }
@@ -337,7 +366,7 @@ public final class Fabric implements Network, AutoCloseable {
 
     private void deleteProxies() {
         IOException failure = null;
-        for (Link link : links.values().stream().flatMap(List::stream).toList()) {
+        for (Link link : links.values()) {
             try {
                 toxics.delete(link.proxy());
             } catch (IOException e) {

@@ -33,6 +33,7 @@ final class Gate {
 
     private final EventLoop loop;
     private final String node;
+    private final int port;
     private final InetSocketAddress itself;
     private final NodePids pids;
     private final Executor finder;
@@ -46,16 +47,17 @@ final class Gate {
     /**
      * On the loop's thread.
      *
-     * @param itself where the node listens
+     * @param port which of the node's peer ports it stands for, counted from 0
      * @param finder where the owner of a connection is looked up, which takes a few milliseconds
      * @param linkFrom the link from that node to this
      * @param dialed is told of each connection that goes straight to the node
      */
-    Gate(EventLoop loop, String node, InetSocketAddress itself, NodePids pids, Executor finder, Function<String, Optional<Link>> linkFrom,
+    Gate(EventLoop loop, NodeAddress node, int port, NodePids pids, Executor finder, Function<String, Optional<Link>> linkFrom,
             Consumer<Wire> dialed) throws IOException {
         this.loop = loop;
-        this.node = node;
-        this.itself = itself;
+        this.node = node.name();
+        this.port = port;
+        this.itself = node.peers().get(port);
         this.pids = pids;
         this.finder = finder;
         this.linkFrom = linkFrom;
@@ -64,8 +66,8 @@ final class Gate {
     }
 
     /** On the loop's thread: another address, at which only the dialer of this link knocks. */
-    static InetSocketAddress alone(EventLoop loop, Link link) throws IOException {
-        return loop.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), wire -> lead(loop, wire, link)).address();
+    static InetSocketAddress alone(EventLoop loop, Link link, int port) throws IOException {
+        return loop.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), wire -> lead(loop, wire, link, port)).address();
     }
 
     InetSocketAddress address() {
@@ -95,7 +97,7 @@ final class Gate {
             if (dialer.filter(node::equals).isPresent()) {
                 leadToItself(wire);
             } else {
-                dialer.flatMap(linkFrom).ifPresentOrElse(link -> lead(loop, wire, link), () -> drop(wire));
+                dialer.flatMap(linkFrom).ifPresentOrElse(link -> lead(loop, wire, link, port), () -> drop(wire));
             }
         });
     }
@@ -127,9 +129,12 @@ final class Gate {
     }
 
     /** On the loop's thread: leads a connection into the link, and counts it. */
-    static void lead(EventLoop loop, Wire dialer, Link link) {
+    static void lead(EventLoop loop, Wire dialer, Link link, int port) {
         link.meter().dials.incrementAndGet();
-        connect(loop, link.to(), dialer, link.entry(), wire -> relay(loop, dialer, wire, link.meter()));
+        connect(loop, link.to(), dialer, link.entry(), wire -> {
+            wire.write(Outlet.header(port));
+            relay(loop, dialer, wire, link.meter());
+        });
     }
 
     private void leadToItself(Wire dialer) {

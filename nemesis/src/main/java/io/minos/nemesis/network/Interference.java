@@ -1,27 +1,21 @@
 package io.minos.nemesis.network;
 
-import eu.rekawek.toxiproxy.model.ToxicDirection;
-import io.minos.nemesis.relay.EventLoop;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The toxics of one fault, to be taken away together. */
 public final class Interference implements Disturbance {
     private static final long HELD_MILLIS = Duration.ofDays(1).toMillis();
 
     private final Toxics toxics;
-    private final EventLoop loop;
     private final String label;
     private final List<Way> ways;
     private final List<Lane> lanes;
-    private final AtomicBoolean holdsOutlets = new AtomicBoolean();
 
-    Interference(Toxics toxics, EventLoop loop, String label, List<Way> ways, List<Lane> lanes) {
+    Interference(Toxics toxics, String label, List<Way> ways, List<Lane> lanes) {
         this.toxics = toxics;
-        this.loop = loop;
         this.label = label;
         this.ways = List.copyOf(ways);
         this.lanes = List.copyOf(lanes);
@@ -33,7 +27,6 @@ public final class Interference implements Disturbance {
 
     @Override
     public void blackhole() throws IOException {
-        holdOutlets(true);
         for (Lane lane : lanes) {
             toxics.blackhole(lane, toxic(lane));
         }
@@ -56,7 +49,6 @@ public final class Interference implements Disturbance {
      * @throws IOException as for {@link #blackhole}
      */
     public void hold() throws IOException {
-        holdOutlets(true);
         delay(HELD_MILLIS, 0); // Toxiproxy delivers at once what a latency holds when it is taken away
     }
 
@@ -83,14 +75,6 @@ public final class Interference implements Disturbance {
         }
     }
 
-    /** Toxiproxy opens connections whatever its toxics are, and a node must not be dialed across a cut. */
-    private void holdOutlets(boolean held) {
-        if (holdsOutlets.compareAndSet(!held, held)) {
-            lanes.stream().filter(lane -> lane.direction() == ToxicDirection.UPSTREAM).map(lane -> lane.link().outlet())
-                    .forEach(outlet -> loop.run(held ? outlet::hold : () -> outlet.release(true)));
-        }
-    }
-
     private String toxic(Lane lane) {
         return label + "_" + lane.direction().name().toLowerCase(Locale.ROOT);
     }
@@ -109,7 +93,6 @@ public final class Interference implements Disturbance {
                 }
             }
         }
-        holdOutlets(false);
         if (first != null) {
             throw first;
         }

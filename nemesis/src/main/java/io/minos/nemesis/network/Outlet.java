@@ -6,13 +6,15 @@ import io.minos.nemesis.relay.EventLoop;
 import io.minos.nemesis.relay.EventLoop.Listener;
 import io.minos.nemesis.relay.Flow.AtEnd;
 import io.minos.nemesis.relay.Wire;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.LinkedHashSet;
-import java.util.Set;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,36 +22,34 @@ import org.slf4j.LoggerFactory;
  * Where a link leaves Toxiproxy: leads each connection on to the node and counts what really came through, and answers
  * our probes itself so that the node never sees them.
  *
- * <p>The node is dialed at once, because in some protocols the server speaks first. While the outlet is
- * {@linkplain #hold held}, a new connection may be a probe, or one that a real network would not let through. It is
- * then led on when its first bytes have arrived, or when the hold ends.
+ * <p>Each connection begins with a header of ours, which says where it leads. The header shares the fate of all bytes
+ * on the link, so no node is dialed across a cut, although Toxiproxy opens connections whatever its toxics are.
  */
 final class Outlet {
+    static final int HEADER_BYTES = Integer.BYTES + Long.BYTES;
+    private static final int TO_NODE = 0x4d4e4f44;
+    private static final int TO_PROBE = 0x4d505242;
     private static final Logger log = LoggerFactory.getLogger(Outlet.class);
     private static final int ATTEMPTS = 10;
     private static final long REST_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
-    /** The time that Toxiproxy gets to deliver or close the connections of probes that were given up. */
-    private static final long LOST_PROBES_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final EventLoop loop;
-    private final InetSocketAddress node;
+    private final IntFunction<InetSocketAddress> ports;
     private final Meter meter;
     private final Probes probes;
     private final Consumer<Wire> dialed;
     private final Listener listener;
-    private final Set<SilentConnection> waiting = new LinkedHashSet<>();
-    private int holds;
-    private boolean probesLost;
 
     /**
      * On the loop's thread.
      *
+     * @param ports returns the address to dial for the number in a {@link #header}
      * @param dialed is told of each connection to the node
      */
-    Outlet(EventLoop loop, InetSocketAddress node, Meter meter, Probes probes, Consumer<Wire> dialed)
+    Outlet(EventLoop loop, IntFunction<InetSocketAddress> ports, Meter meter, Probes probes, Consumer<Wire> dialed)
             throws IOException {
         this.loop = loop;
-        this.node = node;
+        this.ports = ports;
         this.meter = meter;
         this.probes = probes;
         this.dialed = dialed;
@@ -60,80 +60,51 @@ final class Outlet {
         return listener.address();
     }
 
-    /** Until {@link #release}, a new connection reaches the node only with its first bytes. On the loop's thread. */
-    void hold() {
-        holds++;
+    /** Returns the first bytes of a connection to the node's port of this number. */
+    static ByteBuffer header(int port) {
+        return ByteBuffer.allocate(HEADER_BYTES).putInt(TO_NODE).putLong(port).rewind();
     }
 
-    /**
-     * Ends one {@link #hold}. On the loop's thread.
-     *
-     * @param lostProbes whether some of the waiting connections may belong to probes that did not arrive
-     */
-    void release(boolean lostProbes) {
-        probesLost |= lostProbes;
-        holds--;
-        if (holds == 0) {
-            long atNanos = loop.nowNanos() + (probesLost ? LOST_PROBES_NANOS : 0);
-            waiting.forEach(connection -> loop.at(atNanos, connection::leadIfSilent));
-            waiting.clear();
-            probesLost = false;
-        }
+    /** Returns a probe of at least {@link #HEADER_BYTES}, filled up with zeros. */
+    static ByteBuffer probe(long id, int bytes) {
+        return ByteBuffer.allocate(bytes).putInt(TO_PROBE).putLong(id).rewind();
     }
 
     private void accept(Wire wire) {
-        if (holds == 0) {
-            lead(wire, new byte[0], ATTEMPTS);
-        } else {
-            var connection = new SilentConnection(wire);
-            waiting.add(connection);
-            wire.readBy(connection);
-            wire.wantRead(true);
-        }
+        var first = new ByteArrayOutputStream();
+        wire.readBy(new Wire.Reader() {
+            @Override
+            public void received(byte[] bytes) {
+                first.writeBytes(bytes);
+                if (first.size() >= HEADER_BYTES) {
+                    wire.wantRead(false);
+                    route(wire, first.toByteArray());
+                }
+            }
+
+            @Override
+            public void sourceEnded() {
+                wire.close();
+            }
+        });
+        wire.wantRead(true);
     }
 
-    private final class SilentConnection implements Wire.Reader {
-        private final Wire wire;
-        private boolean silent = true;
-
-        SilentConnection(Wire wire) {
-            this.wire = wire;
-        }
-
-        private void stopWaiting() {
-            silent = false;
-            waiting.remove(this);
-            wire.wantRead(false);
-        }
-
-        void leadIfSilent() {
-            if (silent) {
-                received(new byte[0]);
-            }
-        }
-
-        @Override
-        public void received(byte[] bytes) {
-            stopWaiting();
-            if (probes.isProbe(bytes)) {
-                probes.answer(wire, bytes);
-            } else {
-                lead(wire, bytes, ATTEMPTS);
-            }
-        }
-
-        @Override
-        public void sourceEnded() {
-            stopWaiting();
-            wire.close();
+    private void route(Wire wire, byte[] first) {
+        ByteBuffer header = ByteBuffer.wrap(first);
+        switch (header.getInt()) {
+            case TO_PROBE -> probes.answer(wire, header.getLong(), first);
+            case TO_NODE -> lead(wire, ports.apply((int) header.getLong()),
+                    Arrays.copyOfRange(first, HEADER_BYTES, first.length), ATTEMPTS);
+            default -> wire.close();
         }
     }
 
     /** Whoever dialed was let in already and does not try again by itself, as he would after a refusal: a node that is about to listen has a moment for it. */
-    private void lead(Wire fromToxiproxy, byte[] first, int attempts) {
+    private void lead(Wire fromToxiproxy, InetSocketAddress node, byte[] first, int attempts) {
         loop.connect(node, toNode -> relay(fromToxiproxy, toNode, first), failure -> {
             if (attempts > 1) {
-                loop.at(loop.nowNanos() + REST_NANOS, () -> lead(fromToxiproxy, first, attempts - 1));
+                loop.at(loop.nowNanos() + REST_NANOS, () -> lead(fromToxiproxy, node, first, attempts - 1));
             } else {
                 log.debug("{} does not accept: {}", node, failure.toString());
                 fromToxiproxy.close();

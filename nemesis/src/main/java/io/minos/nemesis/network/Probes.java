@@ -4,10 +4,8 @@ import io.minos.nemesis.relay.EventLoop;
 import io.minos.nemesis.relay.Wire;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,9 +19,7 @@ import java.util.concurrent.TimeoutException;
  * and how late, whatever the nodes do at that time. State belongs to the loop's thread.
  */
 final class Probes {
-    private static final byte[] MARK = "minos probe \u0000\u0001\u0002 ".getBytes(StandardCharsets.US_ASCII);
-    /** A mark and a number; a larger one is filled up with zeros. */
-    static final int BYTES_MIN = MARK.length + Long.BYTES;
+    static final int BYTES_MIN = Outlet.HEADER_BYTES;
 
     private final EventLoop loop;
     private final Map<Long, Probe> underWay = new HashMap<>();
@@ -46,13 +42,9 @@ final class Probes {
         }
     }
 
-    boolean isProbe(byte[] first) {
-        return first.length >= BYTES_MIN && Arrays.equals(first, 0, MARK.length, MARK, 0, MARK.length);
-    }
-
     /** At the outlet: reads it to its end and sends as much back; the prober hangs up. */
-    void answer(Wire wire, byte[] first) {
-        Probe probe = underWay.get(ByteBuffer.wrap(first, MARK.length, Long.BYTES).getLong());
+    void answer(Wire wire, long id, byte[] first) {
+        Probe probe = underWay.get(id);
         if (probe == null) {
             wire.close(); // nobody waits for it any more
             return;
@@ -100,14 +92,12 @@ final class Probes {
         long id = made++;
         Probe probe = new Probe(bytes, loop.nowNanos());
         underWay.put(id, probe);
-        link.outlet().hold();
         Wire[] wire = new Wire[1];
         Runnable finish = () -> {
             if (underWay.remove(id) != null) {
                 if (wire[0] != null) {
                     wire[0].close();
                 }
-                link.outlet().release(probe.arrivedNanos < 0);
                 answer.complete(passage(link, probe));
             }
         };
@@ -129,7 +119,7 @@ final class Probes {
                 }
             });
             connected.wantRead(true);
-            connected.write(ByteBuffer.allocate(bytes).put(MARK).putLong(id).rewind());
+            connected.write(Outlet.probe(id, bytes));
         }, failure -> finish.run());
     }
 

@@ -18,8 +18,9 @@ class OutletTest {
         var node = new InetSocketAddress(InetAddress.getLoopbackAddress(), Ports.free());
         var loop = new EventLoop("outlet-test");
         try {
-            Outlet outlet = loop.call(() -> new Outlet(loop, node, new Meter(), new Probes(loop), wire -> {}));
+            Outlet outlet = loop.call(() -> new Outlet(loop, port -> node, new Meter(), new Probes(loop), wire -> {}));
             try (Socket dialer = new Socket(outlet.address().getAddress(), outlet.address().getPort())) {
+                dialer.getOutputStream().write(Outlet.header(0).array());
                 dialer.getOutputStream().write("hello".getBytes(StandardCharsets.US_ASCII));
                 for (int pass = 0; pass < 3; pass++) {
                     loop.call(() -> true); // by now it has dialed in vain
