@@ -1,8 +1,8 @@
 package io.minos.nemesis.fault;
 
 import io.minos.nemesis.fault.Particulars.Part;
+import io.minos.nemesis.network.Disturbance;
 import io.minos.nemesis.network.Fabric;
-import io.minos.nemesis.network.Interference;
 import io.minos.nemesis.network.Passage;
 import io.minos.nemesis.network.Way;
 import java.io.IOException;
@@ -31,8 +31,8 @@ final class Clog implements Fault {
     private Clog(Injection it) {
         fabric = it.fabric();
         ways = it.ways();
-        Interference interference = fabric.interference(it.id(), ways);
-        cut = new Cut(fabric, ways, interference, interference::hold);
+        Disturbance interference = it.network().interference(it.id(), ways);
+        cut = new Cut(it.network(), ways, interference, interference::hold);
     }
 
     @Override

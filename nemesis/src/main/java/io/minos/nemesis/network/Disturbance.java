@@ -13,6 +13,14 @@ public interface Disturbance {
     void blackhole() throws IOException;
 
     /**
+     * Like {@link #blackhole}, but {@link #lift} delivers what was sent meanwhile. Under a packet filter the senders'
+     * TCP does that by itself.
+     */
+    default void hold() throws IOException {
+        blackhole();
+    }
+
+    /**
      * Takes all away, what can be even if the rest fails; may be called again.
      *
      * @throws IOException the first failure

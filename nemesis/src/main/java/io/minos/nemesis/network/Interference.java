@@ -48,6 +48,7 @@ public final class Interference implements Disturbance {
      *
      * @throws IOException as for {@link #blackhole}
      */
+    @Override
     public void hold() throws IOException {
         delay(HELD_MILLIS, 0); // Toxiproxy delivers at once what a latency holds when it is taken away
     }

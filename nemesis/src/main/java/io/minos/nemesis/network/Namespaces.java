@@ -2,23 +2,29 @@ package io.minos.nemesis.network;
 
 import io.minos.nemesis.process.Held;
 import io.minos.nemesis.process.Host;
+import io.minos.nemesis.process.InetSocket;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * A network namespace of this machine for each node, and one more with the switch that connects them: this machine's own packet filter, which Docker for instance fills with
- * rules, has no say there. They have no names; processes at the end of a pipe from here hold them, so that nothing is left when this process ends.
+ * A network namespace of this machine for each node, and one more with the switch that routes between them: this
+ * machine's own packet filter, which Docker for instance fills with rules, has no say there. They have no names;
+ * processes at the end of a pipe from here hold them, so that nothing is left when this process ends.
  */
 public final class Namespaces implements AutoCloseable {
     /** RFC 2544 keeps 198.18.0.0/15 for tests of networks; one run has 256 addresses of it. */
     private static final String SUBNET = "198.18.";
+    /** The relay is reached from, and dials, addresses of 253.N.0.0/16, which is reserved (RFC 1112 §4). */
+    private static final String RELAYED = "253.";
     private static final int SUBNETS = 256;
     private static final String NAME_TAKEN = "File exists";
-    private static final int OURS = 254;
-    private static final int NAME_SERVER = 253;
-    /** Arguments: the subnet, its number, our own address in it, how many nodes, and more options of unshare. Prints a process in each node's namespace, and one in the switch's. */
+    /**
+     * Arguments: the subnet, its number, its relayed addresses, how many nodes, and more options of unshare. Prints a
+     * process in each node's namespace, and one in the switch's.
+     */
     private static final String MAKE = """
             exec 3<&0
             apart=$5
@@ -28,21 +34,22 @@ public final class Namespaces implements AutoCloseable {
               kill -0 "$made" 2>/dev/null || exit 1
             }
             within() { at=$1; shift; nsenter --net="/proc/$at/ns/net" "$@" || exit 1; }
+            set_up() { at=$1; shift; printf '%s\\n' "$@" | within "$at" ip -batch - || exit 1; }
             plug() {
-              within "$switch" ip link add "$1" type veth peer name "$3" netns "$2"
-              within "$switch" ip link set dev "$1" master switch up
+              set_up "$switch" "link add $1 type veth peer name $3 netns $2" "addr add $5.253 peer $5.$4 dev $1" \\
+                "link set dev $1 up"
             }
             namespace; switch=$made
-            within "$switch" ip link add switch type bridge
-            within "$switch" ip link set dev switch up
-            plug uplink "$$" "minos$2"
-            ip addr add "$1.$3/24" dev "minos$2" && ip link set dev "minos$2" up || exit 1
+            within "$switch" sh -ec 'cd /proc/sys/net/ipv4; echo 1 >ip_forward
+              for device in all default; do echo 0 >conf/$device/rp_filter; done'
+            plug uplink "$$" "minos$2" 254 "$1"
+            ip addr add "$1.254/32" dev "minos$2" && ip link set dev "minos$2" up || exit 1
+            for net in "$1.0/24" "$3.0.0/16"; do ip route add "$net" via "$1.253" dev "minos$2" onlink || exit 1; done
             node=1
             while [ "$node" -le "$4" ]; do
-              namespace; plug "n$node" "$made" eth0
-              within "$made" ip link set dev lo up
-              within "$made" ip addr add "$1.$node/24" dev eth0
-              within "$made" ip link set dev eth0 up
+              namespace; plug "n$node" "$made" eth0 "$node" "$1"
+              set_up "$made" "link set dev lo up" "addr add $1.$node/32 dev eth0" "link set dev eth0 up" \\
+                "route add default via $1.253 dev eth0 onlink"
               echo "$made"
               node=$((node + 1))
             done
@@ -50,13 +57,15 @@ public final class Namespaces implements AutoCloseable {
             """;
 
     private final Held held;
-    private final String subnet;
+    private final int number;
+    private final int nodes;
     private final boolean ownMounts;
     private Optional<Held> nameServer = Optional.empty();
 
-    private Namespaces(Held held, String subnet, boolean ownMounts) {
+    private Namespaces(Held held, int number, int nodes, boolean ownMounts) {
         this.held = held;
-        this.subnet = subnet;
+        this.number = number;
+        this.nodes = nodes;
         this.ownMounts = ownMounts;
     }
 
@@ -74,17 +83,24 @@ public final class Namespaces implements AutoCloseable {
     public static Namespaces withNames(int nodes) throws IOException {
         Namespaces made = open(nodes, true);
         try {
-            String address = made.subnet + "." + NAME_SERVER;
-            Host atSwitch = made.host(nodes);
-            atSwitch.run("ip addr add \"$1/24\" dev switch", address);
-            made.nameServer = Optional.of(NameServer.start(atSwitch, address, IntStream.range(0, nodes).mapToObj(made::address).toList()));
-            for (int node = 0; node < nodes; node++) {
-                NameServer.beAskedBy(made.host(node), address);
-            }
+            made.serveNames(IntStream.range(0, nodes).mapToObj(made::host).toList());
             return made;
         } catch (IOException e) {
             made.close();
             throw e;
+        }
+    }
+
+    /**
+     * Starts a {@link NameServer} that knows the nodes.
+     *
+     * @param askers have mounts of their own, and ask no other server from now on
+     */
+    public void serveNames(List<Host> askers) throws IOException {
+        List<String> addresses = IntStream.range(0, nodes).mapToObj(this::address).toList();
+        nameServer = Optional.of(NameServer.start(atSwitch(), switchAddress(), addresses));
+        for (Host asker : askers) {
+            NameServer.beAskedBy(asker, switchAddress());
         }
     }
 
@@ -93,13 +109,13 @@ public final class Namespaces implements AutoCloseable {
         int first = (int) (ProcessHandle.current().pid() % SUBNETS);
         for (int i = 0; i < SUBNETS; i++) {
             int number = (first + i) % SUBNETS;
-            String subnet = SUBNET + number;
             try {
-                Held held = Held.on(Host.HERE, MAKE, "", subnet, Integer.toString(number), Integer.toString(OURS), Integer.toString(nodes), ownMounts ? "--mount" : "");
-                return new Namespaces(held, subnet, ownMounts);
+                Held held = Held.on(Host.HERE, MAKE, "", SUBNET + number, Integer.toString(number), RELAYED + number,
+                        Integer.toString(nodes), ownMounts ? "--mount" : "");
+                return new Namespaces(held, number, nodes, ownMounts);
             } catch (IOException e) {
                 if (!String.valueOf(e.getMessage()).contains(NAME_TAKEN)) {
-                    throw new IOException("network namespaces need root on Linux, and ip (apt install iproute2): " + e.getMessage(), e);
+                    throw new IOException("cannot make network namespaces: " + e.getMessage(), e);
                 }
             }
         }
@@ -113,7 +129,41 @@ public final class Namespaces implements AutoCloseable {
     }
 
     public String address(int node) {
-        return subnet + "." + (node + 1);
+        return SUBNET + number + "." + (node + 1);
+    }
+
+    /** Returns the TCP sockets that listen in a node's namespace. */
+    public List<InetSocket> listeners(int node) throws IOException {
+        return InetSocket.parse(host(node).run("cat /proc/net/tcp /proc/net/tcp6 2>/dev/null || true"),
+                (local, remote, inode) -> remote == 0);
+    }
+
+    /** Returns the device that connects this process's network with the switch. */
+    public String device() {
+        return "minos" + number;
+    }
+
+    /** Returns whether this address is one that nodes in namespaces get. */
+    public static boolean includes(InetAddress address) {
+        return address.getHostAddress().startsWith(SUBNET);
+    }
+
+    Host atSwitch() {
+        return host(nodes);
+    }
+
+    String switchAddress() {
+        return SUBNET + number + ".253";
+    }
+
+    /** Returns the address of this process, as the switch and the nodes see it. */
+    String ownAddress() {
+        return SUBNET + number + ".254";
+    }
+
+    /** Returns the relayed address that ends with these two bytes. */
+    String relayed(int high, int low) {
+        return RELAYED + number + "." + high + "." + low;
     }
 
     @Override

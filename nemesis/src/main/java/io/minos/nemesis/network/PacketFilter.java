@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 public final class PacketFilter implements Disturbance {
     private final HostNetwork network;
     private final String label;
+    private final List<Way> ways;
     private final Map<String, List<HostedNode>> sendersTo;
     private final Map<String, List<HostedNode>> receiversOf;
     private final Optional<Disturbance> ofClients;
@@ -30,6 +31,7 @@ public final class PacketFilter implements Disturbance {
     PacketFilter(HostNetwork network, String label, List<Way> ways, Optional<Disturbance> ofClients) {
         this.network = network;
         this.label = label;
+        this.ways = ways;
         this.sendersTo = ways.stream().collect(Collectors.groupingBy(Way::to, Collectors.mapping(way -> network.node(way.from()), Collectors.toList())));
         this.receiversOf = ways.stream().collect(Collectors.groupingBy(Way::from, Collectors.mapping(way -> network.node(way.to()), Collectors.toList())));
         this.ofClients = ofClients;
@@ -55,6 +57,13 @@ public final class PacketFilter implements Disturbance {
 
     /** Holds a part of them back, so that later ones overtake. */
     public void reorder(double part) throws IOException {
+        HostedNode atSwitch = network.node(NamespaceNetwork.SWITCH);
+        if (atSwitch != null) { // the relay would put back in order what its sender held back
+            List<HostedNode> receivers = sendersTo.keySet().stream().map(network::node).toList();
+            lanes.put(atSwitch.name(), network.kept(SlowLane.open(atSwitch, receivers)));
+            filter(List.of(atSwitch.name()), (table, at) -> PacketRules.holdBack(table, ways, network::node, part));
+            return;
+        }
         network.atOnce(receiversOf.keySet(), from -> lanes.put(from, network.kept(SlowLane.open(network.node(from), receiversOf.get(from)))));
         filter(receiversOf.keySet(), (table, from) -> PacketRules.holdBack(table, from, receiversOf.get(from.name()), part));
     }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -21,6 +22,7 @@ final class PacketRules {
     private static final int BEFORE_FAULTS = -30;
     private static final int FAULTS = -20;
     private static final int BEHIND_FAULTS = -10;
+    private static final int BEHIND_TRANSLATION = 110;
     /** Of a rate. */
     private static final int PARTS = 1_000_000;
     private static final String OFFERED = "offered-";
@@ -42,6 +44,37 @@ final class PacketRules {
     /** Bytes from this node, by what nft lists of a meter's counters. */
     static Traffic traffic(String listed, String from) {
         return new Traffic(counted(listed, OFFERED + from, 3), counted(listed, DELIVERED + from, 3));
+    }
+
+    /** Counts, in the switch of namespaces, what takes these ways and is not TCP. */
+    static String datagramMeter(String table, Collection<Way> ways, Function<String, HostedNode> nodes) {
+        Function<String, Stream<String>> counting = prefix -> ways.stream()
+                .map(way -> between(way, nodes) + " meta l4proto != tcp counter name " + prefix + name(way));
+        return table(table, ways.stream().map(way -> counter(OFFERED + name(way)) + counter(DELIVERED + name(way)))
+                .collect(Collectors.joining())
+                + chain("before", "forward", BEFORE_FAULTS, counting.apply(OFFERED))
+                + chain("behind", "forward", BEHIND_FAULTS, counting.apply(DELIVERED)));
+    }
+
+    /** Returns the bytes on the way, from what nft lists of a {@link #datagramMeter}. */
+    static Traffic datagrams(String listed, Way way) {
+        return traffic(listed, name(way));
+    }
+
+    /** Also drops refusals, in both directions: no dialer learns across a cut that a port is closed. */
+    static String dropDatagrams(String table, Collection<Way> ways, Function<String, HostedNode> nodes) {
+        return fault(table, "forward", ways.stream().flatMap(way -> Stream.of(
+                between(way, nodes) + " meta l4proto != tcp",
+                between(way, nodes) + " tcp flags rst",
+                between(way.back(), nodes) + " tcp flags rst")).map(match -> hitting(match, "drop")));
+    }
+
+    private static String name(Way way) {
+        return way.from() + "-to-" + way.to();
+    }
+
+    private static String between(Way way, Function<String, HostedNode> nodes) {
+        return "ip saddr " + nodes.apply(way.from()).ip() + " ip daddr " + nodes.apply(way.to()).ip();
     }
 
     /** Packets, by what nft lists of the counters of a fault's table. */
@@ -71,8 +104,19 @@ final class PacketRules {
 
     /** Leads this part of the packets into the {@link SlowLane}, but no more than it lets pass. */
     static String holdBack(String table, HostedNode from, Collection<HostedNode> to, double part) {
-        String lane = "  chain lane {\n    " + hitting("limit rate " + SlowLane.PACKETS_PER_SECOND_MAX + "/second", "meta priority set " + SlowLane.CLASS) + "\n  }\n";
-        return table(table, counter(HIT) + lane + chain("faults", "output", FAULTS, to.stream().flatMap(node -> leaving(from, node).map(match -> match + some(part) + " jump lane"))));
+        return holdBack(table, "output", FAULTS, to.stream().flatMap(node -> leaving(from, node)), part);
+    }
+
+    /** Does the same in the switch of namespaces, where the relay's packets have got their sender's address back. */
+    static String holdBack(String table, Collection<Way> ways, Function<String, HostedNode> nodes, double part) {
+        return holdBack(table, "postrouting", BEHIND_TRANSLATION, ways.stream().map(way -> between(way, nodes)), part);
+    }
+
+    private static String holdBack(String table, String hook, int priority, Stream<String> matches, double part) {
+        String limit = "limit rate " + SlowLane.PACKETS_PER_SECOND_MAX + "/second";
+        String lane = "  chain lane {\n    " + hitting(limit, "meta priority set " + SlowLane.CLASS) + "\n  }\n";
+        return table(table, counter(HIT) + lane
+                + chain("faults", hook, priority, matches.map(match -> match + some(part) + " jump lane")));
     }
 
     /** Of the whole host, since a question does not tell which program asks. It comes before addresses are translated, which gives Docker's name server another port. */

@@ -41,6 +41,6 @@ class NamespacesTest {
         Judgement judgement = JudgementFile.read(directory.resolve("run/result.json"));
         assertThat(judgement.verdict()).isEqualTo(Verdict.VALID);
         assertThat(judgement.faults()).hasSize(1).allMatch(Judgement.FaultRecord::effective);
-        assertThat(directory.resolve("run/nodes")).isDirectoryNotContaining("glob:**/*.disk");
+        assertThat(directory.resolve("run/nodes/disks")).doesNotExist();
     }
 }

@@ -9,7 +9,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Where the nodes of a cluster on this machine listen. */
+/** Where the nodes of a cluster listen. */
 final class Addresses {
     private static final byte[] LOOPBACK = {127, 0, 0, 1};
 
@@ -20,10 +20,14 @@ final class Addresses {
         InetAddress loopback = InetAddress.getByAddress("127.0.0.1", LOOPBACK);
         List<NodeAddress> addresses = new ArrayList<>();
         for (int i = 1; i <= nodes; i++) {
-            List<InetSocketAddress> ports = new ArrayList<>(Ports.free(1 + program.peerPorts()).stream().map(port -> new InetSocketAddress(loopback, port)).toList());
-            InetSocketAddress client = program.peersUseClientPort() ? ports.get(0) : ports.remove(0);
-            addresses.add(new NodeAddress("n" + i, ports, client));
+            addresses.add(of("n" + i, program, Ports.free(1 + program.peerPorts()).stream()
+                    .map(port -> new InetSocketAddress(loopback, port)).toList()));
         }
         return addresses;
+    }
+
+    /** Divides a node's ports, which are one more than the program's peer ports, between clients and peers. */
+    static NodeAddress of(String node, StoreProgram program, List<InetSocketAddress> ports) {
+        return new NodeAddress(node, ports.subList(program.peersUseClientPort() ? 0 : 1, ports.size()), ports.get(0));
     }
 }

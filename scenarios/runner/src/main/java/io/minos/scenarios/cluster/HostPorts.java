@@ -13,7 +13,7 @@ import java.util.Map;
 /** The ports of one run on other hosts. Each is claimed there, so that no other run takes it before its node has started, or while that is dead. */
 final class HostPorts implements AutoCloseable {
     /** Nodes listen from here on, so that a firewall can let them. */
-    private static final int FIRST = 23790;
+    static final int FIRST = 23790;
     /**
      * Arguments: the address, the first port to try, and how many are wanted. Prints them. A claim is a link to the script's process, and so is void when that was
      * killed. A host without a /tmp to write in gives its free ports unclaimed.

@@ -74,7 +74,8 @@ public class ManagedCluster implements SystemUnderTest {
         Set<String> withheld = spec.program().withheld(System.getenv().keySet());
         Files.createDirectories(spec.directory());
         Optional<Hosts> hosts = spec.cluster().hosts();
-        site = hosts.isPresent() ? new OtherHosts(spec, hosts.get()) : new ThisMachine(spec, this::pids);
+        site = hosts.isEmpty() ? new ThisMachine(spec, this::pids)
+                : hosts.get().areNamespaces() ? new InNamespaces(spec) : new OtherHosts(spec, hosts.get());
         roster = new Roster(site.places().stream().map(place -> member(place, withheld)).toList(),
                 spec.cluster().nodes());
         store = spec.program().nodes(site.places(), node -> roster.member(node).process().isAlive(), this::recorded,

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -21,6 +22,7 @@ final class NodeLifecycle implements Processes {
 
     private static final Duration READY_WITHIN = Duration.ofSeconds(90);
     private static final Duration READY_UNDER_FAULT_WITHIN = Duration.ofSeconds(5);
+    private static final Duration UNREACHABLE_AFTER = Duration.ofSeconds(3);
     private static final Duration ANSWER_WITHIN = Duration.ofMillis(700);
 
     private final Roster roster;
@@ -65,7 +67,15 @@ final class NodeLifecycle implements Processes {
 
     /** @param needed those of whom none may end meanwhile */
     private void awaitAnswer(Member member, Collection<Member> needed, long deadlineNanos, Predicate<String> answers) throws IOException {
+        long lookNanos = System.nanoTime() + UNREACHABLE_AFTER.toNanos();
         while (!answers.test(member.name())) {
+            if (System.nanoTime() - lookNanos > 0) {
+                lookNanos = System.nanoTime() + UNREACHABLE_AFTER.toNanos();
+                Optional<String> why = site.unreachable(member.place());
+                if (why.isPresent()) {
+                    throw new IOException(member.name() + " " + why.get());
+                }
+            }
             for (Member one : needed) {
                 if (!one.process().isAlive()) {
                     throw one.complaint("ended instead of serving");

@@ -6,8 +6,6 @@ import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.HostNetwork;
 import io.minos.nemesis.network.HostedNode;
-import io.minos.nemesis.network.NameServer;
-import io.minos.nemesis.network.Namespaces;
 import io.minos.nemesis.network.Network;
 import io.minos.nemesis.network.NodeAddress;
 import io.minos.nemesis.process.Held;
@@ -31,7 +29,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** A host for each node, reached by a prefix for commands. */
 final class OtherHosts implements Site {
@@ -53,7 +50,6 @@ final class OtherHosts implements Site {
 
     private record Seat(String name, String called, Host host, Path directory, Held kept, String address) {}
 
-    private final @Nullable Namespaces namespaces;
     private final Map<String, Seat> seats = new LinkedHashMap<>();
     private final List<NodePlace> places = new ArrayList<>();
     private final HostPorts claimed = new HostPorts();
@@ -62,43 +58,21 @@ final class OtherHosts implements Site {
     /** @throws ScenarioException a host cannot be reached, or lacks something; one line */
     OtherHosts(ClusterSpec plan, Hosts hosts) throws IOException {
         String run = Long.toString(new SecureRandom().nextLong(1L << 40), Character.MAX_RADIX);
-        boolean byName = hosts.areNamespaces() && plan.faults().contains(FaultKind.DNS_FAILURE);
-        namespaces = hosts.areNamespaces() ? namespaces(plan.cluster().nodes(), byName) : null;
         try {
             for (int i = 0; i < plan.cluster().nodes(); i++) {
-                Seat seat = namespaces != null ? inNamespace(namespaces, i, plan) : on(hosts.places().get(i), i, run, plan);
+                Seat seat = on(hosts.places().get(i), i, run, plan);
                 seats.put(seat.name(), seat);
             }
             List<NodeAddress> addresses = addresses(plan.program());
             Map<String, List<InetSocketAddress>> reached = new LinkedHashMap<>();
-            for (NodeAddress address : addresses) {
-                reached.put(address.name(), byName ? named(address) : address.peers());
-            }
+            addresses.forEach(address -> reached.put(address.name(), address.peers()));
             addresses.forEach(address -> places.add(new NodePlace(address.name(), data(address.name()), address.peers(), address.client(), reached, OptionalLong.empty())));
             Fabric clients = plan.toxiproxy().isPresent() ? Fabric.external(plan.toxiproxy().get(), addresses, Map::of) : Fabric.embedded(addresses, Map::of, plan.random());
-            network = new HostNetwork(clients, addresses.stream().map(address -> new HostedNode(address, machine(address.name()), hosts.areNamespaces())).toList(), run);
+            network = new HostNetwork(clients, addresses.stream().map(address -> new HostedNode(address, machine(address.name()))).toList(), run);
         } catch (IOException | RuntimeException e) {
             leave();
             throw e;
         }
-    }
-
-    private static List<InetSocketAddress> named(NodeAddress node) throws IOException {
-        InetAddress named = InetAddress.getByAddress(NameServer.name(node.name()), node.peer().getAddress().getAddress());
-        return node.peers().stream().map(peer -> new InetSocketAddress(named, peer.getPort())).toList();
-    }
-
-    private static Namespaces namespaces(int nodes, boolean byName) {
-        try {
-            return byName ? Namespaces.withNames(nodes) : Namespaces.open(nodes);
-        } catch (IOException e) {
-            throw new ScenarioException(e.getMessage());
-        }
-    }
-
-    private static Seat inNamespace(Namespaces all, int node, ClusterSpec plan) throws IOException {
-        String name = "n" + (node + 1);
-        return open(name, "a network namespace", all.host(node), plan.directory().toAbsolutePath().normalize().resolve(name + ".disk"), all.address(node), plan.program());
     }
 
     private static Seat on(Hosts.Place place, int node, String run, ClusterSpec plan) {
@@ -127,9 +101,8 @@ final class OtherHosts implements Site {
     private List<NodeAddress> addresses(StoreProgram program) throws IOException {
         List<NodeAddress> addresses = new ArrayList<>();
         for (Seat seat : seats.values()) {
-            List<InetSocketAddress> ports = new ArrayList<>(claimed.claim(seat.host(), seat.address(), 1 + program.peerPorts()));
-            InetSocketAddress client = program.peersUseClientPort() ? ports.get(0) : ports.remove(0);
-            addresses.add(new NodeAddress(seat.name(), ports, client));
+            addresses.add(Addresses.of(seat.name(), program,
+                    claimed.claim(seat.host(), seat.address(), 1 + program.peerPorts())));
         }
         return addresses;
     }
@@ -167,7 +140,7 @@ final class OtherHosts implements Site {
 
     @Override
     public boolean seesData() {
-        return namespaces != null;
+        return false;
     }
 
     @Override
@@ -181,7 +154,7 @@ final class OtherHosts implements Site {
 
     @Override
     public Optional<String> missing(FaultKind kind) throws IOException {
-        if (kind == FaultKind.DNS_FAILURE && namespaces == null) {
+        if (kind == FaultKind.DNS_FAILURE) {
             return Optional.of("needs nodes that know each other by name, and Minos gives these addresses: use --hosts " + Hosts.NAMESPACES + ", or --attach");
         }
         for (Seat seat : seats.values()) {
@@ -219,8 +192,5 @@ final class OtherHosts implements Site {
     private void leave() {
         seats.values().parallelStream().forEach(seat -> seat.kept().letGo());
         claimed.close();
-        if (namespaces != null) {
-            namespaces.close();
-        }
     }
 }

@@ -71,6 +71,11 @@ interface Site extends Closeable {
     /** For the report: how the network and the disks are made. */
     Map<String, String> facts();
 
+    /** Returns why this running node will never serve here, as words that follow its name; empty if it still may. */
+    default Optional<String> unreachable(NodePlace node) throws IOException {
+        return Optional.empty();
+    }
+
     /** Why a cluster may not form although its nodes run; empty when nothing speaks for it. */
     default String suspicion() throws IOException {
         return "";

@@ -1,7 +1,9 @@
 package io.minos.scenarios.store.etcd;
 
+import io.minos.nemesis.network.Namespaces;
 import io.minos.scenarios.process.Question;
 import io.minos.scenarios.store.NodePlace;
+import java.net.InetAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +44,9 @@ public record EtcdBinary(Path executable) implements EtcdProgram {
     /** An etcd that was built with failpoints listens there; any other ignores it. */
     @Override
     public Map<String, String> environment(NodePlace node) {
-        return node.client().getAddress().isLoopbackAddress() ? Map.of("GOFAIL_HTTP", EtcdProgram.failpoints(URI.create(EtcdProgram.url(node.client()))).getAuthority()) : Map.of();
+        InetAddress address = node.client().getAddress(); // on a real host anybody could set failpoints
+        return address.isLoopbackAddress() || Namespaces.includes(address)
+                ? Map.of("GOFAIL_HTTP", EtcdProgram.failpoints(URI.create(EtcdProgram.url(node.client()))).getAuthority()) : Map.of();
     }
 
     /** From {@code etcd --version}; empty when it does not say within 5 s. */

@@ -111,9 +111,10 @@ public interface EtcdProgram extends StoreProgram {
         return new EtcdNodes(places, runs, journal);
     }
 
-    /** Where a node's failpoints are: the port for clients, at an address of this machine where nobody else listens. */
+    /** Where a node's failpoints are: the port for clients, at an address of this machine where nobody else listens; in a namespace, a port of its own. */
     static URI failpoints(URI client) {
-        return URI.create("http://127.0.0.2:" + client.getPort());
+        return URI.create(client.getHost().startsWith("127.") ? "http://127.0.0.2:" + client.getPort()
+                : "http://" + client.getHost() + ":22381");
     }
 
     /** Of an address where clients or peers are served in cleartext. */

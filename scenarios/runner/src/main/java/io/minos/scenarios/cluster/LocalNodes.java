@@ -1,0 +1,109 @@
+package io.minos.scenarios.cluster;
+
+import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.disk.NodeDisks;
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.network.Fabric;
+import io.minos.nemesis.network.Network;
+import io.minos.nemesis.network.NodeAddress;
+import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.store.NodePlace;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
+
+/** A place whose nodes are processes of this machine, each with a file system of its own. */
+abstract class LocalNodes implements Site {
+    /** Besides a full database, a disk must hold the log and a copy of the database, such as a snapshot. */
+    private static final int QUOTAS_A_DISK = 12;
+
+    final NodeDisks disks;
+    /** The scenario's nodes, and after them a spare one if a fault adds a member. */
+    final List<String> names;
+    private final ClusterSpec spec;
+    private final Path directory;
+    private final List<NodePlace> places = new ArrayList<>();
+
+    /** Says at which addresses one node dials another. */
+    interface PeerAddresses {
+        List<InetSocketAddress> of(String dialer, NodeAddress node) throws IOException;
+    }
+
+    LocalNodes(ClusterSpec spec) throws IOException {
+        this.spec = spec;
+        int count = spec.cluster().nodes() + (spec.faults().contains(FaultKind.MEMBER_ADD_LEARNER) ? 1 : 0);
+        names = IntStream.rangeClosed(1, count).mapToObj(i -> "n" + i).toList();
+        directory = spec.directory().resolve("disks");
+        disks = NodeDisks.open(directory, names, spec.cluster().diskBytes(),
+                spec.faults().stream().anyMatch(FaultKind::needsDevices));
+    }
+
+    /** Returns the proxies of this place. */
+    abstract Fabric fabric();
+
+    /** Returns the command that runs this one in the node's network. */
+    abstract List<String> inNetwork(String node, List<String> command);
+
+    /** Gives each node its place. Those that found the cluster know of no spare. */
+    final void place(List<NodeAddress> addresses, PeerAddresses peers) throws IOException {
+        OptionalLong bytesMax = spec.hasSmallQuota() ? OptionalLong.of(disks.bytesEach() / QUOTAS_A_DISK)
+                : disks.bounded() ? OptionalLong.empty() : OptionalLong.of(disks.bytesEach());
+        for (NodeAddress node : addresses) {
+            Map<String, List<InetSocketAddress>> reached = new LinkedHashMap<>();
+            for (NodeAddress known : addresses.subList(0, Math.max(spec.cluster().nodes(), places.size() + 1))) {
+                reached.put(known.name(), peers.of(node.name(), known));
+            }
+            places.add(new NodePlace(node.name(), disks.dataDir(node.name()), node.peers(), node.client(), reached,
+                    bytesMax));
+        }
+    }
+
+    @Override
+    public List<NodePlace> places() {
+        return List.copyOf(places);
+    }
+
+    @Override
+    public NodeProcess process(NodePlace place, StartLine start, Set<String> unset, Path log,
+            BiConsumer<Integer, Boolean> onExit) {
+        return new NodeProcess(place.name(), () -> inNetwork(place.name(), disks.wrap(start.words())), unset, log,
+                onExit);
+    }
+
+    @Override
+    public InetSocketAddress entrance(String node) {
+        return fabric().clientProxy(node);
+    }
+
+    @Override
+    public Path data(String node) {
+        return disks.dataDirFromHere(node);
+    }
+
+    @Override
+    public Capabilities stackOn(Capabilities cluster) {
+        return cluster.with(Network.class, fabric()).with(Fabric.class, fabric()).with(NodeDisks.class, disks);
+    }
+
+    @Override
+    public Map<String, String> facts() {
+        Map<String, String> facts = new LinkedHashMap<>();
+        facts.put("network", fabric().describe());
+        boolean lowered = places.get(0).bytesMax().orElse(disks.bytesEach()) < disks.bytesEach();
+        facts.put("disk", disks.describe() + (lowered ? "; the quota is lowered, since a fault fills it" : ""));
+        return facts;
+    }
+
+    final void removeDisks() throws IOException {
+        disks.close();
+        FileTrees.delete(directory);
+    }
+}
