@@ -27,6 +27,7 @@ import io.minos.etcd.api.WatchCreateRequest;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -38,6 +39,7 @@ import org.eclipse.jetty.client.Request;
 import org.eclipse.jetty.client.Response;
 import org.eclipse.jetty.client.Result;
 import org.eclipse.jetty.http.HttpMethod;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client of one endpoint of etcd's JSON gateway, over connections of its own. Sends each request once; never retries, never
@@ -52,6 +54,8 @@ public final class EtcdClient implements Endpoint {
     private final String endpoint;
     private final Duration timeout;
     private final Object owner = new Object();
+    /** Set while {@code /debug/vars} stands in for a refused {@code Status}, so that polls need one request. */
+    private volatile @Nullable Outcome<StatusResponse> statusRefusal;
 
     /**
      * @param endpoint such as {@code http://127.0.0.1:2379}, without a path
@@ -128,6 +132,34 @@ public final class EtcdClient implements Endpoint {
         return await(Rpc.STATUS, StatusRequest.getDefaultInstance());
     }
 
+    /**
+     * Asks for the member's id, its leader, term and log indexes. Where {@code Status} needs the root role (etcd 3.5.28
+     * to 3.5.31 and 3.6.0 to 3.6.11) and is refused, they come from {@code /debug/vars}. Then all other fields are
+     * empty, and the applied index includes entries that are still being applied.
+     */
+    public CompletableFuture<Outcome<StatusResponse>> raftStatus() {
+        Outcome<StatusResponse> refusal = statusRefusal;
+        if (refusal != null) {
+            return debugVarsOr(refusal);
+        }
+        return call(Rpc.STATUS, StatusRequest.getDefaultInstance()).thenCompose(answer ->
+                answer.problem().filter(error -> error.name().equals("permission-denied")).isPresent()
+                        ? debugVarsOr(answer) : CompletableFuture.completedFuture(answer));
+    }
+
+    private CompletableFuture<Outcome<StatusResponse>> debugVarsOr(Outcome<StatusResponse> refusal) {
+        return get("/debug/vars").thenApply(page -> {
+            Optional<StatusResponse> status = PublicPages.raftStatus(page);
+            statusRefusal = status.isPresent() ? refusal : null;
+            return status.map(Outcome::ok).orElse(refusal);
+        });
+    }
+
+    /** Asks for the member's version, which needs no login; empty if it does not answer within the timeout. */
+    public CompletableFuture<Optional<String>> version() {
+        return get("/version").thenApply(PublicPages::version);
+    }
+
     public Outcome<AlarmResponse> alarms() {
         return await(Rpc.ALARM, AlarmRequest.getDefaultInstance());
     }
@@ -154,7 +186,11 @@ public final class EtcdClient implements Endpoint {
 
     /** The member's {@code /metrics}, in Prometheus' text format; empty if it does not tell them within the timeout. */
     CompletableFuture<String> metrics() {
-        Request request = http.post(endpoint + "/metrics", this).method(HttpMethod.GET).timeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        return get("/metrics");
+    }
+
+    private CompletableFuture<String> get(String path) {
+        Request request = http.post(endpoint + path, this).method(HttpMethod.GET).timeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
         return new CompletableResponseListener(request).send().thenApply(ContentResponse::getContentAsString).exceptionally(failure -> "");
     }
 

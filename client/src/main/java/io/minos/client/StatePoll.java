@@ -1,6 +1,5 @@
 package io.minos.client;
 
-import io.minos.etcd.api.StatusRequest;
 import io.minos.etcd.api.StatusResponse;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +54,7 @@ public record StatePoll(Map<String, EtcdClient> members) {
     private Map<String, StatusResponse> statuses() {
         Map<String, StatusResponse> told = new ConcurrentHashMap<>();
         CompletableFuture<?>[] asked = members.keySet().stream()
-                .map(node -> members.get(node).call(Rpc.STATUS, StatusRequest.getDefaultInstance()).thenAccept(answer -> answer.success().ifPresent(status -> told.put(node, status))))
+                .map(node -> members.get(node).raftStatus().thenAccept(answer -> answer.success().ifPresent(status -> told.put(node, status))))
                 .toArray(CompletableFuture[]::new);
         CompletableFuture.anyOf(CompletableFuture.allOf(asked), new CompletableFuture<>().completeOnTimeout("", ANSWER_MILLIS_MAX, TimeUnit.MILLISECONDS)).join();
         return new TreeMap<>(told);

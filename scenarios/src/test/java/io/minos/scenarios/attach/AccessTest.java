@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
+import io.minos.client.CallError;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -109,5 +110,17 @@ class AccessTest {
             writer.writeObject(content);
         }
         return Files.writeString(directory.resolve(file), text.toString()).toString();
+    }
+
+    /** The details are those of JDK 17 and etcd 3.6. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "PKIX path building failed: unable to find valid certification path to requested target | by --cacert",
+        "No subject alternative names matching IP address 127.0.0.2 found | or --insecure-skip-tls-verify",
+        "Received fatal alert: certificate_required | by --cert and --key",
+        "HTTP 400: CommonName of client sending a request against gateway will be ignored and not used as expected | without a common name, and --user",
+        "Connection refused | (Connection refused)"})
+    void the_option_that_helps_is_named_if_there_is_one(String detail, String end) {
+        assertThat(Access.explained(new CallError("connection-lost", false, detail))).contains(detail).endsWith(end);
     }
 }

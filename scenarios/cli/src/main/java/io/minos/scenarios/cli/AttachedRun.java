@@ -4,7 +4,7 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Ground;
 import io.minos.scenarios.attach.Access;
-import io.minos.scenarios.attach.AttachedCluster;
+import io.minos.scenarios.attach.ExistingCluster;
 import io.minos.scenarios.runner.Faults;
 import io.minos.scenarios.runner.Options;
 import io.minos.scenarios.runner.Progress;
@@ -55,7 +55,7 @@ record AttachedRun(Attached attached, long seed, String again, Access access, bo
 
     private Judgement perform(Options options, PrintWriter terminal) throws Exception {
         var progress = new Progress();
-        try (var cluster = new AttachedCluster(attached, access, options.directory());
+        try (var cluster = new ExistingCluster(attached, access, options.directory());
                 var interruption = new Interruption(terminal, () -> cluster.leave().orElse("the run's keys are deleted") + "; what was recorded is in " + options.directory());
                 var printer = ProgressLine.printer(progress::line, terminal)) {
             try {

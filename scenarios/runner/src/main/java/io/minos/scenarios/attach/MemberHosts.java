@@ -1,7 +1,6 @@
 package io.minos.scenarios.attach;
 
 import io.minos.nemesis.fault.FaultKind;
-import io.minos.nemesis.network.HostNetwork;
 import io.minos.nemesis.network.HostedNode;
 import io.minos.nemesis.network.NodeAddress;
 import io.minos.nemesis.process.Host;
@@ -37,10 +36,9 @@ final class MemberHosts {
      * Changes nothing on them yet.
      *
      * @param peerUrls of each member, in the order of the hosts
-     * @param run as {@link HostNetwork} wants it
      * @throws ScenarioException a host cannot be reached, is not its member's, or lacks what a fault needs; one line
      */
-    static HostNetwork network(Hosts hosts, Map<String, URI> peerUrls, Set<FaultKind> faults, String run) {
+    static List<HostedNode> find(Hosts hosts, Map<String, URI> peerUrls, Set<FaultKind> faults) {
         List<HostedNode> nodes = new ArrayList<>();
         Set<InetAddress> addresses = new HashSet<>();
         peerUrls.forEach((node, url) -> {
@@ -57,7 +55,7 @@ final class MemberHosts {
                 throw new ScenarioException(node + " (" + place.run() + "): " + e.getMessage());
             }
         });
-        return new HostNetwork(nodes, run);
+        return nodes;
     }
 
     private static InetSocketAddress peer(Host host, String name, int port) throws IOException {

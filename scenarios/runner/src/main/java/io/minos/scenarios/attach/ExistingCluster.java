@@ -11,10 +11,7 @@ import io.minos.client.CallError;
 import io.minos.client.Endpoint;
 import io.minos.client.EtcdClient;
 import io.minos.client.HttpTransport;
-import io.minos.client.LeaderPoll;
-import io.minos.client.Outcome;
 import io.minos.client.Rpc;
-import io.minos.client.StatePoll;
 import io.minos.client.operation.EtcdStore;
 import io.minos.client.operation.LeaseOperation;
 import io.minos.client.operation.Namespace;
@@ -22,14 +19,15 @@ import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
 import io.minos.etcd.api.DeleteRangeRequest;
 import io.minos.etcd.api.LeaseRevokeRequest;
-import io.minos.etcd.api.MemberListRequest;
-import io.minos.etcd.api.MemberListResponse;
-import io.minos.etcd.api.StatusRequest;
-import io.minos.etcd.api.StatusResponse;
-import io.minos.nemesis.fault.ClusterControl;
+import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.LeaderQuery;
+import io.minos.nemesis.cluster.Packets;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.nemesis.fault.Nemesis;
 import io.minos.nemesis.network.HostNetwork;
+import io.minos.nemesis.network.HostedNode;
+import io.minos.nemesis.network.Network;
+import io.minos.nemesis.process.Host;
 import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
@@ -38,23 +36,18 @@ import io.minos.scenarios.scenario.Attached;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.RealRun;
-import io.minos.scenarios.scenario.ScenarioException;
-import io.minos.scenarios.store.PolledState;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -65,8 +58,7 @@ import org.jspecify.annotations.Nullable;
  * A cluster of etcd that runs already and that others use. The run is its guest: all that it writes is below a prefix of its own and hangs on a lease of its own, so
  * that it is gone some time later even if nobody can delete it any more. Nothing is started, stopped, compacted or looked at that is not the run's. Thread-safe.
  */
-public final class AttachedCluster implements SystemUnderTest, ClusterControl {
-    private static final Duration STATUS_TIMEOUT = Duration.ofMillis(700);
+public class ExistingCluster implements SystemUnderTest {
     private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     /** Beyond twice the run's length: for a load that is prolonged, for nodes that come back slowly, and for judging. */
@@ -83,14 +75,11 @@ public final class AttachedCluster implements SystemUnderTest, ClusterControl {
 
     private final Attached attached;
     private final Endpoints endpoints;
-    private final Path directory;
     private final AtomicReference<String> token = new AtomicReference<>("");
     private final HttpTransport http;
     private @Nullable Login login;
-    private final Map<Long, String> nodeOfMember = new LinkedHashMap<>();
-    private final Map<String, EtcdClient> asked = new LinkedHashMap<>();
-    /** The members' versions, each once, in the order of the nodes. */
-    private final List<String> versions;
+    private final ExistingMembers members;
+    private final Capabilities capabilities;
     private Optional<HostNetwork> network = Optional.empty();
     private final String prefix;
     private final Namespace namespace;
@@ -105,25 +94,20 @@ public final class AttachedCluster implements SystemUnderTest, ClusterControl {
      * @param directory the run's own
      * @throws IOException one of them does not answer, or they are no cluster; one line
      */
-    public AttachedCluster(Attached attached, Access access, Path directory) throws IOException {
+    public ExistingCluster(Attached attached, Access access, Path directory) throws IOException {
         this.attached = attached;
         this.endpoints = attached.endpoints();
-        this.directory = directory;
         this.kept = RealRun.length(attached.scenario()).multipliedBy(2).plus(KEPT_LONGER);
         long lease = (1L << 60) + (new SecureRandom().nextLong(1L << (60 - LEASE_BITS)) << LEASE_BITS);
         this.prefix = "minos/run-" + LocalDateTime.now().format(STAMP) + "-" + Long.toHexString(lease >>> LEASE_BITS) + "/";
         this.namespace = new Namespace(prefix, lease);
         this.http = HttpTransport.start("attached", access.tls(), token::get);
-        nodes().forEach(node -> asked.put(node, client(node, STATUS_TIMEOUT)));
         try {
             if (!access.user().isEmpty()) {
                 login = new Login(access.user(), access.password(), nodes().stream().map(node -> client(node, LOGIN_TIMEOUT)).toList(), token::set);
             }
-            this.versions = meet();
-            Optional<Hosts> hosts = attached.scenario().cluster().hosts();
-            if (hosts.isPresent()) {
-                network = Optional.of(MemberHosts.network(hosts.get(), peerUrls(), attached.scenario().faultKinds(), Long.toHexString(lease >>> LEASE_BITS)));
-            }
+            members = new ExistingMembers(http, endpoints);
+            capabilities = capabilities(directory.resolve("commands"), Long.toHexString(lease >>> LEASE_BITS));
         } catch (IOException | RuntimeException e) {
             close();
             throw e;
@@ -134,64 +118,36 @@ public final class AttachedCluster implements SystemUnderTest, ClusterControl {
         return new EtcdClient(http, endpoints.url(node).toString(), timeout);
     }
 
-    /** Returns their versions. */
-    private List<String> meet() throws IOException {
-        long cluster = 0;
-        List<String> found = new ArrayList<>();
-        for (String node : nodes()) {
-            Outcome<StatusResponse> answer = client(node, TIMEOUT).status();
-            if (answer.problem().isPresent()) {
-                throw new IOException(named(node) + " does not answer as etcd does: " + Refusals.explained(answer.problem().get()));
-            }
-            StatusResponse status = answer.orElseThrow();
-            String known = nodeOfMember.putIfAbsent(status.getHeader().getMemberId(), node);
-            if (known != null) {
-                throw new IOException(named(known) + " and " + named(node) + " are the same member: give the URL of each member once, and none that leads to several");
-            }
-            if (cluster != 0 && cluster != status.getHeader().getClusterId()) {
-                throw new IOException(named(node) + " is a member of another cluster than " + named("n1"));
-            }
-            cluster = status.getHeader().getClusterId();
-            found.add(status.getVersion());
+    /** @param run a name that no other run has on the members' hosts */
+    private Capabilities capabilities(Path commandOutputs, String run) throws IOException {
+        Optional<Hosts> hosts = attached.scenario().cluster().hosts();
+        List<HostedNode> hosted = hosts.isEmpty() ? List.of()
+                : MemberHosts.find(hosts.get(), members.peerUrls(), attached.scenario().faultKinds());
+        Map<String, Host> machines = new HashMap<>();
+        hosted.forEach(node -> machines.put(node.address().name(), node.host()));
+        Capabilities all = Capabilities.of(members.nodes(machines, commandOutputs))
+                .with(LeaderQuery.class, () -> leadership().map(Leadership::node));
+        if (hosted.isEmpty()) {
+            return all;
         }
-        return found.stream().distinct().toList();
+        HostNetwork filters = new HostNetwork(hosted, run);
+        network = Optional.of(filters);
+        return all.with(Network.class, filters).with(Packets.class, filters::interference);
     }
 
-    /** By node, in their order. A member that is not among them would be on no side of a partition. */
-    private Map<String, URI> peerUrls() throws IOException {
-        Outcome<MemberListResponse> answer = client("n1", TIMEOUT).await(Rpc.MEMBER_LIST, MemberListRequest.getDefaultInstance());
-        Map<String, URI> urls = new TreeMap<>();
-        for (var member : answer.success().orElseThrow(() -> new IOException(named("n1") + " does not list the members: " + answer.problem().orElseThrow())).getMembersList()) {
-            if (!nodeOfMember.containsKey(member.getID())) {
-                throw new ScenarioException("faults of the network need the URL and the host of every member, and the one at " + member.getPeerURLs(0) + " is missing");
-            }
-            urls.put(nodeOfMember.get(member.getID()), URI.create(member.getPeerURLs(0)));
-        }
-        return urls;
+    /** Returns what faults can do to this cluster: ask for its leader, and with hosts, filter its packets. */
+    public Capabilities capabilities() {
+        return capabilities;
     }
 
     /** What breaks this cluster. */
     public Nemesis nemesis(Recorder recorder, RandomGenerator random) {
-        return network.map(hosts -> new Nemesis(hosts, this, recorder, random)).orElseGet(() -> new Nemesis(this, recorder, random));
-    }
-
-    private String named(String node) {
-        return node + " (" + endpoints.url(node) + ")";
+        return new Nemesis(capabilities, recorder, random);
     }
 
     @Override
     public List<String> nodes() {
         return endpoints.nodes();
-    }
-
-    @Override
-    public String host(String node) {
-        return endpoints.url(node).getHost().replaceAll("[\\[\\]]", "");
-    }
-
-    @Override
-    public Path commandOutputs() {
-        return directory.resolve("commands");
     }
 
     @Override
@@ -208,8 +164,8 @@ public final class AttachedCluster implements SystemUnderTest, ClusterControl {
     public Map<String, String> facts() {
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put("target", "etcd");
-        facts.put("targetVersion", versions.get(0));
-        if (versions.size() > 1) {
+        facts.put("targetVersion", members.versions().get(0));
+        if (members.versions().size() > 1) {
             facts.put(Provenance.MIXED_VERSIONS, "true");
         }
         facts.put("attached", endpoints.toString());
@@ -237,7 +193,7 @@ public final class AttachedCluster implements SystemUnderTest, ClusterControl {
     private void serve(String node, Operation operation) throws IOException {
         Optional<CallError> problem = connect(node, TIMEOUT).perform(operation).join().problem();
         if (problem.isPresent()) {
-            throw new IOException(named(node) + " does not serve: " + problem.get());
+            throw new IOException(members.named(node) + " does not serve: " + problem.get());
         }
     }
 
@@ -254,24 +210,12 @@ public final class AttachedCluster implements SystemUnderTest, ClusterControl {
 
     @Override
     public Optional<Leadership> leadership() {
-        var poll = new LeaderPoll(asked.size(), asked.size(), nodeOfMember::containsKey);
-        asked.values().forEach(member -> member.call(Rpc.STATUS, StatusRequest.getDefaultInstance()).thenAccept(answer -> poll.answered(answer.success())));
-        return poll.result().map(status -> new Leadership(nodeOfMember.get(status.getLeader()), status.getRaftTerm()));
+        return members.leadership();
     }
 
     @Override
     public ClusterState state() {
-        return new PolledState(new StatePoll(asked));
-    }
-
-    @Override
-    public Optional<String> leader() {
-        return leadership().map(Leadership::node);
-    }
-
-    @Override
-    public boolean answers(String node, Duration deadline) {
-        return client(node, deadline).status() instanceof Outcome.Ok;
+        return members.state();
     }
 
     /**
@@ -346,39 +290,5 @@ public final class AttachedCluster implements SystemUnderTest, ClusterControl {
     @Override
     public List<ObjectNode> raftLogs() {
         return List.of();
-    }
-
-    @Override
-    public OptionalLong pid(String node) {
-        return OptionalLong.empty();
-    }
-
-    @Override
-    public int kill(String node) {
-        throw notOurs();
-    }
-
-    @Override
-    public void start(String node) {
-        throw notOurs();
-    }
-
-    @Override
-    public Optional<String> put(String node, String key, byte[] value) {
-        throw notOurs();
-    }
-
-    @Override
-    public Set<String> noSpaceAlarms() {
-        return Set.of();
-    }
-
-    @Override
-    public void recoverSpace(String ballastPrefix) {
-        throw notOurs();
-    }
-
-    private static IllegalStateException notOurs() {
-        return new IllegalStateException("the cluster is not Minos's own");
     }
 }

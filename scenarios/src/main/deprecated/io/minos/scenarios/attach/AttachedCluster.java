@@ -1,0 +1,40 @@
+package io.minos.scenarios.attach;
+
+import io.minos.nemesis.fault.ForwardingClusterControl;
+import io.minos.scenarios.scenario.Attached;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Set;
+
+/** @deprecated Use {@link ExistingCluster} and its capabilities. */
+@Deprecated
+public final class AttachedCluster extends ExistingCluster implements ForwardingClusterControl {
+
+    public AttachedCluster(Attached attached, Access access, Path directory) throws IOException {
+        super(attached, access, directory);
+    }
+
+    @Override
+    public int kill(String node) {
+        throw notOurs();
+    }
+
+    @Override
+    public void start(String node) {
+        throw notOurs();
+    }
+
+    @Override
+    public Set<String> noSpaceAlarms() {
+        return Set.of();
+    }
+
+    @Override
+    public void recoverSpace(String ballastPrefix) {
+        throw notOurs();
+    }
+
+    private static IllegalStateException notOurs() {
+        return new IllegalStateException("the cluster is not Minos's own");
+    }
+}
