@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.node.config.Invocation;
 import io.minos.node.config.NodeConfig;
-import io.minos.scenarios.campaign.MutantHunt;
 import io.minos.scenarios.cli.Manual.Command;
 import io.minos.scenarios.scenario.Template;
+import io.minos.scenarios.sim.search.MutantSearch;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -46,14 +46,14 @@ class ManualCommandsTest {
             "./minos node restore ", "needs a snapshot; RestoreTest",
             "./minos node backup ", "needs a member's files; BackupTest",
             "./minos node", "starts a server at a fixed port; NodeTest, TlsClusterTest, MembersTest",
-            "./minos --mutant ", "the launcher plants the bug before Java begins; PlantedTest, MutantHuntTest",
+            "./minos --mutant ", "the launcher plants the bug before Java begins; PlantedTest, MutantSearchTest",
             "./minos campaign ", "runs clusters, one after the other; CampaignCommandTest",
             "./minos merge ", "needs the shards of a campaign; CampaignCommandTest",
             "./minos (maelstrom |run .*--target maelstrom:)", "needs programs of yours; MaelstromCommandTest",
             "./minos (run|targets) .*--classpath ", "needs classes of yours; JavaStoreTest",
             "(python3|go|java) ", "records a history; RecordTest",
-            "./minos sim mutants(?! --list)", "hunts for minutes; MutantHuntTest",
-            "./minos sim shrink ", "needs a seed that fails; ShrinkerTest",
+            "./minos sim mutants(?! --list)", "hunts for minutes; MutantSearchTest",
+            "./minos sim shrink ", "needs a seed that fails; ScenarioShrinkerTest",
             "./minos check history.edn --model cas-register --cross-check knossos", "Knossos is not part of the build; KnossosTest",
             "./minos compare --targets ", "runs stores for minutes; CompareCommandTest",
             "./minos compare nightly", "needs a campaign of two versions; CompareCommandTest",
@@ -204,7 +204,7 @@ class ManualCommandsTest {
     @MethodSource("understood")
     void it_is_understood(String command) throws Exception {
         String line = MUTANT.matcher(command).replaceFirst("");
-        assertThat(MUTANT.matcher(command).results().map(found -> found.group(1))).isSubsetOf(MutantHunt.catalogue().stream().map(MutantHunt.Quarry::id).toList());
+        assertThat(MUTANT.matcher(command).results().map(found -> found.group(1))).isSubsetOf(MutantSearch.catalogue().stream().map(MutantSearch.KnownBug::id).toList());
         String verbs = Arrays.stream(words(line)).takeWhile(word -> word.matches("[a-z]+")).collect(Collectors.joining(" "));
 
         if (verbs.equals("node")) {

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.registry.CheckRegistry;
 import io.minos.node.sim.EventLog;
-import io.minos.scenarios.campaign.MutantHunt;
 import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.policy.PolicyFile;
 import io.minos.scenarios.scenario.Abort;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.Workload;
+import io.minos.scenarios.sim.search.MutantSearch;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -67,7 +67,7 @@ class ReadmeTest {
     void the_manual_has_every_scenario_check_and_planted_bug() {
         assertThat(Catalogue.names()).isNotEmpty().allSatisfy(name -> assertThat(Manual.text(DOCS.resolve("scenarios.md"))).contains("\n| `" + name + "` |"));
         assertThat(CheckRegistry.names()).isNotEmpty().allSatisfy(name -> assertThat(Manual.text(DOCS.resolve("verdicts.md"))).contains("\n| `" + name + "` |"));
-        assertThat(MutantHunt.catalogue()).isNotEmpty().allSatisfy(bug -> assertThat(Manual.text(DOCS.resolve("planted-bugs.md"))).contains("\n| `" + bug.id() + "` |"));
+        assertThat(MutantSearch.catalogue()).isNotEmpty().allSatisfy(bug -> assertThat(Manual.text(DOCS.resolve("planted-bugs.md"))).contains("\n| `" + bug.id() + "` |"));
     }
 
     @Test

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.Reports;
-import io.minos.scenarios.campaign.RunDirectory;
+import io.minos.scenarios.sim.search.SimulationDirectory;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -52,7 +52,7 @@ class SimCommandTest {
 
         Path run = runs().get(0);
         assertThat(run.getFileName().toString()).startsWith("sim-").endsWith("-smoke-3");
-        assertThat(Files.readAllLines(run.resolve(RunDirectory.EVENTS))).endsWith(Files.readAllLines(log).toArray(String[]::new));
+        assertThat(Files.readAllLines(run.resolve(SimulationDirectory.EVENTS))).endsWith(Files.readAllLines(log).toArray(String[]::new));
         assertThat(JudgementFile.read(run.resolve(Reports.RESULT)).verdict()).isNotEqualTo(Verdict.INVALID);
         assertThat(execute("recheck", run.toString())).isBetween(0, 2);
     }
@@ -63,7 +63,7 @@ class SimCommandTest {
         String hash = hash();
         out.getBuffer().setLength(0);
 
-        execute("sim", runs().get(0).resolve(RunDirectory.SCENARIO).toString());
+        execute("sim", runs().get(0).resolve(SimulationDirectory.SCENARIO).toString());
         assertThat(out.toString()).startsWith("SEED=3");
         assertThat(hash()).isEqualTo(hash);
     }

@@ -1,7 +1,7 @@
 package io.minos.scenarios.cli;
 
-import io.minos.scenarios.campaign.MutantHunt;
-import io.minos.scenarios.campaign.MutantHunt.Quarry;
+import io.minos.scenarios.sim.search.MutantSearch;
+import io.minos.scenarios.sim.search.MutantSearch.KnownBug;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -40,7 +40,7 @@ final class Completion {
     }
 
     private static OptionSpec mutant() {
-        return OptionSpec.builder("--mutant").paramLabel("MUTANT").type(String.class).completionCandidates(MutantHunt.catalogue().stream().map(Quarry::id).toList()).build();
+        return OptionSpec.builder("--mutant").paramLabel("MUTANT").type(String.class).completionCandidates(MutantSearch.catalogue().stream().map(KnownBug::id).toList()).build();
     }
 
     private static CommandSpec flags(String help) {

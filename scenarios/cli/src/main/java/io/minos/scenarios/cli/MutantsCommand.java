@@ -1,14 +1,14 @@
 package io.minos.scenarios.cli;
 
 import io.minos.checker.verdict.Verdict;
-import io.minos.scenarios.campaign.Campaign;
-import io.minos.scenarios.campaign.MutantHunt;
-import io.minos.scenarios.campaign.MutantHunt.Quarry;
-import io.minos.scenarios.campaign.Tally;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.SeedRange;
 import io.minos.scenarios.sim.SimulatedRun;
 import io.minos.scenarios.sim.Swarm;
+import io.minos.scenarios.sim.search.MutantSearch;
+import io.minos.scenarios.sim.search.MutantSearch.KnownBug;
+import io.minos.scenarios.sim.search.SearchResult;
+import io.minos.scenarios.sim.search.SeedSearch;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
@@ -45,9 +45,9 @@ final class MutantsCommand extends Subcommand {
     @Override
     public Integer call() throws Exception {
         PrintWriter terminal = terminal();
-        List<Quarry> quarries = quarries();
+        List<KnownBug> knownBugs = knownBugs();
         if (list) {
-            quarries.forEach(quarry -> terminal.println(String.format(Locale.ROOT, "%-36s %s", quarry.id(), quarry.bug())));
+            knownBugs.forEach(knownBug -> terminal.println(String.format(Locale.ROOT, "%-36s %s", knownBug.id(), knownBug.bug())));
             return 0;
         }
         if (jobs < 1) {
@@ -56,34 +56,34 @@ final class MutantsCommand extends Subcommand {
         SeedRange range = SeedRange.parse(seeds);
         terminal.println("SEEDS=" + range);
         terminal.println(String.format(Locale.ROOT, "%-36s %8s %9s  %s", "mutant", "seed", "seconds", "caught by"));
-        var hunt = new MutantHunt(new Campaign.Plan(range.first(), range.last(), jobs, true), Swarm::draw, SimulatedRun::play);
+        var hunt = new MutantSearch(new SeedSearch.Plan(range.first(), range.last(), jobs, true), Swarm::draw, SimulatedRun::play);
         int caught = 0;
-        for (Quarry quarry : quarries) {
+        for (KnownBug knownBug : knownBugs) {
             long start = System.nanoTime();
-            MutantHunt.Outcome outcome = hunt.hunt(quarry);
+            MutantSearch.Outcome outcome = hunt.search(knownBug);
             if (outcome.caught().isEmpty() && outcome.tally().firstFailure().isPresent()) {
-                throw new IllegalStateException(quarry.id() + ": " + FailureLog.line(outcome.tally().firstFailure().get().cause()));
+                throw new IllegalStateException(knownBug.id() + ": " + FailureLog.line(outcome.tally().firstFailure().get().cause()));
             }
             terminal.println(line(outcome, System.nanoTime() - start));
             caught += outcome.caught().isPresent() ? 1 : 0;
         }
-        terminal.println(caught + " of " + quarries.size() + " caught");
-        return (caught == quarries.size() ? Verdict.VALID : Verdict.INVALID).exitCode();
+        terminal.println(caught + " of " + knownBugs.size() + " caught");
+        return (caught == knownBugs.size() ? Verdict.VALID : Verdict.INVALID).exitCode();
     }
 
-    private List<Quarry> quarries() {
-        List<Quarry> catalogue = MutantHunt.catalogue();
+    private List<KnownBug> knownBugs() {
+        List<KnownBug> catalogue = MutantSearch.catalogue();
         for (String id : ids) {
-            if (catalogue.stream().noneMatch(quarry -> quarry.id().equals(id))) {
+            if (catalogue.stream().noneMatch(knownBug -> knownBug.id().equals(id))) {
                 throw new ScenarioException("there is no mutant \"" + id + "\"; --list names them");
             }
         }
-        return ids.isEmpty() ? catalogue : catalogue.stream().filter(quarry -> ids.contains(quarry.id())).toList();
+        return ids.isEmpty() ? catalogue : catalogue.stream().filter(knownBug -> ids.contains(knownBug.id())).toList();
     }
 
-    private static String line(MutantHunt.Outcome outcome, long nanos) {
-        Optional<Tally.Found> caught = outcome.caught();
-        return String.format(Locale.ROOT, "%-36s %8s %9.1f  %s", outcome.quarry().id(), caught.map(found -> Long.toString(found.seed())).orElse("-"), nanos / NANOS,
+    private static String line(MutantSearch.Outcome outcome, long nanos) {
+        Optional<SearchResult.Found> caught = outcome.caught();
+        return String.format(Locale.ROOT, "%-36s %8s %9.1f  %s", outcome.knownBug().id(), caught.map(found -> Long.toString(found.seed())).orElse("-"), nanos / NANOS,
                 caught.map(found -> found.violation().promise()).orElse("NOT CAUGHT by " + outcome.tally().seeds() + " seeds"));
     }
 }

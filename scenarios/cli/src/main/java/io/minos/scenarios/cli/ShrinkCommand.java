@@ -1,14 +1,14 @@
 package io.minos.scenarios.cli;
 
 import io.minos.reports.RunFacts;
-import io.minos.scenarios.campaign.Replayable;
-import io.minos.scenarios.campaign.Shrinker;
-import io.minos.scenarios.campaign.Size;
 import io.minos.scenarios.installation.Launcher;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.sim.Played;
 import io.minos.scenarios.sim.SimulatedRun;
+import io.minos.scenarios.sim.search.ReplayFile;
+import io.minos.scenarios.sim.search.ScenarioShrinker;
+import io.minos.scenarios.sim.search.SimulationSize;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,9 +49,9 @@ final class ShrinkCommand extends Subcommand {
             throw new ScenarioException("seed " + chosen + " breaks no promise with these options: there is nothing to make smaller");
         }
         terminal.println(SimulationText.violation(failing.violation().get()));
-        terminal.println(String.format(Locale.ROOT, "%5d plays  %-22s  %s", 1, "as drawn", Size.of(failing).line()));
-        Shrinker shrinker = new Shrinker(SimulatedRun::play, () -> System.nanoTime() - deadline > 0, step ->
-                terminal.println(String.format(Locale.ROOT, "%5d plays  %-22s  %s", step.plays(), step.reduction(), Size.of(step.smallest()).line())));
+        terminal.println(String.format(Locale.ROOT, "%5d plays  %-22s  %s", 1, "as drawn", SimulationSize.of(failing).line()));
+        ScenarioShrinker shrinker = new ScenarioShrinker(SimulatedRun::play, () -> System.nanoTime() - deadline > 0, step ->
+                terminal.println(String.format(Locale.ROOT, "%5d plays  %-22s  %s", step.plays(), step.reduction(), SimulationSize.of(step.smallest()).line())));
         Played smallest = shrinker.shrink(failing);
         conclude(failing, smallest);
         return SimulationText.verdict(smallest).exitCode();
@@ -59,10 +59,10 @@ final class ShrinkCommand extends Subcommand {
 
     private void conclude(Played failing, Played smallest) throws Exception {
         PrintWriter terminal = terminal();
-        String file = Replayable.file(smallest);
+        String file = ReplayFile.file(smallest);
         terminal.println();
-        terminal.println("before  " + Size.of(failing).line());
-        terminal.println("after   " + Size.of(smallest).line());
+        terminal.println("before  " + SimulationSize.of(failing).line());
+        terminal.println("after   " + SimulationSize.of(smallest).line());
         terminal.println("        " + SimulationText.violation(smallest.violation().orElseThrow()));
         terminal.println();
         terminal.println(file.strip());

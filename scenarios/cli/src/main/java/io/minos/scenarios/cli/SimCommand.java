@@ -1,7 +1,5 @@
 package io.minos.scenarios.cli;
 
-import io.minos.scenarios.campaign.Campaign;
-import io.minos.scenarios.campaign.Tally;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.SeedRange;
@@ -9,6 +7,8 @@ import io.minos.scenarios.sim.Played;
 import io.minos.scenarios.sim.SimulatedRun;
 import io.minos.scenarios.sim.SimulatedScenario;
 import io.minos.scenarios.sim.Violation;
+import io.minos.scenarios.sim.search.SearchResult;
+import io.minos.scenarios.sim.search.SeedSearch;
 import java.io.BufferedWriter;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -124,8 +124,8 @@ final class SimCommand extends Subcommand {
         long start = System.nanoTime();
         long limit = Optional.ofNullable(timeLimit).map(Overrides::duration).map(Duration::toNanos).orElse(Long.MAX_VALUE);
         PrintWriter terminal = terminal();
-        Campaign campaign = campaign(range, scenarios);
-        Tally tally;
+        SeedSearch campaign = campaign(range, scenarios);
+        SearchResult tally;
         try (var interruption = new Interruption(terminal, () -> SimulationText.total(campaign.tally(), System.nanoTime() - start))) {
             terminal.println("SEEDS=" + range);
             try (var printer = ProgressLine.printer(() -> SimulationText.progress(campaign.tally(), System.nanoTime() - start), terminal)) {
@@ -153,12 +153,12 @@ final class SimCommand extends Subcommand {
         return new SeedRange(seed != null ? seed : RunCommand.freshSeed(), Long.MAX_VALUE);
     }
 
-    private Campaign campaign(SeedRange range, LongFunction<SimulatedScenario> scenarios) {
+    private SeedSearch campaign(SeedRange range, LongFunction<SimulatedScenario> scenarios) {
         int threads = jobs != null ? jobs : Runtime.getRuntime().availableProcessors();
         if (threads < 1) {
             throw new ScenarioException("--jobs must be positive, not " + threads);
         }
-        return new Campaign(new Campaign.Plan(range.first(), range.last(), threads, untilFailure), scenarios, SimulatedRun::play, this::found);
+        return new SeedSearch(new SeedSearch.Plan(range.first(), range.last(), threads, untilFailure), scenarios, SimulatedRun::play, this::found);
     }
 
     /** The first few are told at once, for who would rather not wait for the end. */

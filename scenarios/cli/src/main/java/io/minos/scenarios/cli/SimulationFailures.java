@@ -5,14 +5,14 @@ import io.minos.checker.history.Quantity;
 import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
-import io.minos.scenarios.campaign.RunDirectory;
-import io.minos.scenarios.campaign.Tally;
 import io.minos.scenarios.installation.Version;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.sim.Played;
 import io.minos.scenarios.sim.SimulatedRun;
 import io.minos.scenarios.sim.SimulatedScenario;
 import io.minos.scenarios.sim.Violation;
+import io.minos.scenarios.sim.search.SearchResult;
+import io.minos.scenarios.sim.search.SimulationDirectory;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -45,8 +45,8 @@ final class SimulationFailures {
         String trouble = "";
         try {
             directory = directory(simulation.name() + played.seed());
-            var origin = new RunDirectory.Origin(simulation.command("sim", played.seed()), Version.withCommit(), RunCommand.TIME_PER_CHECK);
-            judgement = RunDirectory.write(directory, played, SimulatedRun::play, origin);
+            var origin = new SimulationDirectory.Origin(simulation.command("sim", played.seed()), Version.withCommit(), RunCommand.TIME_PER_CHECK);
+            judgement = SimulationDirectory.write(directory, played, SimulatedRun::play, origin);
         } catch (IOException | UncheckedIOException | HarnessFailure | ScenarioException e) {
             if (played.violation().isEmpty()) {
                 throw e;
@@ -86,13 +86,13 @@ final class SimulationFailures {
         out.println("  version " + Version.withCommit());
         if (!CheckRegistry.names().contains(violation.promise())) {
             out.println();
-            out.println("the last transitions (" + RunDirectory.EVENTS + " has all, and a legend at its head):");
+            out.println("the last transitions (" + SimulationDirectory.EVENTS + " has all, and a legend at its head):");
             SimulationText.transitions(played).forEach(line -> out.println("  " + line));
         }
     }
 
     /** Every promise that was broken, and a run directory for the first few. */
-    void tell(Tally tally, LongFunction<SimulatedScenario> scenarios) throws IOException {
+    void tell(SearchResult tally, LongFunction<SimulatedScenario> scenarios) throws IOException {
         tally.firstFailure().ifPresent(failure -> out.println("HARNESS FAILED at " + Quantity.of(tally.failed(), "seed") + ", first " + failure.seed() + ": "
                 + harnessFailure(failure.cause(), failure.seed()).getMessage()));
         if (tally.undecided() > 0) {
@@ -104,10 +104,10 @@ final class SimulationFailures {
             out.println(tally.seeds() == tally.failed() ? "no seed was played to its end, so nothing was checked" : "no promise was broken");
             return;
         }
-        out.println("INVALID  " + Quantity.of(tally.broken(), "seed") + " of " + tally.seeds() + " broke a promise, by the promise broken first:");
-        List<Tally.Found> written = tally.violations().values().stream().limit(WRITTEN_MAX).toList();
+        out.println("INVALID  " + Quantity.of(tally.invalid(), "seed") + " of " + tally.seeds() + " broke a promise, by the promise broken first:");
+        List<SearchResult.Found> written = tally.violations().values().stream().limit(WRITTEN_MAX).toList();
         tally.violations().values().forEach(found -> out.println(SimulationText.found(found, !written.contains(found))));
-        for (Tally.Found found : written) {
+        for (SearchResult.Found found : written) {
             out.println();
             out.println("SEED=" + found.seed());
             tell(SimulatedRun.play(scenarios.apply(found.seed()), found.seed()));

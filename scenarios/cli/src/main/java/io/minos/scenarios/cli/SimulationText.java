@@ -2,9 +2,9 @@ package io.minos.scenarios.cli;
 
 import io.minos.checker.history.Quantity;
 import io.minos.checker.verdict.Verdict;
-import io.minos.scenarios.campaign.Tally;
 import io.minos.scenarios.sim.Played;
 import io.minos.scenarios.sim.Violation;
+import io.minos.scenarios.sim.search.SearchResult;
 import java.util.List;
 import java.util.Locale;
 
@@ -40,18 +40,18 @@ final class SimulationText {
     }
 
     /** Of a campaign that goes on. */
-    static String progress(Tally tally, long nanos) {
+    static String progress(SearchResult tally, long nanos) {
         return String.format(Locale.ROOT, "%,9d seeds  %,10.0f s simulated  %,12d operations  %,7.0f cluster-s/s  %s", tally.seeds(),
-                tally.simulatedNanos() / NANOS, tally.operations(), (double) tally.simulatedNanos() / Math.max(1, nanos), Quantity.of(tally.broken(), "violation"));
+                tally.simulatedNanos() / NANOS, tally.operations(), (double) tally.simulatedNanos() / Math.max(1, nanos), Quantity.of(tally.invalid(), "violation"));
     }
 
     /** Of a campaign that is over. */
-    static String total(Tally tally, long nanos) {
+    static String total(SearchResult tally, long nanos) {
         return String.format(Locale.ROOT, "%s, %,.0f s simulated, %s in %.1f s: %,.0f cluster-seconds a wall second", Quantity.of(tally.seeds(), "seed"),
                 tally.simulatedNanos() / NANOS, Quantity.of(tally.operations(), "operation"), nanos / NANOS, (double) tally.simulatedNanos() / Math.max(1, nanos));
     }
 
-    static String found(Tally.Found found, boolean withDetail) {
+    static String found(SearchResult.Found found, boolean withDetail) {
         return String.format(Locale.ROOT, "  %-24s %s, first %d%s", found.violation().promise(), Quantity.of(found.seeds(), "seed"), found.seed(),
                 withDetail ? ": " + brief(PlainText.line(found.violation().detail())) : "");
     }
@@ -61,7 +61,7 @@ final class SimulationText {
         return played.violation().isPresent() ? Verdict.INVALID : played.doubts().isEmpty() ? Verdict.VALID : Verdict.UNKNOWN;
     }
 
-    static int exitCode(Tally tally) {
+    static int exitCode(SearchResult tally) {
         return tally.verdict() != Verdict.INVALID && tally.failed() > 0 ? Main.HARNESS_FAILED : tally.verdict().exitCode();
     }
 }

@@ -5,9 +5,6 @@ import io.minos.junit.port.Judged;
 import io.minos.junit.port.RunPlan;
 import io.minos.node.mutant.Mutant;
 import io.minos.node.mutant.Planted;
-import io.minos.scenarios.campaign.Campaign;
-import io.minos.scenarios.campaign.RunDirectory;
-import io.minos.scenarios.campaign.Tally;
 import io.minos.scenarios.installation.Version;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -16,6 +13,9 @@ import io.minos.scenarios.sim.SimulatedRun;
 import io.minos.scenarios.sim.SimulatedScenario;
 import io.minos.scenarios.sim.SimulatedScenarioFile;
 import io.minos.scenarios.sim.Swarm;
+import io.minos.scenarios.sim.search.SearchResult;
+import io.minos.scenarios.sim.search.SeedSearch;
+import io.minos.scenarios.sim.search.SimulationDirectory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
@@ -47,7 +47,7 @@ final class Simulation {
         long last = first + wishes.seeds() - 1;
         wishes.mutant().ifPresent(Installation::requireMutant);
         try (Planted bug = wishes.mutant().flatMap(Mutant::find).map(Planted::plant).orElse(null)) {
-            Tally tally = played(new Campaign.Plan(first, last, Runtime.getRuntime().availableProcessors(), true), scenarios);
+            SearchResult tally = played(new SeedSearch.Plan(first, last, Runtime.getRuntime().availableProcessors(), true), scenarios);
             return failures.isEmpty() ? summary(tally, first, last) : failure(failures.first(), directory);
         }
     }
@@ -62,16 +62,16 @@ final class Simulation {
         return wishes.scenario().map(name -> SimulatedScenarioFile.find(name, wishes.overrides()));
     }
 
-    private Tally played(Campaign.Plan plan, LongFunction<SimulatedScenario> scenarios) throws InterruptedException {
+    private SearchResult played(SeedSearch.Plan plan, LongFunction<SimulatedScenario> scenarios) throws InterruptedException {
         var over = new AtomicBoolean();
         try {
-            return new Campaign(plan, scenarios, SimulatedRun::play, failures::add).run(over::get);
+            return new SeedSearch(plan, scenarios, SimulatedRun::play, failures::add).run(over::get);
         } finally {
             over.set(true); // for those that still play, if this thread was interrupted
         }
     }
 
-    private static Judged summary(Tally tally, long first, long last) {
+    private static Judged summary(SearchResult tally, long first, long last) {
         tally.firstFailure().ifPresent(failure -> {
             throw new IllegalStateException("seed " + failure.seed() + " could not be played: " + failure.cause().getMessage(), failure.cause());
         });
@@ -87,8 +87,8 @@ final class Simulation {
     private Judged failure(Played played, Path directory) throws Exception {
         Again again = installation.again("sim", wishes.mutant()).with(wishes.scenario()).with("--seconds-simulated", wishes.overrides().duration().map(Simulation::seconds))
                 .with("--nodes", wishes.plan().of("nodes")).with("--rate", wishes.plan().of("rate")).with("--seed", Optional.of(played.seed()));
-        var origin = new RunDirectory.Origin(again.text(), Version.MINOS, VerdictText.TIME_PER_CHECK);
-        return VerdictText.of(RunDirectory.write(directory, played, SimulatedRun::play, origin), directory, "again   " + again.text());
+        var origin = new SimulationDirectory.Origin(again.text(), Version.MINOS, VerdictText.TIME_PER_CHECK);
+        return VerdictText.of(SimulationDirectory.write(directory, played, SimulatedRun::play, origin), directory, "again   " + again.text());
     }
 
     private static double seconds(Duration duration) {

@@ -1,4 +1,4 @@
-package io.minos.scenarios.campaign;
+package io.minos.scenarios.sim.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -28,21 +28,21 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class RunDirectoryTest {
+class SimulationDirectoryTest {
     private static final long SEED = 5;
-    private static final RunDirectory.Origin ORIGIN = new RunDirectory.Origin("./minos sim --seed 5", "1.2.3 (abc1234)", Duration.ofSeconds(60));
+    private static final SimulationDirectory.Origin ORIGIN = new SimulationDirectory.Origin("./minos sim --seed 5", "1.2.3 (abc1234)", Duration.ofSeconds(60));
 
     @TempDir
     Path directory;
 
     @Test
     void a_simulation_is_written_down_as_a_run_is() throws IOException {
-        Judgement judgement = RunDirectory.write(directory, SimulatedRun.play(small(), SEED), SimulatedRun::play, ORIGIN);
+        Judgement judgement = SimulationDirectory.write(directory, SimulatedRun.play(small(), SEED), SimulatedRun::play, ORIGIN);
 
         assertThat(judgement.verdict()).as(judgement.reason()).isEqualTo(Verdict.VALID);
         assertThat(judgement.run()).containsEntry("command", "./minos sim --seed 5").containsEntry("version", "1.2.3 (abc1234)").containsEntry("simulated", true);
         assertThat(judgement.checks()).extracting(CheckResult::check).contains("simulator", "linearizable-register");
-        for (String file : List.of(Reports.HISTORY, Reports.RESULT, Reports.SUMMARY, Reports.JUNIT, Reports.HTML, RunDirectory.SCENARIO, RunDirectory.EVENTS)) {
+        for (String file : List.of(Reports.HISTORY, Reports.RESULT, Reports.SUMMARY, Reports.JUNIT, Reports.HTML, SimulationDirectory.SCENARIO, SimulationDirectory.EVENTS)) {
             assertThat(directory.resolve(file)).isNotEmptyFile();
         }
         assertThat(Files.readString(directory.resolve(Reports.HTML))).contains("./minos sim --seed 5");
@@ -51,16 +51,16 @@ class RunDirectoryTest {
     @Test
     void its_scenario_replays_it() throws IOException {
         Played played = SimulatedRun.play(small(), SEED);
-        RunDirectory.write(directory, played, SimulatedRun::play, ORIGIN);
+        SimulationDirectory.write(directory, played, SimulatedRun::play, ORIGIN);
 
-        SimulatedScenario read = SimulatedScenarioFile.read(directory.resolve(RunDirectory.SCENARIO));
+        SimulatedScenario read = SimulatedScenarioFile.read(directory.resolve(SimulationDirectory.SCENARIO));
         assertThat(SimulatedRun.play(read, read.scenario().seed().orElseThrow()).eventHash()).isEqualTo(played.eventHash());
     }
 
     @Test
     void a_promise_broken_inside_is_a_check_of_its_own_also_when_judged_again() throws IOException {
         Played broken = violating(SimulatedRun.play(small(), SEED), new Violation("one-leader-a-term", "n1 and n2 lead in term 7"));
-        Judgement judgement = RunDirectory.write(directory, broken, (scenario, seed, events) -> broken, ORIGIN);
+        Judgement judgement = SimulationDirectory.write(directory, broken, (scenario, seed, events) -> broken, ORIGIN);
 
         assertThat(judgement.verdict()).isEqualTo(Verdict.INVALID);
         CheckResult simulator = judgement.checks().stream().filter(check -> check.check().equals("simulator")).findFirst().orElseThrow();
@@ -81,22 +81,22 @@ class RunDirectoryTest {
     void a_promise_that_the_history_shows_broken_is_not_told_twice() throws IOException {
         Played broken = violating(SimulatedRun.play(small(), SEED), new Violation("watch", "a change is missing"));
 
-        assertThat(RunDirectory.write(directory, broken, (scenario, seed, events) -> broken, ORIGIN).checks())
+        assertThat(SimulationDirectory.write(directory, broken, (scenario, seed, events) -> broken, ORIGIN).checks())
                 .filteredOn(check -> check.check().equals("simulator")).extracting(CheckResult::verdict).containsExactly(Verdict.VALID);
     }
 
     @Test
     void a_scenarios_choice_of_checks_does_not_hide_what_the_simulator_saw() throws IOException {
-        Played broken = violating(SimulatedRun.play(Parts.with(small(), "checks", List.of("durability")).orElseThrow(), SEED), new Violation("log-matching", "n1 and n2 at 7"));
+        Played broken = violating(SimulatedRun.play(ScenarioCopies.with(small(), "checks", List.of("durability")).orElseThrow(), SEED), new Violation("log-matching", "n1 and n2 at 7"));
 
-        assertThat(RunDirectory.write(directory, broken, (scenario, seed, events) -> broken, ORIGIN).verdict()).isEqualTo(Verdict.INVALID);
+        assertThat(SimulationDirectory.write(directory, broken, (scenario, seed, events) -> broken, ORIGIN).verdict()).isEqualTo(Verdict.INVALID);
     }
 
     @Test
     void a_seed_that_goes_differently_the_second_time_is_a_failure_of_the_harness() {
         Played played = SimulatedRun.play(small(), SEED);
 
-        assertThatThrownBy(() -> RunDirectory.write(directory, played, (scenario, seed, events) -> SimulatedRun.play(scenario, SEED + 1), ORIGIN))
+        assertThatThrownBy(() -> SimulationDirectory.write(directory, played, (scenario, seed, events) -> SimulatedRun.play(scenario, SEED + 1), ORIGIN))
                 .isInstanceOf(IllegalStateException.class).hasMessageContaining("seed 5 went differently");
     }
 
@@ -108,6 +108,6 @@ class RunDirectoryTest {
     }
 
     private static Played violating(Played played, Violation violation) {
-        return Alteration.with(played, "violation", Optional.of(violation)).orElseThrow();
+        return RecordCopies.with(played, "violation", Optional.of(violation)).orElseThrow();
     }
 }

@@ -1,4 +1,4 @@
-package io.minos.scenarios.campaign;
+package io.minos.scenarios.sim.search;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -32,7 +32,7 @@ import java.util.Set;
  * A simulation written down as a real run is: the same history, judgement and reports, and besides the scenario that replays it
  * and every event of its world.
  */
-public final class RunDirectory {
+public final class SimulationDirectory {
     public static final String SCENARIO = "scenario.yaml";
     public static final String EVENTS = "events.log";
 
@@ -42,7 +42,7 @@ public final class RunDirectory {
     /** Whether the faults of one simulation did something is told, and decides nothing: what is drawn may come to nothing. */
     private static final String FAULTS = new FaultsEffective().name();
 
-    private RunDirectory() {}
+    private SimulationDirectory() {}
 
     /**
      * What a simulation is called in its reports.
@@ -59,9 +59,9 @@ public final class RunDirectory {
      * @param played before
      * @throws IllegalStateException it went differently this time
      */
-    public static Judgement write(Path directory, Played played, Replayer replayer, Origin origin) throws IOException {
+    public static Judgement write(Path directory, Played played, TracingSimulator replayer, Origin origin) throws IOException {
         Files.createDirectories(directory);
-        Files.writeString(directory.resolve(SCENARIO), Replayable.file(played));
+        Files.writeString(directory.resolve(SCENARIO), ReplayFile.file(played));
         Played again = replayed(directory.resolve(EVENTS), played, replayer);
         HistoryWriter.write(directory.resolve(Reports.HISTORY), events(again, origin));
         if (again.eventHash() != played.eventHash()) {
@@ -71,7 +71,7 @@ public final class RunDirectory {
         return Run.judge(directory, Map.of(), origin.timePerCheck());
     }
 
-    private static Played replayed(Path file, Played played, Replayer replayer) throws IOException {
+    private static Played replayed(Path file, Played played, TracingSimulator replayer) throws IOException {
         try (BufferedWriter out = Files.newBufferedWriter(file, StandardOpenOption.CREATE_NEW)) {
             EventLog.legend().forEach(line -> append(out, "# " + line));
             return replayer.play(played.scenario(), played.seed(), line -> append(out, line));

@@ -1,4 +1,4 @@
-package io.minos.scenarios.campaign;
+package io.minos.scenarios.sim.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -37,12 +37,12 @@ class SeedsTest {
     }
 
     private void assertAllValid(long first, int count) throws Exception {
-        Tally tally = new Campaign(new Campaign.Plan(first, first + count - 1, JOBS, false), seed -> Swarm.draw(seed, LOAD), SimulatedRun::play, this::found).run(() -> false);
+        SearchResult tally = new SeedSearch(new SeedSearch.Plan(first, first + count - 1, JOBS, false), seed -> Swarm.draw(seed, LOAD), SimulatedRun::play, this::found).run(() -> false);
 
         assertThat(violations).isEmpty();
         assertThat(tally.firstFailure()).isEmpty();
         assertThat(tally.seeds()).isEqualTo(count);
-        assertThat(tally.doubts().values().stream().mapToLong(Tally.Doubt::seeds).sum()).isEqualTo(tally.undecided());
+        assertThat(tally.doubts().values().stream().mapToLong(SearchResult.Doubt::seeds).sum()).isEqualTo(tally.undecided());
         // One in six, as a rule, mostly of a quota that was hit too late to see it lifted; of a few seeds sometimes more.
         assertThat(tally.undecided()).as("of " + count + " seeds, those that showed a check too little").isLessThanOrEqualTo(count * 2 / 5);
     }

@@ -1,4 +1,4 @@
-package io.minos.scenarios.campaign;
+package io.minos.scenarios.sim.search;
 
 import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.sim.Played;
@@ -16,51 +16,51 @@ final class LoadReductions {
 
     static List<SimulatedScenario> fewerWorkloads(Played failing) {
         List<Workload> workloads = failing.scenario().scenario().workloads();
-        return Parts.with(failing, "workloads", workloads.stream().map(left -> workloads.stream().filter(workload -> workload != left).toList()));
+        return ScenarioCopies.with(failing, "workloads", workloads.stream().map(left -> workloads.stream().filter(workload -> workload != left).toList()));
     }
 
     static List<SimulatedScenario> smallerWorkloads(Played failing) {
         List<Workload> workloads = failing.scenario().scenario().workloads();
-        return Parts.with(failing, "workloads", workloads.stream().map(less -> workloads.stream().map(workload -> workload == less ? less.smaller() : workload).toList()));
+        return ScenarioCopies.with(failing, "workloads", workloads.stream().map(less -> workloads.stream().map(workload -> workload == less ? less.smaller() : workload).toList()));
     }
 
     static List<SimulatedScenario> fewerClients(Played failing) {
         int clients = failing.scenario().scenario().concurrency();
-        return Parts.with(failing, "concurrency", Stream.of(1, clients / 2, clients - 1).filter(fewer -> fewer >= 1).distinct());
+        return ScenarioCopies.with(failing, "concurrency", Stream.of(1, clients / 2, clients - 1).filter(fewer -> fewer >= 1).distinct());
     }
 
     static List<SimulatedScenario> fewerLeases(Played failing) {
-        return Parts.with(failing, "leases", Stream.of(0, failing.scenario().leases() / 2).distinct());
+        return ScenarioCopies.with(failing, "leases", Stream.of(0, failing.scenario().leases() / 2).distinct());
     }
 
     static List<SimulatedScenario> fewerUsers(Played failing) {
-        return Parts.with(failing, "users", Stream.of(0, failing.scenario().users() / 2).distinct());
+        return ScenarioCopies.with(failing, "users", Stream.of(0, failing.scenario().users() / 2).distinct());
     }
 
     static List<SimulatedScenario> nobodyAsksForProgress(Played failing) {
-        return Parts.with(failing, "askProgressEvery", Stream.of(Duration.ZERO));
+        return ScenarioCopies.with(failing, "askProgressEvery", Stream.of(Duration.ZERO));
     }
 
     /** From as many as were invoked, since there may have been no bound before. */
     static List<SimulatedScenario> fewerOperations(Played failing) {
         long operations = Math.min(failing.scenario().operationsMax(), failing.operations());
-        return Parts.with(failing, "operationsMax", Stream.of(operations / 8, operations / 2, operations * 3 / 4, operations * 15 / 16, operations).filter(fewer -> fewer >= 1).distinct());
+        return ScenarioCopies.with(failing, "operationsMax", Stream.of(operations / 8, operations / 2, operations * 3 / 4, operations * 15 / 16, operations).filter(fewer -> fewer >= 1).distinct());
     }
 
     /** The load ends when the promise is broken, if that was during the load; then earlier. */
     static List<SimulatedScenario> shorterTime(Played failing) {
         long load = failing.scenario().scenario().duration().toMillis();
         long broken = Math.min(load, failing.simulatedNanos() / 1_000_000 + 1);
-        return Parts.with(failing, "duration", Stream.of(broken, load / 2, load * 3 / 4, load * 15 / 16)
+        return ScenarioCopies.with(failing, "duration", Stream.of(broken, load / 2, load * 3 / 4, load * 15 / 16)
                 .filter(shorter -> shorter < load && shorter >= DURATION_MIN.toMillis()).sorted().distinct().map(Duration::ofMillis));
     }
 
     static List<SimulatedScenario> lowerRate(Played failing) {
         double rate = failing.scenario().scenario().rate();
-        return Parts.with(failing, "rate", Stream.of(Math.max(RATE_MIN, Math.floor(rate / 2))).filter(half -> half < rate));
+        return ScenarioCopies.with(failing, "rate", Stream.of(Math.max(RATE_MIN, Math.floor(rate / 2))).filter(half -> half < rate));
     }
 
     static List<SimulatedScenario> noCompaction(Played failing) {
-        return Parts.with(failing, "compactEvery", Stream.of(Duration.ZERO));
+        return ScenarioCopies.with(failing, "compactEvery", Stream.of(Duration.ZERO));
     }
 }

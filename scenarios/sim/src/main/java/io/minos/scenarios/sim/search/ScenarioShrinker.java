@@ -1,4 +1,4 @@
-package io.minos.scenarios.campaign;
+package io.minos.scenarios.sim.search;
 
 import io.minos.scenarios.sim.Played;
 import io.minos.scenarios.sim.SimulatedScenario;
@@ -19,12 +19,12 @@ import java.util.stream.LongStream;
  * <p>Something left out shifts all that comes later, and a race may be lost by it. So a smaller scenario is tried with a few
  * more seeds besides the one that failed; the result says which one fails.
  */
-public final class Shrinker {
+public final class ScenarioShrinker {
     /** How many seeds a smaller scenario is tried with. */
     private static final int SEEDS = 4;
     private static final int SEED_BOUND = 1_000_000_000;
 
-    private final Player player;
+    private final Simulator player;
     private final BooleanSupplier outOfTime;
     private final Consumer<Step> progress;
     private final Set<Attempt> attempts = new HashSet<>();
@@ -39,7 +39,7 @@ public final class Shrinker {
      * @param outOfTime asked before every play; once true, the smallest so far is the result
      * @param progress told of each success
      */
-    public Shrinker(Player player, BooleanSupplier outOfTime, Consumer<Step> progress) {
+    public ScenarioShrinker(Simulator player, BooleanSupplier outOfTime, Consumer<Step> progress) {
         this.player = player;
         this.outOfTime = outOfTime;
         this.progress = progress;

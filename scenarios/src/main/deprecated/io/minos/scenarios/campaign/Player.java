@@ -2,9 +2,12 @@ package io.minos.scenarios.campaign;
 
 import io.minos.scenarios.sim.Played;
 import io.minos.scenarios.sim.SimulatedScenario;
+import io.minos.scenarios.sim.search.Simulator;
 
-/** Plays one scenario with one seed; the same for the same. Thread-safe. */
+/** @deprecated Use {@link Simulator}. */
+@Deprecated
 @FunctionalInterface
-public interface Player {
+public interface Player extends Simulator {
+    @Override
     Played play(SimulatedScenario scenario, long seed);
 }

@@ -1,4 +1,4 @@
-package io.minos.scenarios.campaign;
+package io.minos.scenarios.sim.search;
 
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.sim.Played;
@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * @param firstFailure of those, that of the smallest seed
  * @param doubts the undecided seeds, by the first check that could not decide
  */
-public record Tally(long seeds, long simulatedNanos, long operations, SortedMap<String, Found> violations, long undecided, long failed, Optional<Failure> firstFailure,
+public record SearchResult(long seeds, long simulatedNanos, long operations, SortedMap<String, Found> violations, long undecided, long failed, Optional<Failure> firstFailure,
         SortedMap<String, Doubt> doubts) {
     /** One seed of so many may be undecided. */
     private static final int UNDECIDED_PART = 10;
@@ -51,21 +51,21 @@ public record Tally(long seeds, long simulatedNanos, long operations, SortedMap<
 
     public record Failure(long seed, Throwable cause) {}
 
-    public Tally {
+    public SearchResult {
         violations = Collections.unmodifiableSortedMap(new TreeMap<>(violations));
         doubts = Collections.unmodifiableSortedMap(new TreeMap<>(doubts));
     }
 
-    public Tally(long seeds, long simulatedNanos, long operations, SortedMap<String, Found> violations, long undecided,
+    public SearchResult(long seeds, long simulatedNanos, long operations, SortedMap<String, Found> violations, long undecided,
             long failed, Optional<Failure> firstFailure) {
         this(seeds, simulatedNanos, operations, violations, undecided, failed, firstFailure, new TreeMap<>());
     }
 
-    public static Tally empty() {
-        return new Tally(0, 0, 0, new TreeMap<>(), 0, 0, Optional.empty());
+    public static SearchResult empty() {
+        return new SearchResult(0, 0, 0, new TreeMap<>(), 0, 0, Optional.empty());
     }
 
-    Tally with(Played played) {
+    SearchResult with(Played played) {
         SortedMap<String, Found> more = new TreeMap<>(violations);
         played.violation().ifPresent(violation -> more.merge(violation.promise(), new Found(1, played.seed(), violation), Found::and));
         int doubt = played.violation().isEmpty() && !played.doubts().isEmpty() ? 1 : 0;
@@ -74,13 +74,13 @@ public record Tally(long seeds, long simulatedNanos, long operations, SortedMap<
             String[] checkAndReason = played.doubts().get(0).split(": ", 2);
             doubted.merge(checkAndReason[0], new Doubt(1, played.seed(), checkAndReason[checkAndReason.length - 1]), Doubt::and);
         }
-        return new Tally(seeds + 1, simulatedNanos + played.simulatedNanos(), operations + played.operations(), more, undecided + doubt, failed, firstFailure,
+        return new SearchResult(seeds + 1, simulatedNanos + played.simulatedNanos(), operations + played.operations(), more, undecided + doubt, failed, firstFailure,
                 doubted);
     }
 
-    Tally with(Failure failure) {
+    SearchResult with(Failure failure) {
         Optional<Failure> first = firstFailure.filter(known -> known.seed() < failure.seed()).or(() -> Optional.of(failure));
-        return new Tally(seeds + 1, simulatedNanos, operations, violations, undecided, failed + 1, first, doubts);
+        return new SearchResult(seeds + 1, simulatedNanos, operations, violations, undecided, failed + 1, first, doubts);
     }
 
     /**
@@ -88,14 +88,14 @@ public record Tally(long seeds, long simulatedNanos, long operations, SortedMap<
      * could not be played, which is a fault of the harness and for the caller to look at.
      */
     public Verdict verdict() {
-        if (broken() > 0) {
+        if (invalid() > 0) {
             return Verdict.INVALID;
         }
         return failed > 0 || undecided * UNDECIDED_PART > seeds || seeds == 0 ? Verdict.UNKNOWN : Verdict.VALID;
     }
 
     /** How many seeds broke a promise. */
-    public long broken() {
+    public long invalid() {
         return violations.values().stream().mapToLong(Found::seeds).sum();
     }
 }

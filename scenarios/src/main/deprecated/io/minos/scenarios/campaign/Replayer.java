@@ -2,11 +2,13 @@ package io.minos.scenarios.campaign;
 
 import io.minos.scenarios.sim.Played;
 import io.minos.scenarios.sim.SimulatedScenario;
+import io.minos.scenarios.sim.search.TracingSimulator;
 import java.util.function.Consumer;
 
-/** Plays as a {@link Player} does, and tells everything that happens. */
+/** @deprecated Use {@link TracingSimulator}. */
+@Deprecated
 @FunctionalInterface
-public interface Replayer {
-    /** @param events takes every event of the world as a line, when it happens */
+public interface Replayer extends TracingSimulator {
+    @Override
     Played play(SimulatedScenario scenario, long seed, Consumer<String> events);
 }

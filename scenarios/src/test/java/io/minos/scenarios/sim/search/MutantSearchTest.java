@@ -1,4 +1,4 @@
-package io.minos.scenarios.campaign;
+package io.minos.scenarios.sim.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** That the simulator finds bugs is tested as everything else: they are planted, and it must find them. {@code ./minos sim mutants} plants all. */
-class MutantHuntTest {
+class MutantSearchTest {
     private static final int JOBS = 2;
 
     @ParameterizedTest
@@ -20,14 +20,14 @@ class MutantHuntTest {
             "torn-tail-is-accepted", "entry-is-applied-again", "reads-before-the-terms-first-commit", "read-does-not-wait-to-be-applied",
             "tombstone-is-compacted-away", "watch-resumes-one-event-late", "new-leader-cuts-leases-short"})
     void a_known_bug_is_found_within_a_few_seeds(String mutant) throws Exception {
-        assertThat(hunt(mutant, 20).caught()).isPresent();
+        assertThat(search(mutant, 20).caught()).isPresent();
     }
 
     @Test
     void a_node_without_a_bug_is_not_accused() throws Exception {
-        MutantHunt.Outcome before = hunt("quorum-is-half", 4);
+        MutantSearch.Outcome before = search("quorum-is-half", 4);
 
-        Tally healthy = new Campaign(new Campaign.Plan(1, 4, JOBS, true), Swarm::draw, SimulatedRun::play, found -> { }).run(() -> false);
+        SearchResult healthy = new SeedSearch(new SeedSearch.Plan(1, 4, JOBS, true), Swarm::draw, SimulatedRun::play, found -> { }).run(() -> false);
 
         assertThat(before.caught()).isPresent();
         assertThat(healthy.violations()).isEmpty();
@@ -35,14 +35,14 @@ class MutantHuntTest {
 
     @Test
     void every_bug_has_a_name_of_its_own() {
-        List<String> ids = MutantHunt.catalogue().stream().map(MutantHunt.Quarry::id).toList();
+        List<String> ids = MutantSearch.catalogue().stream().map(MutantSearch.KnownBug::id).toList();
 
         assertThat(Set.copyOf(ids)).hasSameSizeAs(ids);
-        assertThat(MutantHunt.catalogue().stream().map(MutantHunt.Quarry::bug).collect(Collectors.toSet())).hasSameSizeAs(ids);
+        assertThat(MutantSearch.catalogue().stream().map(MutantSearch.KnownBug::bug).collect(Collectors.toSet())).hasSameSizeAs(ids);
     }
 
-    private static MutantHunt.Outcome hunt(String mutant, int seeds) throws InterruptedException {
-        MutantHunt.Quarry quarry = MutantHunt.catalogue().stream().filter(one -> one.id().equals(mutant)).findFirst().orElseThrow();
-        return new MutantHunt(new Campaign.Plan(1, seeds, JOBS, true), Swarm::draw, SimulatedRun::play).hunt(quarry);
+    private static MutantSearch.Outcome search(String mutant, int seeds) throws InterruptedException {
+        MutantSearch.KnownBug knownBug = MutantSearch.catalogue().stream().filter(one -> one.id().equals(mutant)).findFirst().orElseThrow();
+        return new MutantSearch(new SeedSearch.Plan(1, seeds, JOBS, true), Swarm::draw, SimulatedRun::play).search(knownBug);
     }
 }

@@ -1,4 +1,4 @@
-package io.minos.scenarios.campaign;
+package io.minos.scenarios.sim.search;
 
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Scenarios, and a player that breaks a promise whenever a scenario has what it takes. It plays nothing. */
-final class PlantedBug implements Player {
+final class PlantedBug implements Simulator {
     static final String PROMISE = "one-leader-a-term";
 
     private final Condition condition;
@@ -59,6 +59,6 @@ final class PlantedBug implements Player {
                 faults, Duration.ofSeconds(60), 100, 8, Duration.ofSeconds(1), Duration.ofSeconds(5), List.of(), OptionalLong.empty());
         WorldOptions quiet = WorldOptions.quiet(5);
         var net = new WorldOptions.Net(1_000, 5_000_000, WorldOptions.Net.Shape.LONG_TAIL, 0.01, 0.02, false);
-        return new SimulatedScenario(scenario, Alteration.with(quiet, "net", net).orElseThrow(), Duration.ofSeconds(30), 3, 2, Duration.ofMillis(500), Long.MAX_VALUE);
+        return new SimulatedScenario(scenario, RecordCopies.with(quiet, "net", net).orElseThrow(), Duration.ofSeconds(30), 3, 2, Duration.ofMillis(500), Long.MAX_VALUE);
     }
 }

@@ -1,4 +1,4 @@
-package io.minos.scenarios.campaign;
+package io.minos.scenarios.sim.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class ShrinkerTest {
+class ScenarioShrinkerTest {
     private static final long SEED = 7;
 
-    private final List<Shrinker.Step> steps = new ArrayList<>();
+    private final List<ScenarioShrinker.Step> steps = new ArrayList<>();
 
     @Test
     void what_the_bug_does_not_need_is_left_out() {
@@ -39,7 +39,7 @@ class ShrinkerTest {
         assertThat(smallest.askProgressEvery()).isZero();
         assertThat(smallest.operationsMax()).isEqualTo(1);
         assertThat(smallest.scenario().duration()).isLessThan(Duration.ofMillis(200));
-        assertThat(Alteration.differences(smallest.world(), WorldOptions.quiet(3))).isEqualTo(1);
+        assertThat(RecordCopies.differences(smallest.world(), WorldOptions.quiet(3))).isEqualTo(1);
     }
 
     @Test
@@ -62,7 +62,7 @@ class ShrinkerTest {
 
     @Test
     void another_promise_is_another_failure() {
-        Player player = (scenario, seed) -> {
+        Simulator player = (scenario, seed) -> {
             Played played = new PlantedBug((any, its) -> true).play(scenario, seed);
             return scenario.scenario().faults().size() == 12 ? played : violating(played, "log-matching");
         };
@@ -83,7 +83,7 @@ class ShrinkerTest {
 
     @Test
     void what_cannot_be_played_is_no_failure() {
-        Player player = (scenario, seed) -> {
+        Simulator player = (scenario, seed) -> {
             if (scenario.world().members() < 3) {
                 throw new IllegalStateException("too few");
             }
@@ -106,7 +106,7 @@ class ShrinkerTest {
     void each_success_is_told_and_is_smaller_than_the_one_before() {
         shrunk(new PlantedBug((scenario, seed) -> kinds(scenario).contains(FaultKind.KILL)));
 
-        assertThat(steps).hasSizeGreaterThan(5).extracting(Shrinker.Step::plays).isSorted();
+        assertThat(steps).hasSizeGreaterThan(5).extracting(ScenarioShrinker.Step::plays).isSorted();
         assertThat(steps.get(steps.size() - 1).smallest().scenario().scenario().faults()).hasSize(1);
     }
 
@@ -115,7 +115,7 @@ class ShrinkerTest {
         var bug = new PlantedBug((scenario, seed) -> kinds(scenario).contains(FaultKind.KILL));
         Played failing = bug.play(PlantedBug.large(), SEED);
 
-        Played smallest = new Shrinker(bug, () -> bug.seedsPlayed().size() >= 5, steps::add).shrink(failing);
+        Played smallest = new ScenarioShrinker(bug, () -> bug.seedsPlayed().size() >= 5, steps::add).shrink(failing);
 
         assertThat(bug.seedsPlayed()).hasSize(5);
         assertThat(smallest).isEqualTo(steps.get(steps.size() - 1).smallest());
@@ -129,8 +129,8 @@ class ShrinkerTest {
         assertThatThrownBy(() -> shrunk(none)).hasMessage("seed 7 broke no promise");
     }
 
-    private Played shrunk(Player player) {
-        return new Shrinker(player, () -> false, steps::add).shrink(player.play(PlantedBug.large(), SEED));
+    private Played shrunk(Simulator player) {
+        return new ScenarioShrinker(player, () -> false, steps::add).shrink(player.play(PlantedBug.large(), SEED));
     }
 
     private static List<FaultKind> kinds(SimulatedScenario scenario) {
@@ -146,6 +146,6 @@ class ShrinkerTest {
     }
 
     private static Played violating(Played played, String promise) {
-        return Alteration.with(played, "violation", Optional.of(new Violation(promise, ""))).orElseThrow();
+        return RecordCopies.with(played, "violation", Optional.of(new Violation(promise, ""))).orElseThrow();
     }
 }

@@ -1,4 +1,4 @@
-package io.minos.scenarios.campaign;
+package io.minos.scenarios.sim.search;
 
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.node.sim.WorldOptions;
@@ -27,10 +27,10 @@ final class WorldReductions {
     private static Optional<SimulatedScenario> nodes(SimulatedScenario simulated, int nodes) {
         Scenario scenario = simulated.scenario();
         List<FaultSpec> faults = scenario.faults().stream().filter(fault -> names(fault).noneMatch(name -> name > nodes)).toList();
-        return Alteration.with(scenario.cluster(), "nodes", nodes)
-                .flatMap(cluster -> Alteration.with(scenario, Map.of("cluster", cluster, "faults", faults)))
-                .flatMap(changed -> Alteration.with(simulated.world(), MEMBERS, nodes)
-                        .flatMap(world -> Alteration.with(simulated, Map.of("scenario", changed, "world", world))));
+        return RecordCopies.with(scenario.cluster(), "nodes", nodes)
+                .flatMap(cluster -> RecordCopies.with(scenario, Map.of("cluster", cluster, "faults", faults)))
+                .flatMap(changed -> RecordCopies.with(simulated.world(), MEMBERS, nodes)
+                        .flatMap(world -> RecordCopies.with(simulated, Map.of("scenario", changed, "world", world))));
     }
 
     private static Stream<Integer> names(FaultSpec fault) {
@@ -40,13 +40,13 @@ final class WorldReductions {
 
     /** The world says by itself what flags would have made of it. */
     static List<SimulatedScenario> noFlags(Played failing) {
-        return Parts.with(failing, "cluster", Alteration.with(failing.scenario().scenario().cluster(), "flags", Map.of()).stream());
+        return ScenarioCopies.with(failing, "cluster", RecordCopies.with(failing.scenario().scenario().cluster(), "flags", Map.of()).stream());
     }
 
     /** Everything as in the quiet world at once, then part by part. */
     static List<SimulatedScenario> plainer(Played failing) {
         WorldOptions world = failing.scenario().world();
         WorldOptions quiet = WorldOptions.quiet(world.members());
-        return Parts.with(failing, "world", Stream.concat(Stream.of(quiet), Alteration.towards(world, quiet, List.of(MEMBERS)).stream()));
+        return ScenarioCopies.with(failing, "world", Stream.concat(Stream.of(quiet), RecordCopies.towards(world, quiet, List.of(MEMBERS)).stream()));
     }
 }

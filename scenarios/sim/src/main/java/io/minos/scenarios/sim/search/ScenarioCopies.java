@@ -1,4 +1,4 @@
-package io.minos.scenarios.campaign;
+package io.minos.scenarios.sim.search;
 
 import io.minos.scenarios.scenario.Components;
 import io.minos.scenarios.sim.Played;
@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Copies of simulated scenarios with one part changed, where it may be so. */
-final class Parts {
-    private Parts() {}
+final class ScenarioCopies {
+    private ScenarioCopies() {}
 
     /** Of the one that failed, a copy with each of these values, but for the one that it has. */
     static List<SimulatedScenario> with(Played failing, String component, Stream<?> values) {
@@ -18,7 +18,7 @@ final class Parts {
 
     /** @param component of the scenario that a real run knows as well, or of what only the simulator is told */
     static Optional<SimulatedScenario> with(SimulatedScenario scenario, String component, Object value) {
-        return Components.of(scenario).containsKey(component) ? Alteration.with(scenario, component, value)
-                : Alteration.with(scenario.scenario(), component, value).flatMap(changed -> Alteration.with(scenario, "scenario", changed));
+        return Components.of(scenario).containsKey(component) ? RecordCopies.with(scenario, component, value)
+                : RecordCopies.with(scenario.scenario(), component, value).flatMap(changed -> RecordCopies.with(scenario, "scenario", changed));
     }
 }

@@ -1,4 +1,4 @@
-package io.minos.scenarios.campaign;
+package io.minos.scenarios.sim.search;
 
 import io.minos.scenarios.runner.Workers;
 import io.minos.scenarios.sim.Played;
@@ -9,14 +9,14 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
-/** One seed after the other, several side by side. Each simulation is one thread's alone, so that their number changes nothing. */
-public final class Campaign {
+/** Simulates a range of seeds in parallel. Each simulation has one thread, so the number of jobs changes no result. */
+public final class SeedSearch {
     private final Plan plan;
     private final LongFunction<SimulatedScenario> scenarios;
-    private final Player player;
+    private final Simulator player;
     private final Consumer<Played> onViolation;
     private final AtomicLong nextSeed;
-    private Tally tally = Tally.empty();
+    private SearchResult tally = SearchResult.empty();
 
     /**
      * What to play.
@@ -29,7 +29,7 @@ public final class Campaign {
     public record Plan(long first, long last, int jobs, boolean untilFailure) {
         public Plan {
             if (last < first || jobs < 1) {
-                throw new IllegalArgumentException("a campaign needs seeds and jobs, not seeds " + first + " to " + last + " and " + jobs + " jobs");
+                throw new IllegalArgumentException("a search needs seeds and jobs, not seeds " + first + " to " + last + " and " + jobs + " jobs");
             }
         }
     }
@@ -38,7 +38,7 @@ public final class Campaign {
      * @param scenarios of each seed
      * @param onViolation told of each, one at a time, in no order; should be quick
      */
-    public Campaign(Plan plan, LongFunction<SimulatedScenario> scenarios, Player player, Consumer<Played> onViolation) {
+    public SeedSearch(Plan plan, LongFunction<SimulatedScenario> scenarios, Simulator player, Consumer<Played> onViolation) {
         this.plan = plan;
         this.scenarios = scenarios;
         this.player = player;
@@ -47,12 +47,12 @@ public final class Campaign {
     }
 
     /** So far; from any thread. */
-    public synchronized Tally tally() {
+    public synchronized SearchResult tally() {
         return tally;
     }
 
     /** @param outOfTime asked before each seed; once true, no other is begun */
-    public Tally run(BooleanSupplier outOfTime) throws InterruptedException {
+    public SearchResult run(BooleanSupplier outOfTime) throws InterruptedException {
         try (var workers = new Workers(plan.jobs())) {
             workers.run(Collections.nCopies(plan.jobs(), () -> work(outOfTime)));
         }
@@ -60,7 +60,7 @@ public final class Campaign {
     }
 
     private void work(BooleanSupplier outOfTime) {
-        while (!outOfTime.getAsBoolean() && !(plan.untilFailure() && tally().broken() + tally().failed() > 0)) {
+        while (!outOfTime.getAsBoolean() && !(plan.untilFailure() && tally().invalid() + tally().failed() > 0)) {
             long seed = nextSeed.getAndIncrement();
             if (seed > plan.last()) {
                 return;
@@ -74,13 +74,13 @@ public final class Campaign {
         try {
             played = player.play(scenarios.apply(seed), seed);
         } catch (RuntimeException | StackOverflowError e) {
-            add(new Tally.Failure(seed, e));
+            add(new SearchResult.Failure(seed, e));
             return;
         }
         add(played);
     }
 
-    private synchronized void add(Tally.Failure failure) {
+    private synchronized void add(SearchResult.Failure failure) {
         tally = tally.with(failure);
     }
 

@@ -1,4 +1,4 @@
-package io.minos.scenarios.campaign;
+package io.minos.scenarios.sim.search;
 
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.sim.Played;
@@ -25,7 +25,7 @@ final class FaultReductions {
                 fewer.add(without(faults, from, Math.min(faults.size(), from + chunk)));
             }
         }
-        return Parts.with(failing, "faults", fewer.stream());
+        return ScenarioCopies.with(failing, "faults", fewer.stream());
     }
 
     private static List<FaultSpec> without(List<FaultSpec> faults, int from, int to) {
@@ -36,14 +36,14 @@ final class FaultReductions {
 
     /** Those that would begin only after the promise was broken. They never happened, so this always succeeds. */
     static List<SimulatedScenario> onlyThoseThatBegan(Played failing) {
-        return Parts.with(failing, "faults", Stream.of(failing.scenario().scenario().faults().stream()
+        return ScenarioCopies.with(failing, "faults", Stream.of(failing.scenario().scenario().faults().stream()
                 .filter(fault -> fault.trigger().first().toNanos() <= failing.simulatedNanos()).toList()));
     }
 
     /** One fault at a time, for half as long; at most once for each power of two. */
     static List<SimulatedScenario> shorter(Played failing) {
         List<FaultSpec> faults = failing.scenario().scenario().faults();
-        return Parts.with(failing, "faults", IntStream.range(0, faults.size()).filter(i -> faults.get(i).duration().compareTo(SHORT) > 0).mapToObj(i -> shortened(faults, i)));
+        return ScenarioCopies.with(failing, "faults", IntStream.range(0, faults.size()).filter(i -> faults.get(i).duration().compareTo(SHORT) > 0).mapToObj(i -> shortened(faults, i)));
     }
 
     private static List<FaultSpec> shortened(List<FaultSpec> faults, int which) {

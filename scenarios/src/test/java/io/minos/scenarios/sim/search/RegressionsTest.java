@@ -1,4 +1,4 @@
-package io.minos.scenarios.campaign;
+package io.minos.scenarios.sim.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.minos.scenarios.campaign;
+package io.minos.scenarios.sim.search;
 
 import io.minos.checker.history.Quantity;
 import io.minos.node.sim.WorldOptions;
@@ -13,12 +13,12 @@ import java.util.Locale;
  * @param simulatedNanos to its end, which is where a promise was broken
  * @param options of the world that are unlike the quiet one's
  */
-public record Size(long nodes, long faults, long workloads, long clients, long operations, long simulatedNanos, long options) {
-    public static Size of(Played played) {
+public record SimulationSize(long nodes, long faults, long workloads, long clients, long operations, long simulatedNanos, long options) {
+    public static SimulationSize of(Played played) {
         Scenario scenario = played.scenario().scenario();
         WorldOptions world = played.scenario().world();
-        return new Size(world.members(), scenario.faults().size(), scenario.workloads().size(), scenario.concurrency(), played.operations(), played.simulatedNanos(),
-                Alteration.differences(world, WorldOptions.quiet(world.members())));
+        return new SimulationSize(world.members(), scenario.faults().size(), scenario.workloads().size(), scenario.concurrency(), played.operations(), played.simulatedNanos(),
+                RecordCopies.differences(world, WorldOptions.quiet(world.members())));
     }
 
     /** For a person, on one line. */

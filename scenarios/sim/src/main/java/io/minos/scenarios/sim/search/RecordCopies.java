@@ -1,4 +1,4 @@
-package io.minos.scenarios.campaign;
+package io.minos.scenarios.sim.search;
 
 import io.minos.scenarios.scenario.Components;
 import java.util.ArrayList;
@@ -10,8 +10,8 @@ import java.util.Optional;
  * Copies of records with a part changed, by the part's name: a scenario has some fifty parts, and whoever adds one need not
  * think of those who make scenarios smaller.
  */
-final class Alteration {
-    private Alteration() {}
+final class RecordCopies {
+    private RecordCopies() {}
 
     /** Empty when the record does not allow it. */
     static <R extends Record> Optional<R> with(R record, String component, Object value) {
