@@ -14,6 +14,9 @@ public final class Caveats {
     /** The fact of a run that lists the settings which Minos gave the store and the scenario did not. */
     public static final String IMPOSED_SETTINGS = "imposedSettings";
 
+    /** The fact of a run that says which workloads and faults of its scenario were skipped, and why. */
+    public static final String PLAN = "plan";
+
     /** @param topic a word or two, for a column */
     public record Caveat(String topic, String sentence) {}
 
@@ -21,6 +24,8 @@ public final class Caveats {
 
     public static List<Caveat> of(Judgement judgement) {
         List<Caveat> caveats = new ArrayList<>();
+        Optional.ofNullable(judgement.run().get(PLAN))
+                .ifPresent(differences -> caveats.add(new Caveat("plan", RunFacts.text(differences))));
         Optional.ofNullable(judgement.run().get(IMPOSED_SETTINGS)).ifPresent(settings -> caveats.add(new Caveat("settings",
                 "Minos ran the store with these settings in place of its defaults: " + RunFacts.text(settings) + ".")));
         Optional.ofNullable(judgement.run().get(HistoryReader.CUT_OFF_LINE)).ifPresent(line -> caveats.add(new Caveat("history",

@@ -1,5 +1,6 @@
 package io.minos.nemesis.fault;
 
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Particulars.Part;
 import io.minos.nemesis.network.PacketFilter;
 import java.io.IOException;
@@ -13,20 +14,24 @@ final class BadPackets implements Fault {
     static final Particulars LOSS = betweenNodes("packets-lost", "packets were dropped", (packets, it) -> {
         packets.lose(rate(it));
         return packets::hit;
-    }).says("A part of the messages between the targets and the other nodes is lost.");
+    })
+            .needs(Capability.PACKETS).says("A part of the messages between the targets and the other nodes is lost.");
     static final Particulars DUPLICATE = betweenNodes("packets-duplicated", "packets were sent twice", (packets, it) -> {
         packets.duplicate(rate(it));
         return packets::hit;
-    }).says("A part of the messages between the targets and the other nodes arrives twice.");
+    })
+            .needs(Capability.PACKETS).says("A part of the messages between the targets and the other nodes arrives twice.");
     static final Particulars REORDER = betweenNodes("packets-reordered", "packets arrived out of order", (packets, it) -> {
         long before = packets.outOfOrder();
         packets.reorder(rate(it));
         return () -> packets.hit() == 0 ? 0 : packets.outOfOrder() - before;
-    }).only(Ground.HOSTS, Ground.ATTACHED).says("A part of the packets between the targets and the other nodes is overtaken by later ones.");
+    })
+            .needs(Capability.PACKETS).says("A part of the packets between the targets and the other nodes is overtaken by later ones.");
     static final Particulars DNS_FAILURE = Particulars.breaking(Part.NAMES, making("lookups-refused", "questions to a name server were refused", (packets, it) -> {
         packets.refuseLookups(it.targets());
         return packets::hit;
-    })).on((spec, nodes, targets) -> List.of()).only(Ground.HOSTS, Ground.ATTACHED).says("No name can be looked up on the targets' hosts.");
+    })).on((spec, nodes, targets) -> List.of())
+            .needs(Capability.PACKETS, Capability.NAMES).says("No name can be looked up on the targets' hosts.");
 
     /** Later ones are looked for while it is in force. */
     private static final Duration FIRST_WITHIN = Duration.ofSeconds(2);
@@ -59,7 +64,7 @@ final class BadPackets implements Fault {
     }
 
     private static Particulars betweenNodes(String what, String fate, Harm harm) {
-        return Particulars.straining(Part.LINKS, making(what, fate, harm), RATE, NamedWays.LINKS).only(Ground.HOSTS, Ground.ATTACHED, Ground.SIMULATOR);
+        return Particulars.straining(Part.LINKS, making(what, fate, harm), RATE, NamedWays.LINKS);
     }
 
     /** @param fate follows a number */

@@ -1,6 +1,7 @@
 package io.minos.nemesis.fault;
 
 import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.TracedSyncs;
 import io.minos.nemesis.fault.Particulars.Part;
 import java.io.IOException;
@@ -21,9 +22,11 @@ import org.slf4j.LoggerFactory;
 final class BadSyncs implements Fault {
     private static final Parameter<Integer> FACTOR = Parameter.whole("factor", "20", 2, 10_000);
     static final Particulars SLOW = Particulars.breaking(Part.DISK, it -> new BadSyncs(it, FACTOR.in(it.spec().parameters())), FACTOR)
-            .needing(TracedSyncs::missing).only(Ground.HERE, Ground.SIMULATOR).says("Syncs of the targets' disks take many times as long.");
+            .needing(TracedSyncs::missing)
+            .needs(Capability.DISKS).says("Syncs of the targets' disks take many times as long.");
     static final Particulars FAILING = Particulars.breaking(Part.DISK, it -> new BadSyncs(it, 0))
-            .needing(TracedSyncs::missing).only(Ground.HERE).says("Syncs of the targets' disks fail with an input/output error.");
+            .needing(TracedSyncs::missing)
+            .needs(Capability.DISKS).says("Syncs of the targets' disks fail with an input/output error.");
 
     /** Of a good disk. In memory, where the nodes' disks are, a sync takes no time, and many times as long would be none either. */
     private static final Duration USUAL_MIN = Duration.ofMillis(1);

@@ -1,6 +1,7 @@
 package io.minos.nemesis.fault;
 
 import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.cluster.DataFiles;
 import io.minos.nemesis.fault.Particulars.Part;
 import io.minos.nemesis.process.LastWill;
@@ -31,8 +32,7 @@ final class ByCommand implements Fault {
     static final Particulars PARTICULARS =
             Particulars.breaking(Part.COMMANDS, it -> new ByCommand(it.id(), it.spec(), it.targets(), it.cluster(), it.overlapped()),
                     INJECT, HEAL, EVIDENCE, TIMEOUT)
-                    .only(Ground.HERE, Ground.HOSTS, Ground.ATTACHED)
-                    .says("Commands of yours break the targets and mend them.");
+            .needs(Capability.COMMANDS).says("Commands of yours break the targets and mend them.");
 
     private static final Logger log = LoggerFactory.getLogger(ByCommand.class);
     /** What was done to another machine may take a while to be seen from here. */

@@ -1,5 +1,6 @@
 package io.minos.nemesis.fault;
 
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Particulars.Part;
 import io.minos.nemesis.network.Disturbance;
 import io.minos.nemesis.network.Fabric;
@@ -16,8 +17,8 @@ import java.util.function.Consumer;
 
 /** A cut that loses nothing: what is sent on these ways waits, and arrives when they are open again. Probes that wait with it show that. */
 final class Clog implements Fault {
-    static final Particulars PARTICULARS = Particulars.breaking(Part.LINKS, Clog::new, NamedWays.LINKS).only(Ground.HERE, Ground.SIMULATOR)
-            .says("What the targets and other nodes send each other piles up, and arrives when the fault ends.");
+    static final Particulars PARTICULARS = Particulars.breaking(Part.LINKS, Clog::new, NamedWays.LINKS)
+            .needs(Capability.PROXIES).says("What the targets and other nodes send each other piles up, and arrives when the fault ends.");
 
     /** Longer than any load. */
     private static final Duration WAITING_MAX = Duration.ofDays(1);

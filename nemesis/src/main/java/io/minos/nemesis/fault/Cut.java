@@ -1,5 +1,6 @@
 package io.minos.nemesis.fault;
 
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Particulars.Part;
 import io.minos.nemesis.network.Disturbance;
 import io.minos.nemesis.network.Network;
@@ -22,12 +23,12 @@ import java.util.function.Consumer;
  */
 final class Cut implements Fault {
     private static final Parameter<String> DIRECTION = Parameter.oneOf("direction", "out", "out", "in");
-    static final Particulars BETWEEN_SIDES = Particulars.breaking(Part.LINKS, Cut::fault, NamedWays.GROUPS, NamedWays.LINKS).on(Cut::betweenSides).anywhere()
-            .says("No byte passes between the targets and the other nodes.");
-    static final Particulars ONE_WAY = Particulars.breaking(Part.LINKS, Cut::fault, DIRECTION, NamedWays.LINKS).on(Cut::oneWay).anywhere()
-            .says("Nothing that the targets send arrives, or nothing arrives at them.");
+    static final Particulars BETWEEN_SIDES = Particulars.breaking(Part.LINKS, Cut::fault, NamedWays.GROUPS, NamedWays.LINKS).on(Cut::betweenSides)
+            .needs(Capability.LINKS).says("No byte passes between the targets and the other nodes.");
+    static final Particulars ONE_WAY = Particulars.breaking(Part.LINKS, Cut::fault, DIRECTION, NamedWays.LINKS).on(Cut::oneWay)
+            .needs(Capability.LINKS).says("Nothing that the targets send arrives, or nothing arrives at them.");
     static final Particulars FROM_CLIENTS = Particulars.breaking(Part.CLIENTS, Cut::fault).on((spec, nodes, targets) -> Way.between(List.of(Way.CLIENTS), targets))
-            .says("Clients cannot reach the targets; the nodes reach each other.");
+            .needs(Capability.CLIENT_LINKS).says("Clients cannot reach the targets; the nodes reach each other.");
 
     private static final Duration BEFORE = Duration.ofSeconds(5);
     /** So many times as long as the slowest probe took before, and at least this: on a busy machine a late probe is no lost one. */

@@ -1,5 +1,6 @@
 package io.minos.nemesis.fault;
 
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Particulars.Part;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.Interference;
@@ -24,12 +25,12 @@ import java.util.function.Predicate;
 final class Delay implements Fault {
     private static final Parameter<Duration> LATENCY = Parameter.duration("latency", "100ms");
     private static final Parameter<Duration> JITTER = new Parameter<>("jitter", "0ms", "look like 200ms or 2s, and be at most the latency", Delay::jitter);
-    static final Particulars PARTICULARS = Particulars.straining(Part.LINKS, Delay::fault, LATENCY, JITTER, NamedWays.LINKS).only(Ground.HERE, Ground.SIMULATOR)
-            .says("Traffic between the targets and the other nodes arrives late, each way.");
+    static final Particulars PARTICULARS = Particulars.straining(Part.LINKS, Delay::fault, LATENCY, JITTER, NamedWays.LINKS)
+            .needs(Capability.PROXIES).says("Traffic between the targets and the other nodes arrives late, each way.");
 
     private static final Parameter<Long> RATE = new Parameter<>("rate", "64KiB", "be 1KiB to 16MiB, bytes a second", Delay::rate);
-    static final Particulars BY_RATE = Particulars.straining(Part.LINKS, Delay::byRate, RATE, NamedWays.LINKS).only(Ground.HERE)
-            .says("Only so many bytes a second pass between the targets and other nodes.");
+    static final Particulars BY_RATE = Particulars.straining(Part.LINKS, Delay::byRate, RATE, NamedWays.LINKS)
+            .needs(Capability.PROXIES).says("Only so many bytes a second pass between the targets and other nodes.");
     private static final long RATE_MIN = 1 << 10;
     private static final long RATE_MAX = 16 << 20;
     /** Of a probe on a link where few bytes pass. */

@@ -1,6 +1,7 @@
 package io.minos.nemesis.fault;
 
 import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.Ballast;
 import io.minos.nemesis.disk.NodeDisks;
 import io.minos.nemesis.fault.Particulars.Part;
@@ -24,8 +25,8 @@ final class DiskFull implements Fault {
     /** Bytes that it leaves free. */
     private static final Parameter<Long> LEAVE = Parameter.bytes("leave", "0");
     static final Parameter<Boolean> QUOTA = Parameter.flag("quota", "false");
-    static final Particulars PARTICULARS = Particulars.breaking(Part.DISK, DiskFull::fault, LEAVE, QUOTA).only(Ground.HERE, Ground.SIMULATOR)
-            .says("The targets' file systems are full, or the store's quota is.");
+    static final Particulars PARTICULARS = Particulars.breaking(Part.DISK, DiskFull::fault, LEAVE, QUOTA)
+            .needs(Capability.DISKS).says("The targets' file systems are full, or the store's quota is.");
 
     static final String PROBE_KEY = "minos/disk-full/probe";
     private static final int PROBE_BYTES = 16 * 1024;

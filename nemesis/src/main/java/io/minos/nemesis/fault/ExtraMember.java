@@ -1,6 +1,7 @@
 package io.minos.nemesis.fault;
 
 import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Particulars.Part;
 import java.io.IOException;
 import java.util.Optional;
@@ -10,8 +11,8 @@ import java.util.function.Consumer;
 /** An operator adds one more member, which learns and then may vote, and removes it to heal. */
 final class ExtraMember implements Fault {
     private static final Parameter<Boolean> PROMOTE = Parameter.flag("promote", "true");
-    static final Particulars PARTICULARS = Particulars.straining(Part.MEMBERSHIP, ExtraMember::new, PROMOTE).only(Ground.HERE, Ground.SIMULATOR)
-            .says("An operator adds a learner, which may become a voter, and removes it again.");
+    static final Particulars PARTICULARS = Particulars.straining(Part.MEMBERSHIP, ExtraMember::new, PROMOTE)
+            .needs(Capability.MEMBERS, Capability.SPARE_NODE).says("An operator adds a learner, which may become a voter, and removes it again.");
 
     private final Capabilities cluster;
     private final Succession succession;

@@ -1,6 +1,7 @@
 package io.minos.nemesis.fault;
 
 import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Particulars.Part;
 import io.minos.nemesis.process.Gofail;
 import java.io.IOException;
@@ -20,7 +21,7 @@ final class Failpoint implements Fault {
     private static final Parameter<String> TERM = required("term", ".+", "what happens there", "sleep(\"300ms\")");
     static final Particulars PARTICULARS = Particulars.straining(Part.PROCESS,
             it -> new Failpoint(it.cluster(), it.targets(), NAME.in(it.spec().parameters()), TERM.in(it.spec().parameters())), NAME, TERM)
-            .only(Ground.HERE).says("A failpoint that was built into the store does what its term says: sleep, fail or panic.");
+            .needs(Capability.FAILPOINTS).says("A failpoint that was built into the store does what its term says: sleep, fail or panic.");
 
     /** Most are passed with each write. */
     private static final Duration PASSED_WITHIN = Duration.ofSeconds(5);

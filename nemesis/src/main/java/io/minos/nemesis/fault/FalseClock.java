@@ -3,6 +3,7 @@ package io.minos.nemesis.fault;
 import io.minos.nemesis.clock.Lie;
 import io.minos.nemesis.clock.ProcessClocks;
 import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Particulars.Part;
 import java.io.IOException;
 import java.time.Duration;
@@ -17,12 +18,11 @@ final class FalseClock implements Fault {
     private static final Parameter<Duration> BY = Parameter.signedDuration("by", "5s");
     private static final Parameter<Long> GAINING = Parameter.percent("by", "10%", -90, 900);
     static final Particulars JUMP = Particulars.breaking(Part.CLOCK, it -> new FalseClock(it.cluster(), it.targets(), BY.in(it.spec().parameters()), 0), BY)
-            .says("The targets' wall clocks jump, and are set right again.")
+            .needs(Capability.CLOCKS).says("The targets' wall clocks jump, and are set right again.")
             .needing(ProcessClocks::missing);
     static final Particulars DRIFT = Particulars.breaking(Part.CLOCK, it -> new FalseClock(it.cluster(), it.targets(), Duration.ZERO, GAINING.in(it.spec().parameters())), GAINING)
-            .says("The targets' wall clocks run too fast or too slow, and are set right again.")
-            .needing(ProcessClocks::missing)
-            .only(Ground.HERE, Ground.HOSTS);
+            .needs(Capability.CLOCKS).says("The targets' wall clocks run too fast or too slow, and are set right again.")
+            .needing(ProcessClocks::missing);
 
     /** How exactly a clock is known before it drifts, so that little is seen soon. */
     private static final Duration EXACTLY = Duration.ofMillis(40);

@@ -1,5 +1,6 @@
 package io.minos.nemesis.fault;
 
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Particulars.Part;
 import io.minos.nemesis.network.HostNetwork;
 import io.minos.nemesis.network.SlowLane;
@@ -7,10 +8,12 @@ import io.minos.nemesis.process.Host;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
@@ -136,19 +139,27 @@ public enum FaultKind {
         return particulars.parameters();
     }
 
-    /** Whether nodes can be broken in this way there. */
+    /** Returns what it needs of a cluster. The plan compares that with what the cluster offers. */
+    public Set<Capability> needs() {
+        return Collections.unmodifiableSet(particulars.capabilities());
+    }
+
+    /** @deprecated Ask the plan, which also knows the store. */
+    @Deprecated
     public boolean exists(Ground where) {
-        return particulars.grounds().contains(where);
+        return where.has(this);
     }
 
-    /** Whether real processes can be. */
+    /** @deprecated Every kind does. */
+    @Deprecated
     public boolean existsInRealRuns() {
-        return Arrays.stream(Ground.values()).anyMatch(where -> where != Ground.SIMULATOR && exists(where));
+        return true;
     }
 
-    /** Whether simulated members can be. */
+    /** @deprecated Ask the plan. */
+    @Deprecated
     public boolean existsInSimulator() {
-        return exists(Ground.SIMULATOR);
+        return Ground.SIMULATOR.has(this);
     }
 
     /** What this machine lacks for it, and what to do; empty: it can be injected here. */

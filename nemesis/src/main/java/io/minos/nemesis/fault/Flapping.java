@@ -1,5 +1,6 @@
 package io.minos.nemesis.fault;
 
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Particulars.Part;
 import io.minos.nemesis.network.Disturbance;
 import io.minos.nemesis.network.Network;
@@ -15,8 +16,8 @@ import java.util.function.Consumer;
 final class Flapping implements Fault {
     private static final Parameter<Duration> DOWN = Parameter.period("down", "500ms");
     private static final Parameter<Duration> UP = Parameter.period("up", "500ms");
-    static final Particulars PARTICULARS = Particulars.breaking(Part.LINKS, Flapping::new, DOWN, UP, NamedWays.LINKS).only(Ground.HERE, Ground.HOSTS, Ground.ATTACHED)
-            .says("Links between the targets and other nodes are cut and mended in turns.");
+    static final Particulars PARTICULARS = Particulars.breaking(Part.LINKS, Flapping::new, DOWN, UP, NamedWays.LINKS)
+            .needs(Capability.LINKS).says("Links between the targets and other nodes are cut and mended in turns.");
     private static final Duration UP_WITHIN = Duration.ofSeconds(5);
 
     private final Network network;

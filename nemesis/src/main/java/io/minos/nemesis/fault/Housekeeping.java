@@ -1,6 +1,7 @@
 package io.minos.nemesis.fault;
 
 import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Particulars.Part;
 import java.io.IOException;
 import java.util.List;
@@ -12,11 +13,11 @@ final class Housekeeping implements Fault {
     private static final int KEPT_MAX = 1_000_000;
     private static final Parameter<Integer> KEEP = Parameter.whole("keep", "200", 0, KEPT_MAX);
     static final Particulars COMPACT = of(it -> (operators, node) -> operators.compact(node, KEEP.in(it.spec().parameters())), KEEP)
-            .says("The store forgets its old revisions, but for the last ones.");
+            .needs(Capability.OPERATORS).says("The store forgets its old revisions, but for the last ones.");
     static final Particulars DEFRAGMENT = of(it -> Operators::defragment)
-            .says("The targets' databases give back their free space, while etcd does not serve.");
+            .needs(Capability.OPERATORS).says("The targets' databases give back their free space, while etcd does not serve.");
     static final Particulars SNAPSHOT = of(it -> Operators::snapshot)
-            .says("A snapshot of the targets' databases is taken, and checked by its hash.");
+            .needs(Capability.OPERATORS).says("A snapshot of the targets' databases is taken, and checked by its hash.");
 
     interface Request {
         /** What was seen to come of it. */
@@ -34,7 +35,7 @@ final class Housekeeping implements Fault {
     }
 
     private static Particulars of(Function<Injection, Request> request, Parameter<?>... parameters) {
-        return Particulars.straining(Part.MEMBERSHIP, it -> new Housekeeping(it.cluster(), it.targets(), request.apply(it)), parameters).only(Ground.HERE, Ground.HOSTS);
+        return Particulars.straining(Part.MEMBERSHIP, it -> new Housekeeping(it.cluster(), it.targets(), request.apply(it)), parameters);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.minos.nemesis.fault;
 
 import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Particulars.Part;
 import io.minos.nemesis.network.Network;
 import io.minos.nemesis.process.HostProcess;
@@ -15,7 +16,7 @@ import java.util.function.Consumer;
 /** SIGKILL, and a start on the same data to heal. */
 final class Kill implements Fault {
     static final Particulars PARTICULARS = Particulars.breaking(Part.PROCESS, it -> new Kill(it.cluster(), it.targets()))
-            .says("The targets are killed by SIGKILL, and started again on the same data.");
+            .needs(Capability.PROCESSES).says("The targets are killed by SIGKILL, and started again on the same data.");
 
     private static final int BY_SIGKILL = 128 + 9;
     private static final Duration ANSWERS_WITHIN = Duration.ofMillis(700);

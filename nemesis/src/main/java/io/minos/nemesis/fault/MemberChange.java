@@ -1,6 +1,7 @@
 package io.minos.nemesis.fault;
 
 import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Particulars.Part;
 import java.io.IOException;
 import java.util.LinkedHashSet;
@@ -14,9 +15,9 @@ final class MemberChange implements Fault {
     /** Whether the new member learns first, and votes when it has caught up. */
     static final Parameter<Boolean> LEARNER = Parameter.flag("learner", "false");
     static final Particulars REPLACE = Particulars.breaking(Part.PROCESS, it -> new MemberChange(it, true, LEARNER.in(it.spec().parameters())), LEARNER)
-            .says("An operator removes the targets and adds new members in their place.");
+            .needs(Capability.FILES, Capability.MEMBERS).says("An operator removes the targets and adds new members in their place.");
     static final Particulars REMOVE = Particulars.breaking(Part.PROCESS, it -> new MemberChange(it, false, false))
-            .says("An operator removes the targets, and later adds new members.");
+            .needs(Capability.FILES, Capability.MEMBERS).says("An operator removes the targets, and later adds new members.");
 
     private final Capabilities cluster;
     private final Succession succession;

@@ -1,5 +1,6 @@
 package io.minos.nemesis.fault;
 
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.Devices;
 import io.minos.nemesis.network.Way;
 import java.util.EnumSet;
@@ -13,13 +14,11 @@ import java.util.Set;
  * @param part of a node that it is about
  * @param breaks whether it leaves nothing of that part for another fault to hit
  * @param making in real runs
- * @param grounds where it can be injected
+ * @param capabilities what it needs of the cluster
  * @param deed what happens, in a sentence for {@code minos faults}
  * @param devices whether the nodes' disks have to be devices that can fail
  */
-record Particulars(Part part, boolean breaks, Making making, Reach reach, List<Parameter<?>> parameters, Set<Ground> grounds, String deed, Need need, boolean devices) {
-    private static final Set<Ground> EVERYWHERE = EnumSet.of(Ground.HERE, Ground.HOSTS, Ground.SIMULATOR);
-
+record Particulars(Part part, boolean breaks, Making making, Reach reach, List<Parameter<?>> parameters, Set<Capability> capabilities, String deed, Need need, boolean devices) {
     enum Part {
         PROCESS("Processes"),
         DISK("Disks and files"),
@@ -65,12 +64,12 @@ record Particulars(Part part, boolean breaks, Making making, Reach reach, List<P
 
     /** While it is in force no other fault can hit that part of the node. */
     static Particulars breaking(Part part, Making making, Parameter<?>... parameters) {
-        return new Particulars(part, true, making, Particulars::links, List.of(parameters), EVERYWHERE, "", Optional::empty, false);
+        return new Particulars(part, true, making, Particulars::links, List.of(parameters), Set.of(), "", Optional::empty, false);
     }
 
     /** It hits that part of the node, and leaves it to others as well. */
     static Particulars straining(Part part, Making making, Parameter<?>... parameters) {
-        return new Particulars(part, false, making, Particulars::links, List.of(parameters), EVERYWHERE, "", Optional::empty, false);
+        return new Particulars(part, false, making, Particulars::links, List.of(parameters), Set.of(), "", Optional::empty, false);
     }
 
     boolean breaks(Part which) {
@@ -79,31 +78,26 @@ record Particulars(Part part, boolean breaks, Making making, Reach reach, List<P
 
     /** Other ways than those between the targets and the other nodes. */
     Particulars on(Reach ways) {
-        return new Particulars(part, breaks, making, ways, parameters, grounds, deed, need, devices);
+        return new Particulars(part, breaks, making, ways, parameters, capabilities, deed, need, devices);
     }
 
-    /** There, and nowhere else. */
-    Particulars only(Ground first, Ground... others) {
+    /** Declares what the fault needs of the cluster. */
+    Particulars needs(Capability first, Capability... others) {
         return new Particulars(part, breaks, making, reach, parameters, EnumSet.of(first, others), deed, need, devices);
-    }
-
-    /** Also in clusters that run already. */
-    Particulars anywhere() {
-        return only(Ground.HERE, Ground.values());
     }
 
     /** What {@code minos faults} says of it. */
     Particulars says(String sentence) {
-        return new Particulars(part, breaks, making, reach, parameters, grounds, sentence, need, devices);
+        return new Particulars(part, breaks, making, reach, parameters, capabilities, sentence, need, devices);
     }
 
     Particulars needing(Need what) {
-        return new Particulars(part, breaks, making, reach, parameters, grounds, deed, what, devices);
+        return new Particulars(part, breaks, making, reach, parameters, capabilities, deed, what, devices);
     }
 
     /** On disks that are made to fail. */
     Particulars onDevices() {
-        return new Particulars(part, breaks, making, reach, parameters, grounds, deed, Devices::missing, true);
+        return new Particulars(part, breaks, making, reach, parameters, capabilities, deed, Devices::missing, true);
     }
 
     private static List<Way> links(FaultSpec spec, List<String> nodes, List<String> targets) {

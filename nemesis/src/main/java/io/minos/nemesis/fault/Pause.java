@@ -1,6 +1,7 @@
 package io.minos.nemesis.fault;
 
 import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Particulars.Part;
 import io.minos.nemesis.process.HostProcess;
 import io.minos.nemesis.process.Signal;
@@ -16,7 +17,7 @@ import java.util.function.Consumer;
 /** SIGSTOP, and SIGCONT to heal. */
 final class Pause implements Fault {
     static final Particulars PARTICULARS = Particulars.breaking(Part.PROCESS, it -> new Pause(it.cluster(), it.targets()))
-            .says("The targets stand still, by SIGSTOP, and go on.");
+            .needs(Capability.PROCESSES).says("The targets stand still, by SIGSTOP, and go on.");
 
     /** A thread that waits for a slow disk stops when that has answered. */
     private static final Duration STATE_WITHIN = Duration.ofSeconds(20);

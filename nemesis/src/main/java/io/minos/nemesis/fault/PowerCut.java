@@ -1,6 +1,7 @@
 package io.minos.nemesis.fault;
 
 import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.Devices;
 import io.minos.nemesis.disk.NodeDisks;
 import io.minos.nemesis.fault.Particulars.Part;
@@ -24,8 +25,8 @@ import java.util.stream.Stream;
  * the system still writes it. Healing starts the nodes on what they have.
  */
 final class PowerCut implements Fault {
-    static final Particulars PARTICULARS = Particulars.breaking(Part.PROCESS, PowerCut::new).onDevices().only(Ground.HERE, Ground.SIMULATOR)
-            .says("The targets lose power: they end, and what was not synced is gone.");
+    static final Particulars PARTICULARS = Particulars.breaking(Part.PROCESS, PowerCut::new).onDevices()
+            .needs(Capability.PROCESSES, Capability.DISKS).says("The targets lose power: they end, and what was not synced is gone.");
 
     private static final String SYNCED = "power-cut-synced";
     private static final String WRITTEN = "power-cut-written";

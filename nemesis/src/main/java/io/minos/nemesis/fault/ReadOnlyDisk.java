@@ -1,6 +1,7 @@
 package io.minos.nemesis.fault;
 
 import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.NodeDisks;
 import io.minos.nemesis.fault.Particulars.Part;
 import java.io.IOException;
@@ -21,8 +22,8 @@ import java.util.regex.Pattern;
  * repairs its disk and starts it.
  */
 final class ReadOnlyDisk implements Fault {
-    static final Particulars PARTICULARS = Particulars.breaking(Part.DISK, ReadOnlyDisk::new).onDevices().only(Ground.HERE)
-            .says("The targets' file systems turn read-only, and are repaired in the end.");
+    static final Particulars PARTICULARS = Particulars.breaking(Part.DISK, ReadOnlyDisk::new).onDevices()
+            .needs(Capability.DISKS).says("The targets' file systems turn read-only, and are repaired in the end.");
 
     private static final Pattern READ_ONLY = Pattern.compile("(?i)read-only file ?system|EROFS");
 

@@ -1,5 +1,6 @@
 package io.minos.nemesis.fault;
 
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Particulars.Part;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.Interference;
@@ -14,8 +15,8 @@ import java.util.function.Consumer;
 /** Connections on these ways are reset again and again, each when something is sent on it, and work in between. The first time probes are there to be reset too. */
 final class Reset implements Fault {
     private static final Parameter<Duration> INTERVAL = Parameter.period("interval", "1s");
-    static final Particulars PARTICULARS = Particulars.breaking(Part.LINKS, Reset::new, INTERVAL, NamedWays.LINKS).only(Ground.HERE)
-            .says("Connections between the targets and other nodes are reset, again and again.");
+    static final Particulars PARTICULARS = Particulars.breaking(Part.LINKS, Reset::new, INTERVAL, NamedWays.LINKS)
+            .needs(Capability.PROXIES).says("Connections between the targets and other nodes are reset, again and again.");
 
     /** Nodes that lead or follow say something in that time. */
     private static final Duration LASTS = Duration.ofMillis(100);

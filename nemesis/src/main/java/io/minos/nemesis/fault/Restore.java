@@ -2,6 +2,7 @@ package io.minos.nemesis.fault;
 
 import io.minos.checker.check.Backups;
 import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Particulars.Part;
 import java.io.IOException;
 import java.util.List;
@@ -14,8 +15,8 @@ import java.util.stream.Stream;
  * putting a backup in its place loses the later writes by design. There is nothing to heal.
  */
 record Restore(Capabilities cluster, List<String> targets) implements Fault {
-    static final Particulars PARTICULARS = Particulars.straining(Part.MEMBERSHIP, it -> new Restore(it.cluster(), it.targets())).only(Ground.HERE, Ground.HOSTS)
-            .says("A snapshot of the targets is restored into a new node, which must hold what they held.");
+    static final Particulars PARTICULARS = Particulars.straining(Part.MEMBERSHIP, it -> new Restore(it.cluster(), it.targets()))
+            .needs(Capability.BACKUPS).says("A snapshot of the targets is restored into a new node, which must hold what they held.");
 
     private static final int DIFFERENCES_MAX = 10;
     private static final String MISSING = "missing";

@@ -1,6 +1,7 @@
 package io.minos.nemesis.fault;
 
 import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Particulars.Part;
 import java.io.IOException;
 import java.util.List;
@@ -9,7 +10,7 @@ import java.util.function.Consumer;
 /** Each target in turn is stopped gently, started again, and serves before the next. There is nothing to heal. */
 final class RollingRestart implements Fault {
     static final Particulars PARTICULARS = Particulars.straining(Part.PROCESS, it -> new RollingRestart(it.cluster(), it.targets()))
-                    .only(Ground.HERE, Ground.HOSTS).says("Each target in turn is stopped gently, started again, and serves before the next.");
+            .needs(Capability.RESTARTS).says("Each target in turn is stopped gently, started again, and serves before the next.");
 
     private final Rollout rollout;
 

@@ -1,6 +1,7 @@
 package io.minos.nemesis.fault;
 
 import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Particulars.Part;
 import java.io.IOException;
 import java.time.Duration;
@@ -17,7 +18,7 @@ final class Upgrade implements Fault {
                     .orElseThrow(() -> new IllegalArgumentException("upgrade needs to, the program that takes over, such as etcd:/opt/etcd-3.6/etcd")));
     private static final Parameter<Boolean> BACK = Parameter.flag("back", "true");
     static final Particulars PARTICULARS = Particulars.straining(Part.PROCESS, it -> new Upgrade(it.cluster(), it.targets(), TO.in(it.spec().parameters()), BACK.in(it.spec().parameters())), TO, BACK)
-            .only(Ground.HERE, Ground.HOSTS).says("Each target in turn is restarted with another program on the same data; healing is the way back.");
+            .needs(Capability.RESTARTS).says("Each target in turn is restarted with another program on the same data; healing is the way back.");
 
     /** Before data can go back, the store may have to write them in their old form. */
     private static final Duration BACK_WITHIN = Duration.ofSeconds(60);

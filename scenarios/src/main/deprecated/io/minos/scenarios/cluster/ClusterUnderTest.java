@@ -7,6 +7,10 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.ForwardingClusterControl;
 import io.minos.nemesis.network.Fabric;
 import io.minos.scenarios.logs.RunLogs;
+import io.minos.scenarios.plan.Lack;
+import io.minos.scenarios.plan.MachineOffer;
+import io.minos.scenarios.plan.Place;
+import io.minos.scenarios.plan.StoreOffer;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
@@ -54,9 +58,17 @@ public final class ClusterUnderTest extends ManagedCluster implements Forwarding
         }
     }
 
+    private final Plan plan;
+
     public ClusterUnderTest(Plan plan) throws IOException {
         super(new ClusterSpec(plan.program(), plan.cluster(), plan.directory(), plan.toxiproxy(), plan.random(),
                 plan.faults(), plan.fillsQuota()));
+        this.plan = plan;
+    }
+
+    public Optional<String> missing(FaultKind kind) throws IOException {
+        return StoreOffer.of(plan.program()).and(Place.of(plan.cluster()))
+                .and(new MachineOffer(plan.cluster().hosts(), true)).lacks(kind).map(Lack::reason);
     }
 
     public static Map<String, Supplier<Stream<String>>> logs(Map<String, Path> files) {

@@ -133,7 +133,7 @@ class AttachTest {
 
         assertThat(exit).as(out + "" + err).isZero();
         assertThat(out.toString()).contains("paused breaks the cluster at " + urls() + ", which Minos has not started:", "command of leader for ", "  inject: kill -STOP ",
-                "left out, since Minos has not started these nodes: kill");
+                "Skipped faults: kill (needs nodes that Minos has started).");
         Judgement judgement = JudgementFile.read(run.resolve("result.json"));
         assertThat(judgement.faults()).singleElement().satisfies(fault -> assertThat(fault.effective()).isTrue());
         assertThat(judgement.run()).containsEntry("attached", urls()).containsEntry("faultsLeftOut", "kill");

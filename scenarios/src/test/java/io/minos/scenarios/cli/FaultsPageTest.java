@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Parameter;
 import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.store.Stores;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -51,7 +55,7 @@ class FaultsPageTest {
 
     @Test
     void what_real_runs_have_says_how_it_proves_itself() {
-        assertThat(Stream.of(FaultKind.values()).filter(FaultKind::existsInRealRuns)).allSatisfy(kind -> assertThat(rows(kind, true)).as("evidence of %s", kind.text()).isNotEmpty());
+        assertThat(Stream.of(FaultKind.values())).allSatisfy(kind -> assertThat(rows(kind, true)).as("evidence of %s", kind.text()).isNotEmpty());
     }
 
     @ParameterizedTest
@@ -63,6 +67,19 @@ class FaultsPageTest {
         assertThat(code).as(out.toString()).isZero();
         String example = out.toString().substring(out.toString().indexOf("\nfaults:"));
         assertThat(ScenarioFile.parse("pasted", "name: pasted\nworkloads: [{kind: register}]" + example).faults()).containsExactly(kind.example());
+    }
+
+    /** With {@code -Drewrite=true} it writes the table into the page. */
+    @Test
+    void the_page_has_the_matrix_that_the_declarations_give() throws IOException {
+        Path page = Manual.ROOT.resolve("docs").resolve("faults.md");
+        String matrix = FaultMatrix.of(Stores.all().stream().filter(kind -> !kind.name().equals("toy")).toList());
+        String text = Files.readString(page);
+        String expected = text.substring(0, text.lastIndexOf("```text\n")) + "```text\n" + matrix + "```\n";
+        if (Boolean.getBoolean("rewrite")) {
+            Files.writeString(page, expected);
+        }
+        assertThat(Files.readString(page)).as("run this test with -Drewrite=true").isEqualTo(expected);
     }
 
     @Test

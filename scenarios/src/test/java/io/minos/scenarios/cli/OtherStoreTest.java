@@ -38,7 +38,7 @@ class OtherStoreTest {
         int exit = Main.execute(new String[] {"run", scenario.toString(), "--classpath", directory.resolve("toys").toString(),
                 "--out", directory.resolve("run").toString()}, new PrintWriter(out), new PrintWriter(out));
 
-        assertThat(out.toString()).contains("left out, since toy does not answer what they ask: txn, lease, watch");
+        assertThat(out.toString()).contains("Skipped workloads: txn (needs txn, ", "; lease (needs ", "; watch (needs watch, ");
         Judgement judgement = JudgementFile.read(directory.resolve("run/result.json"));
         assertThat(judgement.checks()).extracting(CheckResult::check).contains("linearizable-register", "set", "convergence", "faults")
                 .doesNotContain("revision", "serializable-reads", "watch", "lease", "linearizable-txn");

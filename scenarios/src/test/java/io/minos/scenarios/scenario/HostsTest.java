@@ -50,8 +50,8 @@ class HostsTest {
         "cluster: {hosts: {n1: {run: ssh a, address: a.example}}} | kill | address must look like 10.0.0.1",
         "cluster: {hosts: {n1: kubectl -n db debug etcd-0 --image=tools --}} | kill | cannot be kubectl debug",
         "cluster: {hosts: {n1: \"ssh {host}\"}} | kill | cannot have {host}: Minos fills no names into the prefix of a host",
-        "cluster: {hosts: namespaces} | disk-full | cannot be disk-full, which exists only where Minos starts all nodes on its own machine",
-        "cluster: {nodes: 3} | loss | cannot be loss, which needs a network for each node: add --hosts namespaces"})
+        "cluster: {hosts: {n1: ssh a}} | disk-full | cannot be disk-full, which needs a file system that Minos has mounted",
+        "cluster: {nodes: 3} | loss | cannot be loss, which needs an address for each node: add --hosts namespaces"})
     void mistakes_are_found_before_anything_starts(String cluster, String fault, String complaint) {
         String yaml = cluster + REST.replace("FAULT", fault);
         assertThatThrownBy(() -> ScenarioException.located(yaml, () -> RealRun.checked(ScenarioFile.parse("far.yaml", yaml), "far.yaml")))

@@ -173,7 +173,7 @@ class ScenarioFileTest {
         "faults: [{kind: pause, target: [leader, n4]}]| line 4, column 24: faults[0].target cannot name \"n4\"; allowed are leader, follower, random, all, n1, n2, n3",
         "faults: [{kind: kill}, {kind: kill, at: 30s}]| line 4, column 37: faults[1].at is 30s, and the load ends after 10s",
         "faults: [{kind: partition, parameters: {links: n1-n7}}]| line 4, column 28: faults[0].parameters cannot name \"n7\"; allowed are n1, n2, n3",
-        "faults: [{kind: duplicate}]| line 4, column 11: faults[0].kind cannot be duplicate, which needs a network for each node: add --hosts namespaces",
+        "faults: [{kind: duplicate}]| line 4, column 11: faults[0].kind cannot be duplicate, which needs an address for each node: add --hosts namespaces",
         "faults: [{kind: kil}]| line 4, column 11: faults[0].kind cannot be \"kil\"; allowed are * (did you mean kill?)",
         "checks: [set, linearizable]| line 4, column 15: checks[1] cannot be \"linearizable\"; allowed are * (did you mean linearizable-register?)",
     })
@@ -212,7 +212,7 @@ class ScenarioFileTest {
         Scenario scenario = ScenarioFile.parse("f.yaml", SMALL + "faults: [{kind: kill}, {kind: duplicate}]\n");
 
         assertThatThrownBy(() -> RealRun.checked(scenario, "f.yaml")).isInstanceOf(ScenarioException.class)
-                .hasMessage("f.yaml: faults[1].kind cannot be duplicate, which needs a network for each node: add --hosts namespaces");
+                .hasMessage("f.yaml: faults[1].kind cannot be duplicate, which needs an address for each node: add --hosts namespaces");
         assertThat(RealRun.checked(ScenarioFile.parse("f.yaml", SMALL + "faults: [{kind: kill}]\n"), "f.yaml").faults()).hasSize(1);
     }
 

@@ -1,10 +1,10 @@
 package io.minos.scenarios.cli;
 
 import io.minos.scenarios.attach.Access;
-import io.minos.scenarios.scenario.Attached;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Passwords;
+import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -76,18 +76,18 @@ final class AttachOptions {
      *
      * @throws ScenarioException there is none
      */
-    void confirm(List<Attached> runs, PrintWriter terminal) {
-        List<Attached> breaking = runs.stream().filter(run -> !run.scenario().faults().isEmpty()).toList();
+    void confirm(List<Scenario> runs, PrintWriter terminal) {
+        List<Scenario> breaking = runs.stream().filter(run -> !run.faults().isEmpty()).toList();
         if (breaking.isEmpty()) {
             return;
         }
-        for (Attached run : breaking) {
-            terminal.println(run.scenario().name() + " breaks the cluster at " + run.endpoints() + ", which Minos has not started:");
-            TimeLine.faults(terminal, run.scenario());
-            run.scenario().cluster().hosts().ifPresent(hosts ->
+        for (Scenario run : breaking) {
+            terminal.println(run.name() + " breaks the cluster at " + Endpoints.of(run.cluster().target()).orElseThrow() + ", which Minos has not started:");
+            TimeLine.faults(terminal, run);
+            run.cluster().hosts().ifPresent(hosts ->
                     terminal.println("  packet filters are changed through: " + String.join(", ", hosts.places().stream().map(Hosts.Place::run).map(Passwords::masked).toList())));
             terminal.println("  a fault lasts longer by the time that it takes to inject and prove it");
-            TimeLine.experiment(terminal, run.scenario());
+            TimeLine.experiment(terminal, run);
         }
         terminal.flush();
         if (!yes && !agrees()) {

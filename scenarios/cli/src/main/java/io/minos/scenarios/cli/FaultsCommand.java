@@ -1,15 +1,13 @@
 package io.minos.scenarios.cli;
 
 import io.minos.nemesis.fault.FaultKind;
-import io.minos.nemesis.fault.Ground;
 import io.minos.nemesis.fault.Parameter;
-import io.minos.nemesis.network.NameServer;
-import io.minos.nemesis.process.Host;
-import io.minos.scenarios.scenario.Hosts;
+import io.minos.scenarios.plan.Lack;
+import io.minos.scenarios.plan.MachineOffer;
+import io.minos.scenarios.plan.Place;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.scenario.Spelling;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,21 +63,7 @@ final class FaultsCommand extends Subcommand {
 
     /** Why it does not work in a run without options; empty: it does. */
     private static Optional<String> remark(FaultKind kind) {
-        return kind.exists(Ground.HERE) ? kind.missing() : Optional.of("needs a network for each node, such as --hosts " + Hosts.NAMESPACES + lack(kind).map(what -> "; here it " + what).orElse(""));
-    }
-
-    /** Namespaces have this machine's programs. */
-    private static Optional<String> lack(FaultKind kind) {
-        try {
-            return kind.exists(Ground.HERE) ? kind.missing() : kind.missing(Host.HERE).or(() -> kind == FaultKind.DNS_FAILURE ? NameServer.missing() : Optional.empty());
-        } catch (IOException e) {
-            return Optional.of("cannot be tried: " + e.getMessage());
-        }
-    }
-
-    private static String grounds(FaultKind kind) {
-        Map<Ground, String> names = Map.of(Ground.HERE, "on this machine", Ground.HOSTS, "on other hosts", Ground.ATTACHED, "in clusters that run already", Ground.SIMULATOR, "in the simulator");
-        return Stream.of(Ground.values()).filter(kind::exists).map(names::get).collect(Collectors.joining(", "));
+        return Place.LOCAL.and(new MachineOffer(Optional.empty(), false)).lacks(kind).map(Lack::reason);
     }
 
     private static String one(String name) {
@@ -94,7 +78,7 @@ final class FaultsCommand extends Subcommand {
         }
         table.toString().lines().forEach(lines::add);
         lines.add("");
-        lines.add("Works " + grounds(kind) + lack(kind).map(missing -> "; here it " + missing).orElse("") + ".");
+        lines.add("Works " + FaultMatrix.places(kind) + FaultMatrix.missingHere(kind).map("; here it "::concat).orElse("") + ".");
         lines.add("");
         lines.add(ScenarioText.faults(List.of(kind.example())));
         return String.join("\n", lines);

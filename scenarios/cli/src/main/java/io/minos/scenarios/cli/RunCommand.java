@@ -3,7 +3,7 @@ package io.minos.scenarios.cli;
 import io.minos.scenarios.attach.Access;
 import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.installation.Launcher;
-import io.minos.scenarios.scenario.Attached;
+import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Overrides;
@@ -127,11 +127,11 @@ final class RunCommand extends Subcommand {
         }
         PrintWriter terminal = terminal();
         if (dryRun) {
-            scenarios.forEach(name -> TimeLine.print(terminal, chosen(name)));
+            scenarios.forEach(name -> TimeLine.print(terminal, plan(name, chosen(name))));
             return 0;
         }
         List<RunSeries.Part> runs = planned();
-        attach.confirm(runs.stream().filter(AttachedRun.class::isInstance).map(run -> ((AttachedRun) run).attached()).distinct().toList(), terminal);
+        attach.confirm(runs.stream().filter(AttachedRun.class::isInstance).map(run -> ((AttachedRun) run).plan().scenario()).distinct().toList(), terminal);
         if (runs.size() == 1) {
             String name = LocalDateTime.now().format(STAMP) + "-" + runs.get(0).name();
             Path directory = out != null ? Destination.empty(out) : Destination.fresh(Path.of("runs"), name);
@@ -178,19 +178,28 @@ final class RunCommand extends Subcommand {
         return runs;
     }
 
-    /** By its seed. */
+    /** A dry run logs in to no host. */
+    private Plan plan(String name, Scenario chosen) {
+        String store = chosen.cluster().target();
+        return ScenarioException.located(name, Catalogue.text(name), () -> Endpoints.of(store)
+                .map(existing -> Plan.of(chosen, existing, !dryRun))
+                .orElseGet(() -> Plan.of(chosen, program(store), !dryRun)));
+    }
+
+    /** Returns a factory that creates the run for a given seed. */
     private LongFunction<RunSeries.Part> run(String name, Scenario chosen) {
         Scenario written = Catalogue.find(name);
-        Optional<Attached> attached = Attached.of(chosen);
-        if (attached.isEmpty()) {
+        Plan plan = plan(name, chosen);
+        Optional<Endpoints> existing = Endpoints.of(chosen.cluster().target());
+        if (existing.isEmpty()) {
             StoreProgram program = program(chosen.cluster().target());
-            return used -> new PlannedRun(chosen, used, again(name, used), program, Optional.ofNullable(toxiproxy), keep, failFast, written);
+            return used -> new PlannedRun(plan, used, again(name, used), program, Optional.ofNullable(toxiproxy), keep, failFast, written);
         }
         if (toxiproxy != null || keep || nodes != null || !upgrades.isEmpty()) {
             throw new ScenarioException("--toxiproxy, --keep, --nodes and --upgrade-to are for nodes that Minos starts, and those of " + chosen.name() + " run already");
         }
         Access access = attach.access(System.getenv());
-        return used -> new AttachedRun(attached.get(), used, again(name, used), access, failFast, written);
+        return used -> new AttachedRun(plan, existing.get(), used, again(name, used), access, failFast, written);
     }
 
     /** @throws ScenarioException it is not here, or has not the bug that is planted */

@@ -2,10 +2,12 @@ package io.minos.scenarios.cli;
 
 import io.minos.checker.verdict.Judgement;
 import io.minos.scenarios.catalogue.Catalogue;
+import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.SeedRange;
+import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.Stores;
 import io.minos.scenarios.suite.Suite;
 import java.io.PrintWriter;
@@ -67,7 +69,8 @@ record RunsInTurn(List<String> targets, List<String> scenarios, SeedRange seeds,
         String target = targets.get(side);
         Scenario scenario = Catalogue.find(name, new Overrides(Optional.of(target), Optional.empty(), Optional.ofNullable(timeLimit).map(Overrides::duration), Optional.empty(), Optional.empty()));
         String again = new RunLine("run", name).with("--target", target).with("--time-limit", timeLimit).with("--seed", seed).toString();
-        PlannedRun run = new PlannedRun(scenario, seed, again, RunCommand.program(target), Optional.empty(), false, false,
+        StoreProgram program = RunCommand.program(target);
+        PlannedRun run = new PlannedRun(Plan.of(scenario, program, true), seed, again, program, Optional.empty(), false, false,
                 Catalogue.find(name));
         return new Part(SIDES.get(side) + "/" + run.name(), run);
     }

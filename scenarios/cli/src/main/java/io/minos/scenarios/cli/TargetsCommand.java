@@ -1,11 +1,13 @@
 package io.minos.scenarios.cli;
 
+import io.minos.nemesis.fault.FaultKind;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.store.StoreKind;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.Stores;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
@@ -22,7 +24,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = "Lists the stores that --target can name: which are here, what to install for the others, and which workloads each can be judged by.",
         footerHeading = "%nExamples:%n",
-        footer = {"  minos targets", "  minos targets --classpath my-store.jar"})
+        footer = {"  minos targets", "  minos targets --matrix", "  minos targets --classpath my-store.jar"})
 final class TargetsCommand implements Callable<Integer> {
     private static final int NAME_WIDTH = 19;
     private static final int WIDTH = 100;
@@ -33,9 +35,15 @@ final class TargetsCommand implements Callable<Integer> {
     @Option(names = "--classpath", paramLabel = "JAR[:JAR...]", description = "Jars with stores of your own.")
     private String classpath = "";
 
+    @Option(names = "--matrix", description = "Print which faults work on which store in which place, and why the others do not.")
+    private boolean matrix;
+
     @Override
     public Integer call() throws IOException {
         try (var stores = new ClassPath(classpath)) {
+            if (matrix) {
+                return printMatrix(spec.commandLine().getOut());
+            }
             TextTable table = TextTable.forColumns(Help.defaultColorScheme(Help.Ansi.OFF),
                     new Column(NAME_WIDTH, 0, Column.Overflow.WRAP), new Column(WIDTH - NAME_WIDTH, 0, Column.Overflow.WRAP));
             Stores.all().forEach(kind -> add(table, kind));
@@ -44,6 +52,15 @@ final class TargetsCommand implements Callable<Integer> {
             spec.commandLine().getOut().flush();
             return 0;
         }
+    }
+
+    private static int printMatrix(PrintWriter out) {
+        out.print(FaultMatrix.of(Stores.all()));
+        for (FaultKind kind : FaultKind.values()) {
+            FaultMatrix.missingHere(kind).ifPresent(what -> out.println("On this machine, " + kind.text() + " " + what));
+        }
+        out.flush();
+        return 0;
     }
 
     private static void add(TextTable table, StoreKind kind) {

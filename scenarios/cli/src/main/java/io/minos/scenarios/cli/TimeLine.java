@@ -3,11 +3,11 @@ package io.minos.scenarios.cli;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
+import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.Abort;
-import io.minos.scenarios.scenario.Attached;
 import io.minos.scenarios.scenario.BlastRadius;
+import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Experiment;
-import io.minos.scenarios.scenario.RealRun;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.scenario.Workload;
@@ -17,7 +17,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -27,21 +26,24 @@ final class TimeLine {
 
     private TimeLine() {}
 
-    static void print(PrintWriter out, Scenario asked) {
-        Optional<Attached> attached = Attached.of(asked);
-        Scenario scenario = attached.map(Attached::scenario).orElse(asked);
+    static void print(PrintWriter out, Plan plan) {
+        Scenario scenario = plan.scenario();
         String workloads = scenario.workloads().stream().map(Workload::kind).collect(Collectors.joining(", "));
-        String nodes = attached.map(there -> "the nodes at " + there.endpoints()).orElseGet(() -> scenario.cluster().nodes() + " " + scenario.cluster().target() + " nodes");
+        String nodes = Endpoints.of(scenario.cluster().target()).map(urls -> "the nodes at " + urls)
+                .orElseGet(() -> scenario.cluster().nodes() + " " + scenario.cluster().target() + " nodes");
         out.printf(Locale.ROOT, "%s: %s; %d clients ask for %s operations a second: %s%n",
                 scenario.name(), nodes, scenario.concurrency(), YamlText.number(scenario.rate()), workloads);
-        attached.map(AttachedRun::leftOut).filter(sentence -> !sentence.isEmpty()).ifPresent(out::println);
+        plan.differences().forEach(out::println);
         line(out, "0s", "the nodes serve, and the load begins");
         faults(out, scenario);
         line(out, YamlText.duration(scenario.duration()), "the load ends; faults are healed, everything is read back and judged");
         experiment(out, scenario);
         List<String> checks = scenario.checks();
         out.println("  checks: " + (checks.isEmpty() ? "all that concern what was recorded" : String.join(", ", checks)));
-        out.println("  about " + RealRun.length(scenario).toSeconds() + " s in all, more if nodes are slow to come back");
+        if (scenario.cluster().hosts().filter(hosts -> !hosts.areNamespaces()).isPresent()) {
+            out.println("  the hosts were not contacted; the run asks them for what its faults need before it starts");
+        }
+        out.println("  about " + scenario.expectedRunTime().toSeconds() + " s in all, more if nodes are slow to come back");
     }
 
     /** A line each, in their order; below it the user's own commands, to be read before they are agreed to. */

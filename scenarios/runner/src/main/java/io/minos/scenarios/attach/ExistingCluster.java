@@ -32,10 +32,9 @@ import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.process.Pause;
-import io.minos.scenarios.scenario.Attached;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Hosts;
-import io.minos.scenarios.scenario.RealRun;
+import io.minos.scenarios.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -73,7 +72,7 @@ public class ExistingCluster implements SystemUnderTest {
             Set.of(F.COMPACT, F.DEFRAGMENT, F.ALARMS, F.DISARM, F.LEASES, F.MEMBER_LIST, F.MEMBER_ADD, F.MEMBER_REMOVE, F.MEMBER_PROMOTE);
     private static final List<String> NOT_SEEN = List.of("compaction", "quota", "membership", "raft-log", "node-logs");
 
-    private final Attached attached;
+    private final Optional<Hosts> hosts;
     private final Endpoints endpoints;
     private final AtomicReference<String> token = new AtomicReference<>("");
     private final HttpTransport http;
@@ -94,10 +93,10 @@ public class ExistingCluster implements SystemUnderTest {
      * @param directory the run's own
      * @throws IOException one of them does not answer, or they are no cluster; one line
      */
-    public ExistingCluster(Attached attached, Access access, Path directory) throws IOException {
-        this.attached = attached;
-        this.endpoints = attached.endpoints();
-        this.kept = RealRun.length(attached.scenario()).multipliedBy(2).plus(KEPT_LONGER);
+    public ExistingCluster(Scenario scenario, Endpoints endpoints, Access access, Path directory) throws IOException {
+        this.hosts = scenario.cluster().hosts();
+        this.endpoints = endpoints;
+        this.kept = scenario.expectedRunTime().multipliedBy(2).plus(KEPT_LONGER);
         long lease = (1L << 60) + (new SecureRandom().nextLong(1L << (60 - LEASE_BITS)) << LEASE_BITS);
         this.prefix = "minos/run-" + LocalDateTime.now().format(STAMP) + "-" + Long.toHexString(lease >>> LEASE_BITS) + "/";
         this.namespace = new Namespace(prefix, lease);
@@ -120,9 +119,8 @@ public class ExistingCluster implements SystemUnderTest {
 
     /** @param run a name that no other run has on the members' hosts */
     private Capabilities capabilities(Path commandOutputs, String run) throws IOException {
-        Optional<Hosts> hosts = attached.scenario().cluster().hosts();
         List<HostedNode> hosted = hosts.isEmpty() ? List.of()
-                : MemberHosts.find(hosts.get(), members.peerUrls(), attached.scenario().faultKinds());
+                : MemberHosts.find(hosts.get(), members.peerUrls());
         Map<String, Host> machines = new HashMap<>();
         hosted.forEach(node -> machines.put(node.address().name(), node.host()));
         Capabilities all = Capabilities.of(members.nodes(machines, commandOutputs))
@@ -172,9 +170,6 @@ public class ExistingCluster implements SystemUnderTest {
         network.ifPresent(hosts -> facts.put("network", hosts.describe()));
         facts.put("keysUnder", prefix);
         facts.put(RevisionMonotonic.SHARED, "true");
-        if (!attached.leftOut().isEmpty()) {
-            facts.put("faultsLeftOut", String.join(", ", attached.leftOut()));
-        }
         return facts;
     }
 

@@ -1,6 +1,5 @@
 package io.minos.scenarios.attach;
 
-import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.network.HostedNode;
 import io.minos.nemesis.network.NodeAddress;
 import io.minos.nemesis.process.Host;
@@ -15,7 +14,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,7 +36,7 @@ final class MemberHosts {
      * @param peerUrls of each member, in the order of the hosts
      * @throws ScenarioException a host cannot be reached, is not its member's, or lacks what a fault needs; one line
      */
-    static List<HostedNode> find(Hosts hosts, Map<String, URI> peerUrls, Set<FaultKind> faults) {
+    static List<HostedNode> find(Hosts hosts, Map<String, URI> peerUrls) {
         List<HostedNode> nodes = new ArrayList<>();
         Set<InetAddress> addresses = new HashSet<>();
         peerUrls.forEach((node, url) -> {
@@ -49,7 +47,6 @@ final class MemberHosts {
                 if (!addresses.add(peer.getAddress())) {
                     throw new IOException("faults of the network need an address for each member, and it shares " + peer.getHostString());
                 }
-                require(faults, host);
                 nodes.add(new HostedNode(new NodeAddress(node, peer, peer), host));
             } catch (IOException e) {
                 throw new ScenarioException(node + " (" + place.run() + "): " + e.getMessage());
@@ -64,14 +61,5 @@ final class MemberHosts {
             throw new IOException("the member listens to its peers at " + name + ":" + port + ", which is not on this host: name the hosts in the order of the URLs, or give its address");
         }
         return new InetSocketAddress(InetAddress.getByName(found.group(1)), port);
-    }
-
-    private static void require(Set<FaultKind> faults, Host host) throws IOException {
-        for (FaultKind kind : faults) {
-            Optional<String> missing = kind.missing(host);
-            if (missing.isPresent()) {
-                throw new IOException(kind.text() + " " + missing.get());
-            }
-        }
     }
 }

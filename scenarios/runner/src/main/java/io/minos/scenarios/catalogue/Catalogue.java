@@ -1,10 +1,10 @@
 package io.minos.scenarios.catalogue;
 
 import io.minos.scenarios.scenario.Overrides;
-import io.minos.scenarios.scenario.RealRun;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.ScenarioValidator;
 import io.minos.scenarios.scenario.Spelling;
 import java.io.IOException;
 import java.io.InputStream;
@@ -50,7 +50,7 @@ public final class Catalogue {
 
     /** As {@link #find}, changed, and fit for a run of real processes; a complaint says where in the file. */
     public static Scenario find(String fileOrName, Overrides overrides) {
-        return ScenarioException.located(text(fileOrName), () -> RealRun.checked(overrides.apply(find(fileOrName)), fileOrName));
+        return ScenarioException.located(text(fileOrName), () -> ScenarioValidator.checked(overrides.apply(find(fileOrName)), fileOrName));
     }
 
     /** The text of what {@link #find} finds. */

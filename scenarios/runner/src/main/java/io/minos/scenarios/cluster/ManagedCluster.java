@@ -17,7 +17,6 @@ import io.minos.nemesis.cluster.WallClocks;
 import io.minos.nemesis.cluster.WriteProbe;
 import io.minos.nemesis.fault.BackupRestorer;
 import io.minos.nemesis.fault.ClusterState;
-import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Membership;
 import io.minos.nemesis.fault.Nemesis;
 import io.minos.nemesis.fault.Operators;
@@ -194,11 +193,6 @@ public class ManagedCluster implements SystemUnderTest {
 
     private Map<String, InetSocketAddress> entrances(Function<String, InetSocketAddress> of) {
         return nodes().stream().collect(Collectors.toMap(node -> node, of));
-    }
-
-    /** What is missing, of the store or on the nodes' hosts, for faults of this kind: {@code needs …}; empty: nothing. */
-    public Optional<String> missing(FaultKind kind) throws IOException {
-        return kind == FaultKind.RESTORE ? RestoredNode.missing(spec.program()) : site.missing(kind);
     }
 
     @Override

@@ -63,6 +63,9 @@ final class OtherHosts implements Site {
                 Seat seat = on(hosts.places().get(i), i, run, plan);
                 seats.put(seat.name(), seat);
             }
+            if (plan.faults().stream().anyMatch(FaultKind::isBetweenNodes)) {
+                requireDistinctAddresses();
+            }
             List<NodeAddress> addresses = addresses(plan.program());
             Map<String, List<InetSocketAddress>> reached = new LinkedHashMap<>();
             addresses.forEach(address -> reached.put(address.name(), address.peers()));
@@ -72,6 +75,16 @@ final class OtherHosts implements Site {
         } catch (IOException | RuntimeException e) {
             leave();
             throw e;
+        }
+    }
+
+    /** The hosts' addresses are known only once they have been reached, which is after the plan. */
+    private void requireDistinctAddresses() {
+        for (Seat seat : seats.values()) {
+            if (seats.values().stream().filter(other -> other.address().equals(seat.address())).count() > 1) {
+                throw new ScenarioException("a network fault needs an address of its own for each host, and "
+                        + seat.name() + " shares " + seat.address());
+            }
         }
     }
 
@@ -150,23 +163,6 @@ final class OtherHosts implements Site {
         } catch (IOException e) {
             throw new IOException("the data of " + node + " could not be fetched from its host: " + e.getMessage(), e);
         }
-    }
-
-    @Override
-    public Optional<String> missing(FaultKind kind) throws IOException {
-        if (kind == FaultKind.DNS_FAILURE) {
-            return Optional.of("needs nodes that know each other by name, and Minos gives these addresses: use --hosts " + Hosts.NAMESPACES + ", or --attach");
-        }
-        for (Seat seat : seats.values()) {
-            if (kind.isBetweenNodes() && seats.values().stream().anyMatch(other -> other != seat && other.address().equals(seat.address()))) {
-                return Optional.of("needs an address of its own for each host, and " + seat.name() + " shares " + seat.address());
-            }
-            Optional<String> lacking = kind.missing(seat.host());
-            if (lacking.isPresent()) {
-                return lacking.map(what -> what + ", on " + seat.name() + " (" + seat.called() + ")");
-            }
-        }
-        return Optional.empty();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.minos.scenarios.cluster;
 
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Contents;
 import io.minos.nemesis.fault.Operators;
 import io.minos.nemesis.network.NodeAddress;
@@ -32,13 +33,8 @@ record RestoredNode(StoreProgram program, Path directory) {
     private static final Duration WITHIN = Duration.ofSeconds(60);
     private static final int ATTEMPTS = 5;
 
-    /** What the store lacks for it, and what to do; empty: nothing. */
-    static Optional<String> missing(StoreProgram program) {
-        return program.restoreTool().isEmpty() ? Optional.of("needs the store's tool for backups; for etcd, put etcdutl or etcdctl beside its program") : Optional.empty();
-    }
-
     Contents.Restored from(Operators cluster, String node) throws IOException {
-        Optional<String> missing = missing(program);
+        Optional<String> missing = program.missing(Capability.BACKUPS);
         if (missing.isPresent()) {
             throw new IOException("restoring " + missing.get());
         }

@@ -1,7 +1,6 @@
 package io.minos.scenarios.cluster;
 
 import io.minos.nemesis.cluster.Capabilities;
-import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.network.DirectAccess;
 import io.minos.nemesis.process.Host;
 import io.minos.scenarios.files.FileTrees;
@@ -53,11 +52,6 @@ interface Site extends Closeable {
     /** Copies the node's data to this machine. */
     default void fetch(String node, Path to) throws IOException {
         FileTrees.copy(data(node), to);
-    }
-
-    /** What is missing on other hosts for faults of this kind: {@code needs …}; empty: nothing. */
-    default Optional<String> missing(FaultKind kind) throws IOException {
-        return Optional.empty();
     }
 
     /** Returns where Minos announces its own connections to the nodes. */

@@ -8,7 +8,6 @@ import io.minos.checker.registry.CheckSelection;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
-import io.minos.scenarios.scenario.Fitted;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
 import java.util.Objects;
@@ -19,17 +18,15 @@ import org.jspecify.annotations.Nullable;
 
 /** The workloads of a scenario against a store: its clients, its watchers and its final reads. */
 final class GeneratedLoad implements TimedLoad {
-    /** @param fitted the scenario without the workloads that the store does not support */
-    record Of(Fitted fitted, SystemUnderTest system) implements Source {
+    record Of(Scenario scenario, SystemUnderTest system) implements Source {
         @Override
         public void describe(ObjectNode facts) {
-            fitted.leftOut().forEach(kind -> facts.withArray("workloadsLeftOut").add(kind));
             system.notJudged().forEach(check -> facts.withArray(CheckSelection.NOT_JUDGED).add(check));
         }
 
         @Override
         public TimedLoad open(Recorder recorder, ProcessIds ids, SplittableRandom random, Progress progress) {
-            return new GeneratedLoad(fitted.scenario(), system, recorder, ids, random, progress);
+            return new GeneratedLoad(scenario, system, recorder, ids, random, progress);
         }
     }
 

@@ -27,7 +27,8 @@ import io.minos.scenarios.installation.Version;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.maelstrom.run.MaelstromHistory;
 import io.minos.scenarios.maelstrom.run.MaelstromJudge;
-import io.minos.scenarios.scenario.Fitted;
+import io.minos.scenarios.plan.Offer;
+import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioContent;
 import io.minos.scenarios.scenario.Upgrades;
@@ -58,6 +59,7 @@ public final class Run {
     private static final AtomicBoolean DRIVEN = new AtomicBoolean();
 
     private final Options options;
+    private final Plan plan;
     private final Scenario scenario;
     private final ClusterLifecycle system;
     private final TimedLoad.Source loads;
@@ -72,23 +74,21 @@ public final class Run {
      * @param faults makes what injects the scenario's faults, once there is a history to record them in
      */
     public Run(Options options, SystemUnderTest system, BiFunction<Recorder, RandomGenerator, Faults> faults, Progress progress) {
-        this(options, new GeneratedLoad.Of(Fitted.to(options.scenario(), system::answers), system), faults, progress);
+        this(Plan.of(options.scenario(), Offer.ofOperations(system::answers)), options, system, faults, progress);
     }
 
-    private Run(Options options, GeneratedLoad.Of load, BiFunction<Recorder, RandomGenerator, Faults> faults, Progress progress) {
-        this(options, load.fitted().scenario(), load.system(), load, faults, progress);
+    /** Runs what the plan has left of the scenario, and records what it has skipped. */
+    public Run(Plan plan, Options options, SystemUnderTest system, BiFunction<Recorder, RandomGenerator, Faults> faults,
+            Progress progress) {
+        this(plan, options, system, new GeneratedLoad.Of(plan.scenario(), system), faults, progress);
     }
 
     /** Runs another load in place of the scenario's workloads. */
-    public Run(Options options, ClusterLifecycle system, TimedLoad.Source loads,
-            BiFunction<Recorder, RandomGenerator, Faults> faults, Progress progress) {
-        this(options, options.scenario(), system, loads, faults, progress);
-    }
-
-    private Run(Options options, Scenario scenario, ClusterLifecycle system, TimedLoad.Source loads,
+    public Run(Plan plan, Options options, ClusterLifecycle system, TimedLoad.Source loads,
             BiFunction<Recorder, RandomGenerator, Faults> faults, Progress progress) {
         this.options = options;
-        this.scenario = scenario;
+        this.plan = plan;
+        this.scenario = plan.scenario();
         this.system = system;
         this.loads = loads;
         this.faults = faults;
@@ -182,13 +182,14 @@ public final class Run {
                 .put("seed", options.seed())
                 .put("scenario", scenario.name())
                 .put(Provenance.SCENARIO_SHA256,
-                        Sha256.ofText(ScenarioContent.of(options.written(), options.scenario())))
+                        Sha256.ofText(ScenarioContent.of(options.written(), scenario.with(plan.asked().workloads()))))
                 .put("command", options.command());
         system.facts().forEach(facts::put);
         system.nodes().forEach(facts.putArray("nodes")::add);
         facts.put("version", Version.MINOS);
         facts.put("java", Runtime.version().toString());
         loads.describe(facts);
+        plan.describeIn(facts);
         facts.put("rate", scenario.rate());
         facts.put("concurrency", scenario.concurrency());
         facts.put("driver", DRIVEN.getAndSet(true) ? "warm" : "cold");

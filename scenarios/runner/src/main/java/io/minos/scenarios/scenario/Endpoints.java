@@ -1,8 +1,11 @@
 package io.minos.scenarios.scenario;
 
+import io.minos.nemesis.cluster.Capability;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -56,6 +59,24 @@ public record Endpoints(List<URI> urls) {
     /** Those that the target of a scenario's cluster names; empty: the cluster is to be started. */
     public static Optional<Endpoints> of(String target) {
         return target.startsWith(TARGET) ? Optional.of(parse(target.substring(TARGET.length()))) : Optional.empty();
+    }
+
+    /**
+     * Returns the scenario for these members: without flags and compactions, which are for their operators to decide,
+     * and without hosts unless a fault needs their packet filters.
+     *
+     * @throws ScenarioException if there is not one host for each member
+     */
+    public Scenario adapt(Scenario scenario) {
+        boolean filters = scenario.faultKinds().stream().anyMatch(kind ->
+                kind.needs().contains(Capability.LINKS) || kind.needs().contains(Capability.PACKETS));
+        Optional<Hosts> hosts = scenario.cluster().hosts().filter(any -> filters);
+        if (hosts.filter(all -> all.places().size() != urls.size()).isPresent()) {
+            throw new ScenarioException(scenario.name() + ": hosts must lead to each of the " + urls.size()
+                    + " members of the existing cluster, such as {n1: ssh a, n2: ssh b, n3: ssh c}");
+        }
+        var cluster = new Scenario.Cluster(target(), urls.size(), Map.of(), scenario.cluster().diskBytes(), hosts);
+        return scenario.with(Map.of("cluster", cluster, "compactEvery", Duration.ZERO));
     }
 
     /** As a scenario's cluster has them. */

@@ -10,6 +10,7 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,7 @@ public record Scenario(
     public static final int NODES_MAX = 9;
     public static final int CONCURRENCY_MAX = 200;
     private static final int NAME_LENGTH_MAX = 200;
+    private static final Duration AROUND_LOAD = Duration.ofSeconds(15);
 
     /**
      * @param target {@code reference}, {@code etcd} or {@code etcd:PATH}
@@ -121,6 +123,13 @@ public record Scenario(
     /** Of all keys that its workloads write. */
     public List<String> writtenPrefixes() {
         return workloads(Workload.Writing.class).map(Workload.Writing::prefix).toList();
+    }
+
+    /** Returns about how long a run takes on an idle machine, with setup, recovery, final reads and judgement. */
+    public Duration expectedRunTime() {
+        Duration leases = workloads(Workload.Operating.class).map(Workload.Operating::leases)
+                .max(Comparator.naturalOrder()).orElse(Duration.ZERO);
+        return duration.plus(AROUND_LOAD).plus(leases.multipliedBy(2));
     }
 
     /** Those of its faults. */

@@ -17,7 +17,7 @@ public final class ScenarioException extends RuntimeException {
     }
 
     /** @param path of the field that is wrong, such as {@code faults[0].target}; empty: the file as a whole */
-    ScenarioException(String file, String path, String what) {
+    public ScenarioException(String file, String path, String what) {
         this(path.isEmpty() ? file + ": " + what : file + ": " + path + " " + what, file, path, what);
     }
 
@@ -40,6 +40,17 @@ public final class ScenarioException extends RuntimeException {
         } catch (ScenarioException e) {
             throw e.path.isEmpty() ? e : YamlTree.place(yaml, e.path).map(e::at).orElse(e);
         }
+    }
+
+    /** As {@link #located(String, Supplier)}, for a step that knows the scenario but not the name of its file. */
+    public static <T> T located(String file, String yaml, Supplier<T> step) {
+        return located(yaml, () -> {
+            try {
+                return step.get();
+            } catch (ScenarioException e) {
+                throw e.path.isEmpty() ? e : new ScenarioException(file, e.path, e.what);
+            }
+        });
     }
 
     private ScenarioException at(String place) {

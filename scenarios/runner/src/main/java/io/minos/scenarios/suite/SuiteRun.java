@@ -1,6 +1,5 @@
 package io.minos.scenarios.suite;
 
-import io.minos.scenarios.scenario.RealRun;
 import io.minos.scenarios.scenario.Scenario;
 import java.time.Duration;
 
@@ -16,7 +15,7 @@ public record SuiteRun(String name, String source, Scenario scenario, long seed)
     }
 
     Duration length() {
-        return RealRun.length(scenario);
+        return scenario.expectedRunTime();
     }
 
     /** What it has in common with the other seeds. */

@@ -6,8 +6,8 @@ import io.minos.checker.registry.CheckSelection;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.node.sim.WorldOptions;
-import io.minos.reports.RunFacts;
 import io.minos.scenarios.catalogue.Catalogue;
+import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.Fields;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;
@@ -117,9 +117,7 @@ public final class SimulatedScenarioFile {
         if (scenario.faults().stream().anyMatch(fault -> fault.kind() == FaultKind.DISK_FULL && fault.value("leave", Long.class) > 0)) {
             throw new ScenarioException(file + ": disk-full leaves nothing in the simulator; without leave it can be simulated");
         }
-        scenario.faults().stream().map(FaultSpec::kind).filter(kind -> !kind.existsInSimulator()).findFirst().ifPresent(kind -> {
-            throw new ScenarioException(file + ": " + kind.text() + " exists only in real runs: " + RunFacts.launcher() + " run " + file);
-        });
+        ScenarioException.located(file, "", () -> Plan.of(scenario, new SimulatorOffer(file)));
         if (!scenario.faults().stream().allMatch(SimulatedScenarioFile::namesOnlyMembers)) {
             throw new ScenarioException(file + ": in the simulator the nodes of faults are called n1, n2 and so on");
         }

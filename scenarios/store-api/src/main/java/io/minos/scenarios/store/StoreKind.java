@@ -1,7 +1,9 @@
 package io.minos.scenarios.store;
 
+import io.minos.nemesis.cluster.Capability;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A kind of store that {@code --target} can name. {@link Stores} finds it by {@link java.util.ServiceLoader}, or by its class's name if that
@@ -27,5 +29,10 @@ public interface StoreKind {
     /** Whether clients could ask this of the store if it were here, for lists of what there is. A run goes by {@link StoreProgram#answers}. */
     default boolean wouldAnswer(String f) {
         return false;
+    }
+
+    /** Returns the {@link StoreProgram#capabilities} that the store has once it is installed, for the same lists. */
+    default Set<Capability> capabilitiesOnceInstalled() {
+        return Capability.ofStores();
     }
 }

@@ -1,6 +1,7 @@
 package io.minos.scenarios.store;
 
 import io.minos.checker.history.F;
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Moment;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -128,6 +129,22 @@ public interface StoreProgram {
     /** Whether {@link StoreNodes#leader} can tell who leads. If it cannot, a fault for the leader or a follower hits any node. */
     default boolean tellsLeader() {
         return true;
+    }
+
+    /**
+     * Returns which of the {@linkplain Capability#ofStores capabilities of stores} its {@link StoreNodes} implement.
+     * The plan skips faults that need another. The default claims all, so that such a fault is tried and found to
+     * have no effect.
+     */
+    default Set<Capability> capabilities() {
+        return Capability.ofStores();
+    }
+
+    /** Returns what this installation of the store lacks for one of its capabilities, as {@code needs …}. */
+    default Optional<String> missing(Capability capability) {
+        return capability == Capability.BACKUPS && restoreTool().isEmpty()
+                ? Optional.of("needs the store's tool for backups; for etcd, put etcdutl or etcdctl beside its program")
+                : Optional.empty();
     }
 
     /** Whether it can be seen that this moment has come, for which a fault waits. */

@@ -1,6 +1,7 @@
 package io.minos.scenarios.store.program;
 
 import io.minos.checker.history.F;
+import io.minos.nemesis.cluster.Capability;
 import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.Executables;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -101,5 +103,10 @@ record DescribedProgram(Programs programs) implements StoreProgram {
     @Override
     public StoreNodes nodes(List<NodePlace> places, Predicate<String> runs, Journal journal, Path directory) throws IOException {
         return new ProgramNodes(programs, places, runs, journal, directory);
+    }
+
+    @Override
+    public Set<Capability> capabilities() {
+        return new ProgramKind().capabilitiesOnceInstalled();
     }
 }

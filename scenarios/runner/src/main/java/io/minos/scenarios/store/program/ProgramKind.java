@@ -1,11 +1,13 @@
 package io.minos.scenarios.store.program;
 
+import io.minos.nemesis.cluster.Capability;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.store.StoreKind;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 
 /** Stores that a scenario file describes by commands. */
 public final class ProgramKind implements StoreKind {
@@ -25,5 +27,10 @@ public final class ProgramKind implements StoreKind {
             throw new IOException("any store, behind an adapter of yours: FILE is the scenario that starts both");
         }
         return new DescribedProgram(ScenarioFile.programs(Path.of(file)));
+    }
+
+    @Override
+    public Set<Capability> capabilitiesOnceInstalled() {
+        return Set.of(Capability.LEADER, Capability.CLOCKS);
     }
 }

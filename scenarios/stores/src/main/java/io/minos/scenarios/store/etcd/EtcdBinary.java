@@ -1,10 +1,13 @@
 package io.minos.scenarios.store.etcd;
 
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.network.Namespaces;
 import io.minos.scenarios.process.Question;
 import io.minos.scenarios.store.NodePlace;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,6 +42,23 @@ public record EtcdBinary(Path executable) implements EtcdProgram {
     public List<String> restoreTool() {
         return Stream.of("etcdutl", "etcdctl").map(executable::resolveSibling).filter(Files::isExecutable).findFirst()
                 .map(tool -> List.of("env", "ETCDCTL_API=3", tool.toString(), "snapshot", "restore")).orElse(List.of());
+    }
+
+    @Override
+    public Optional<String> missing(Capability capability) {
+        return capability == Capability.FAILPOINTS && !mayHaveFailpoints()
+                ? Optional.of("needs an etcd that was built with gofail, and " + executable + " was not")
+                : EtcdProgram.super.missing(capability);
+    }
+
+    /** gofail's runtime names the variable that it reads. A script may start any program, so it is not judged. */
+    private boolean mayHaveFailpoints() {
+        try {
+            String bytes = Files.readString(executable, StandardCharsets.ISO_8859_1);
+            return !bytes.startsWith("\177ELF") || bytes.contains("GOFAIL_HTTP");
+        } catch (IOException unreadable) {
+            return true;
+        }
     }
 
     /** An etcd that was built with failpoints listens there; any other ignores it. */

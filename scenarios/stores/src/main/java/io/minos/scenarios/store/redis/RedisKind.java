@@ -1,10 +1,12 @@
 package io.minos.scenarios.store.redis;
 
+import io.minos.nemesis.cluster.Capability;
 import io.minos.scenarios.store.Executables;
 import io.minos.scenarios.store.StoreKind;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 
 /** The redis-server on the PATH, or the one at a path. */
 public final class RedisKind implements StoreKind {
@@ -26,5 +28,10 @@ public final class RedisKind implements StoreKind {
     @Override
     public boolean wouldAnswer(String f) {
         return RedisProgram.ANSWERED.contains(f);
+    }
+
+    @Override
+    public Set<Capability> capabilitiesOnceInstalled() {
+        return Set.of(Capability.LEADER, Capability.CLOCKS);
     }
 }

@@ -1,6 +1,7 @@
 package io.minos.scenarios.store.redis;
 
 import io.minos.checker.history.F;
+import io.minos.nemesis.cluster.Capability;
 import io.minos.scenarios.process.Question;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
@@ -118,5 +119,10 @@ record RedisProgram(Path server) implements StoreProgram {
     @Override
     public StoreNodes nodes(List<NodePlace> places, Predicate<String> runs, Journal journal) {
         return new RedisNodes(places, runs);
+    }
+
+    @Override
+    public Set<Capability> capabilities() {
+        return new RedisKind().capabilitiesOnceInstalled();
     }
 }

@@ -1,12 +1,15 @@
 package io.minos.scenarios.store.reference;
 
+import io.minos.nemesis.cluster.Capability;
 import io.minos.scenarios.installation.Launcher;
 import io.minos.scenarios.store.StoreKind;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The node of this checkout, started by its launcher, or as property or environment say. */
 public final class ReferenceKind implements StoreKind {
@@ -36,5 +39,10 @@ public final class ReferenceKind implements StoreKind {
     /** Empty: no launcher has started this JVM. */
     static Optional<List<String>> ownCommand() {
         return Optional.ofNullable(System.getProperty(Launcher.HOME_PROPERTY)).map(home -> List.of(Path.of(home, "minos").toString(), "node"));
+    }
+
+    @Override
+    public Set<Capability> capabilitiesOnceInstalled() {
+        return EnumSet.complementOf(EnumSet.of(Capability.FAILPOINTS));
     }
 }

@@ -1,6 +1,7 @@
 package io.minos.scenarios.store.reference;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.nemesis.cluster.Capability;
 import io.minos.scenarios.installation.Version;
 import io.minos.scenarios.process.Question;
 import io.minos.scenarios.store.Journal;
@@ -18,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -121,5 +123,10 @@ public record ReferenceNode(List<String> command) implements EtcdProgram {
             }
             return logs;
         }
+    }
+
+    @Override
+    public Set<Capability> capabilities() {
+        return new ReferenceKind().capabilitiesOnceInstalled();
     }
 }

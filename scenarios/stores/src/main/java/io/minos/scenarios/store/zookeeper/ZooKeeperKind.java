@@ -1,10 +1,12 @@
 package io.minos.scenarios.store.zookeeper;
 
+import io.minos.nemesis.cluster.Capability;
 import io.minos.scenarios.store.StoreKind;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 
 /** The ZooKeeper that Debian installs, or an unpacked release. */
 public final class ZooKeeperKind implements StoreKind {
@@ -26,5 +28,10 @@ public final class ZooKeeperKind implements StoreKind {
     @Override
     public boolean wouldAnswer(String f) {
         return ZooKeeperProgram.ANSWERED.contains(f);
+    }
+
+    @Override
+    public Set<Capability> capabilitiesOnceInstalled() {
+        return Set.of(Capability.LEADER);
     }
 }

@@ -1,6 +1,7 @@
 package io.minos.scenarios.store.zookeeper;
 
 import io.minos.checker.history.F;
+import io.minos.nemesis.cluster.Capability;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreNodes;
@@ -128,5 +129,10 @@ record ZooKeeperProgram(Installation installation) implements StoreProgram {
     @Override
     public StoreNodes nodes(List<NodePlace> places, Predicate<String> runs, Journal journal) {
         return new ZooKeeperNodes(places, runs);
+    }
+
+    @Override
+    public Set<Capability> capabilities() {
+        return new ZooKeeperKind().capabilitiesOnceInstalled();
     }
 }

@@ -2,25 +2,21 @@ package io.minos.scenarios.scenario;
 
 import io.minos.checker.registry.CheckRegistry;
 import io.minos.nemesis.fault.FaultSpec;
-import io.minos.nemesis.fault.Ground;
 import io.minos.nemesis.fault.Moment;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** What a run of real processes asks of a scenario, found out before anything starts. */
-public final class RealRun {
-    /** To start the nodes, to see them recover, to read everything back and to judge it: on an idle machine. */
-    private static final Duration AROUND_LOAD = Duration.ofSeconds(15);
+/** Finds the contradictions within a scenario for real processes. What a cluster lacks is for the plan to find. */
+public final class ScenarioValidator {
     private static final List<String> CHOSEN = List.of("leader", "follower", "random", "all");
 
     private final Scenario scenario;
     private final String file;
     private final List<String> nodes;
 
-    private RealRun(Scenario scenario, String file) {
+    private ScenarioValidator(Scenario scenario, String file) {
         this.scenario = scenario;
         this.file = file;
         this.nodes = IntStream.rangeClosed(1, scenario.cluster().nodes()).mapToObj(i -> "n" + i).toList();
@@ -28,29 +24,11 @@ public final class RealRun {
 
     /**
      * @param file how complaints name it
-     * @throws ScenarioException a fault does not exist where the nodes are, is for a node that is not there, or comes after the load; or there is no such check
+     * @throws ScenarioException if a fault names no node of the cluster or comes after the load, or a check is unknown
      */
     public static Scenario checked(Scenario scenario, String file) {
-        new RealRun(scenario, file).check();
+        new ScenarioValidator(scenario, file).check();
         return scenario;
-    }
-
-    /**
-     * Before it is run on this machine.
-     *
-     * @throws ScenarioException the machine lacks what a fault needs; the message says what to do
-     */
-    public static Scenario possible(Scenario scenario) {
-        scenario.faultKinds().forEach(kind -> kind.missing().ifPresent(missing -> {
-            throw new ScenarioException(scenario.name() + ": " + kind.text() + " " + missing);
-        }));
-        return scenario;
-    }
-
-    /** How long a run takes, about. */
-    public static Duration length(Scenario scenario) {
-        Duration leases = scenario.workloads(Workload.Operating.class).map(Workload.Operating::leases).max(Comparator.naturalOrder()).orElse(Duration.ZERO);
-        return scenario.duration().plus(AROUND_LOAD).plus(leases.multipliedBy(2));
     }
 
     private void check() {
@@ -67,11 +45,6 @@ public final class RealRun {
     }
 
     private void check(FaultSpec fault, String path) {
-        boolean attached = Endpoints.of(scenario.cluster().target()).isPresent(); // there, what cannot be is left out by name
-        if (!attached && !fault.kind().exists(scenario.cluster().hosts().isPresent() ? Ground.HOSTS : Ground.HERE)) {
-            throw new ScenarioException(file, path + ".kind", "cannot be " + fault.kind().text() + (scenario.cluster().hosts().isPresent()
-                    ? ", which exists only where Minos starts all nodes on its own machine: leave out hosts" : ", which needs a network for each node: add --hosts " + Hosts.NAMESPACES));
-        }
         fault.target().named().forEach(node -> requireNode(node, path + ".target", CHOSEN));
         fault.namedNodes().forEach(node -> requireNode(node, path + ".parameters", List.of()));
         int hit = BlastRadius.nodes(fault, nodes.size());

@@ -1,0 +1,77 @@
+package io.minos.scenarios.plan;
+
+import io.minos.nemesis.cluster.Capability;
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.fault.Moment;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** What a store, a place or a machine allows. Offers are stacked with {@link #and}; by default one allows all. */
+public interface Offer {
+
+    /** Returns why the capability is not there. */
+    default Optional<Lack> lacks(Capability capability) {
+        return Optional.empty();
+    }
+
+    /** Returns why faults of this kind cannot be injected. */
+    default Optional<Lack> lacks(FaultKind kind) {
+        return kind.needs().stream().flatMap(need -> lacks(need).stream()).findFirst();
+    }
+
+    /** Returns whether clients can send the operation with this name in the history. */
+    default boolean supports(String operation) {
+        return true;
+    }
+
+    /** Returns whether Minos can see the state that a fault's trigger waits for. */
+    default boolean reveals(Moment trigger) {
+        return true;
+    }
+
+    /** Returns whether a run is worth its time even if none of its faults can be injected. */
+    default boolean runsWithoutFaults() {
+        return false;
+    }
+
+    /** Returns what both allow. The other is not asked about a fault that this one lacks. */
+    default Offer and(Offer other) {
+        Offer first = this;
+        return new Offer() {
+            @Override
+            public Optional<Lack> lacks(Capability capability) {
+                return first.lacks(capability).or(() -> other.lacks(capability));
+            }
+
+            @Override
+            public Optional<Lack> lacks(FaultKind kind) {
+                return first.lacks(kind).or(() -> other.lacks(kind));
+            }
+
+            @Override
+            public boolean supports(String operation) {
+                return first.supports(operation) && other.supports(operation);
+            }
+
+            @Override
+            public boolean reveals(Moment trigger) {
+                return first.reveals(trigger) && other.reveals(trigger);
+            }
+
+            @Override
+            public boolean runsWithoutFaults() {
+                return first.runsWithoutFaults() || other.runsWithoutFaults();
+            }
+        };
+    }
+
+    /** Returns the offer of a cluster of which only the operations are known. */
+    static Offer ofOperations(Predicate<String> supported) {
+        return new Offer() {
+            @Override
+            public boolean supports(String operation) {
+                return supported.test(operation);
+            }
+        };
+    }
+}

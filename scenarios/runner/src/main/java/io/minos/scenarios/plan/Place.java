@@ -1,0 +1,97 @@
+package io.minos.scenarios.plan;
+
+import io.minos.nemesis.cluster.Capability;
+import io.minos.scenarios.scenario.Endpoints;
+import io.minos.scenarios.scenario.Scenario;
+import java.util.EnumSet;
+import java.util.Optional;
+
+/** Where the nodes of a cluster run, and what that allows whatever the store is. */
+public enum Place implements Offer {
+
+    /** All nodes share this machine's loopback address. */
+    LOCAL("local") {
+        @Override
+        public Optional<Lack> lacks(Capability capability) {
+            return capability == Capability.PACKETS || capability == Capability.NAMES
+                    ? Lack.withRemedy("needs an address for each node: add --hosts namespaces") : Optional.empty();
+        }
+    },
+
+    /** Each node has a network namespace on this machine. */
+    NAMESPACES("namespaces"),
+
+    /** Minos starts each node on a host that a command prefix reaches. */
+    HOSTS("hosts") {
+        @Override
+        public Optional<Lack> lacks(Capability capability) {
+            String remedy = ": leave out hosts, or use --hosts namespaces";
+            return switch (capability) {
+                case PROXIES -> Lack.withRemedy("needs Minos's proxies between the nodes, and other hosts reach each"
+                        + " other directly" + remedy);
+                case DISKS -> Lack.withRemedy("needs a file system that Minos has mounted, and on other hosts the"
+                        + " nodes use the host's own" + remedy);
+                case NAMES -> Lack.withRemedy("needs nodes that know each other by name, and other hosts know each"
+                        + " other by address: use --hosts namespaces, or --attach");
+                case SPARE_NODE -> Lack.withRemedy("needs one more node, and each host has one already" + remedy);
+                case FAILPOINTS -> Lack.withRemedy("needs the failpoints' port, which listens only on each host's"
+                        + " loopback" + remedy);
+                default -> Optional.empty();
+            };
+        }
+    },
+
+    /** Somebody else has started the nodes, and their hosts are known. */
+    ATTACHED_WITH_HOSTS("attach+hosts") {
+        @Override
+        public Optional<Lack> lacks(Capability capability) {
+            return switch (capability) {
+                case LINKS, PACKETS, NAMES, COMMANDS, LEADER -> Optional.empty();
+                case PROXIES, CLIENT_LINKS ->
+                        Lack.byNature("needs Minos's proxies, and the addresses of an existing cluster are fixed");
+                case MEMBERS, OPERATORS, BACKUPS ->
+                        Lack.byNature("reaches beyond the run's own keys, and others use this cluster");
+                default -> Lack.byNature("needs nodes that Minos has started");
+            };
+        }
+    },
+
+    /** Somebody else has started the nodes, and only their client URLs are known. */
+    ATTACHED("attach") {
+        @Override
+        public Optional<Lack> lacks(Capability capability) {
+            return EnumSet.of(Capability.LINKS, Capability.PACKETS, Capability.NAMES).contains(capability)
+                    ? Lack.byNature("needs the members' packet filters, which --hosts would reach")
+                    : ATTACHED_WITH_HOSTS.lacks(capability);
+        }
+    };
+
+    private final String text;
+
+    Place(String text) {
+        this.text = text;
+    }
+
+    public static Place of(Scenario.Cluster cluster) {
+        if (Endpoints.of(cluster.target()).isPresent()) {
+            return cluster.hosts().isPresent() ? ATTACHED_WITH_HOSTS : ATTACHED;
+        }
+        return cluster.hosts().map(hosts -> hosts.areNamespaces() ? NAMESPACES : HOSTS).orElse(LOCAL);
+    }
+
+    /** Returns its name in tables. */
+    public String text() {
+        return text;
+    }
+
+    /** Returns whether somebody else has started the nodes. */
+    public boolean isAttached() {
+        return this == ATTACHED || this == ATTACHED_WITH_HOSTS;
+    }
+
+    /** An existing cluster has faults of its own, so the load alone is a test of it. */
+    @Override
+    public boolean runsWithoutFaults() {
+        return isAttached();
+    }
+}

@@ -1,0 +1,165 @@
+package io.minos.scenarios.plan;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.nemesis.cluster.Capability;
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.process.Placeholders;
+import io.minos.reports.Caveats;
+import io.minos.scenarios.scenario.Endpoints;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.Upgrades;
+import io.minos.scenarios.scenario.Workload;
+import io.minos.scenarios.store.StoreProgram;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * A scenario as a cluster will run it. {@link #of} is the only code that compares needs with offers, and this is its
+ * policy:
+ *
+ * <ul>
+ *   <li>What the user can supply, such as a program, a privilege or an option, refuses the run.
+ *   <li>What the store or the cluster lacks by nature is skipped by name, and the verdict says so.
+ *   <li>A scenario is refused if none of its writing workloads is left, or none of its faults. Only an existing
+ *       cluster is also tested without faults.
+ * </ul>
+ *
+ * @param asked the scenario with all its workloads and faults
+ * @param scenario what will run
+ * @param skippedWorkloads the reason for each, by kind
+ * @param skippedFaults the reason for each, by kind
+ * @param retargeted whether faults for the leader or a follower hit any node, because the store names no leader
+ */
+public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippedWorkloads,
+        Map<String, String> skippedFaults, boolean retargeted) {
+
+    public Plan {
+        skippedWorkloads = Collections.unmodifiableMap(new LinkedHashMap<>(skippedWorkloads));
+        skippedFaults = Collections.unmodifiableMap(new LinkedHashMap<>(skippedFaults));
+    }
+
+    /**
+     * Plans a run on nodes that Minos starts, from the offers of the store, the place and the machines there.
+     *
+     * @param askHosts whether other hosts are asked what they have, which takes a login on each
+     * @throws ScenarioException if the run is refused
+     */
+    public static Plan of(Scenario asked, StoreProgram program, boolean askHosts) {
+        Upgrades.requirePrograms(asked);
+        return of(asked, StoreOffer.of(program).and(Place.of(asked.cluster()))
+                .and(new MachineOffer(asked.cluster().hosts(), askHosts)));
+    }
+
+    /** Plans a run on an existing cluster, as {@link #of(Scenario, StoreProgram, boolean)} does. */
+    public static Plan of(Scenario asked, Endpoints existing, boolean askHosts) {
+        Scenario adapted = existing.adapt(asked);
+        return of(adapted, Place.of(adapted.cluster()).and(new MachineOffer(adapted.cluster().hosts(), askHosts)));
+    }
+
+    /** @throws ScenarioException if the run is refused; one line says why and what to do */
+    public static Plan of(Scenario asked, Offer offer) {
+        Map<String, String> workloads = unsupportedWorkloads(asked, offer);
+        Map<String, String> faults = impossibleFaults(asked, offer);
+        Scenario left = asked
+                .with(asked.workloads().stream().filter(workload -> !workloads.containsKey(workload.kind())).toList())
+                .withFaults(asked.faults().stream().filter(fault -> !faults.containsKey(fault.kind().text())).toList());
+        left.faults().forEach(fault -> requireInputs(asked.name(), fault, offer));
+        boolean retargeted = offer.lacks(Capability.LEADER).isPresent()
+                && left.faults().stream().anyMatch(fault -> fault.target().needsLeader());
+        return new Plan(asked, retargeted ? left.withoutLeader() : left, workloads, faults, retargeted);
+    }
+
+    private static Map<String, String> unsupportedWorkloads(Scenario asked, Offer offer) {
+        Map<String, String> skipped = new LinkedHashMap<>();
+        for (Workload workload : asked.workloads()) {
+            List<String> lacking = workload.asks().stream().filter(f -> !offer.supports(f)).sorted().toList();
+            if (!lacking.isEmpty()) {
+                skipped.put(workload.kind(), "needs " + String.join(", ", lacking) + ", which the store does not support");
+            }
+        }
+        if (asked.workloads(Workload.Register.class).anyMatch(register -> skipped.containsKey(register.kind()))) {
+            asked.workloads(Workload.Readers.class)
+                    .forEach(readers -> skipped.putIfAbsent(readers.kind(), "needs the workload register"));
+        }
+        if (asked.workloads(Workload.Operating.class).allMatch(workload -> skipped.containsKey(workload.kind()))) {
+            throw new ScenarioException(asked.name() + ": none of its workloads can run: " + grouped(skipped)
+                    + "; name others with --workload");
+        }
+        return skipped;
+    }
+
+    private static Map<String, String> impossibleFaults(Scenario asked, Offer offer) {
+        Map<String, String> skipped = new LinkedHashMap<>();
+        List<FaultKind> kinds = asked.faults().stream().map(FaultSpec::kind).distinct().toList();
+        for (FaultKind kind : kinds) {
+            offer.lacks(kind).ifPresent(lack -> {
+                if (lack.remediable()) {
+                    int index = asked.faults().stream().map(FaultSpec::kind).toList().indexOf(kind);
+                    throw new ScenarioException(asked.name(), "faults[" + index + "].kind",
+                            "cannot be " + kind.text() + ", which " + lack.reason());
+                }
+                skipped.put(kind.text(), lack.reason());
+            });
+        }
+        if (!kinds.isEmpty() && skipped.size() == kinds.size() && !offer.runsWithoutFaults()) {
+            throw new ScenarioException(asked.name() + ": none of its faults can be injected: " + grouped(skipped)
+                    + "; 'minos targets --matrix' lists those that can");
+        }
+        return skipped;
+    }
+
+    /** Refuses a fault whose trigger or commands need what this cluster cannot tell. */
+    private static void requireInputs(String scenario, FaultSpec fault, Offer offer) {
+        fault.trigger().moment().filter(trigger -> !offer.reveals(trigger)).ifPresent(trigger -> {
+            throw new ScenarioException(scenario + ": " + fault.kind().text() + " waits until " + trigger.words()
+                    + ", and the store does not report that; give the fault a time");
+        });
+        Map.of("pid", Capability.PROCESSES, "data", Capability.FILES).forEach((placeholder, need) -> {
+            if (offer.lacks(need).isPresent()
+                    && fault.parameters().values().stream().anyMatch(line -> Placeholders.has(line, placeholder))) {
+                throw new ScenarioException(scenario + ": a command cannot have {" + placeholder
+                        + "} here, since Minos does not start the nodes; {node} and {host} are known");
+            }
+        });
+    }
+
+    /** Names together what has the same reason: {@code kill, pause (needs nodes that Minos has started)}. */
+    private static String grouped(Map<String, String> reasons) {
+        return reasons.values().stream().distinct()
+                .map(reason -> reasons.keySet().stream().filter(name -> reasons.get(name).equals(reason))
+                        .collect(Collectors.joining(", ", "", " (" + reason + ")")))
+                .collect(Collectors.joining("; "));
+    }
+
+    /** Returns a sentence for each way in which the run differs from the scenario. */
+    public List<String> differences() {
+        List<String> sentences = new ArrayList<>();
+        if (!skippedWorkloads.isEmpty()) {
+            sentences.add("Skipped workloads: " + grouped(skippedWorkloads) + ".");
+        }
+        if (!skippedFaults.isEmpty()) {
+            sentences.add("Skipped faults: " + grouped(skippedFaults) + ".");
+        }
+        if (retargeted) {
+            sentences.add("The store names no leader, so faults for the leader or a follower hit any node.");
+        }
+        return sentences;
+    }
+
+    /** Adds the differences to the facts of a run, from which every report takes them. */
+    public void describeIn(ObjectNode facts) {
+        skippedWorkloads.keySet().forEach(kind -> facts.withArray("workloadsLeftOut").add(kind));
+        if (!skippedFaults.isEmpty()) {
+            facts.put("faultsLeftOut", String.join(", ", skippedFaults.keySet()));
+        }
+        if (!differences().isEmpty()) {
+            facts.put(Caveats.PLAN, String.join(" ", differences()));
+        }
+    }
+}

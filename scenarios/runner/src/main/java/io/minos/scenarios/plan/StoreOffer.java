@@ -1,0 +1,61 @@
+package io.minos.scenarios.plan;
+
+import io.minos.nemesis.cluster.Capability;
+import io.minos.nemesis.fault.Moment;
+import io.minos.scenarios.store.StoreKind;
+import io.minos.scenarios.store.StoreProgram;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** What a store allows, wherever it runs. */
+public final class StoreOffer implements Offer {
+
+    private final Set<Capability> capabilities;
+    private final Predicate<String> operations;
+    private final Optional<StoreProgram> installed;
+
+    private StoreOffer(Set<Capability> capabilities, Predicate<String> operations, Optional<StoreProgram> installed) {
+        this.capabilities = capabilities;
+        this.operations = operations;
+        this.installed = installed;
+    }
+
+    public static StoreOffer of(StoreProgram program) {
+        return new StoreOffer(program.capabilities(), program::answers, Optional.of(program));
+    }
+
+    /** Returns what the store allows once it is installed with all its tools. */
+    public static StoreOffer declaredBy(StoreKind kind) {
+        return new StoreOffer(kind.capabilitiesOnceInstalled(), kind::wouldAnswer, Optional.empty());
+    }
+
+    @Override
+    public Optional<Lack> lacks(Capability capability) {
+        boolean hidesLeader = capability == Capability.LEADER && !installed.map(StoreProgram::tellsLeader).orElse(true);
+        if (hidesLeader || (Capability.ofStores().contains(capability) && !capabilities.contains(capability))) {
+            return Lack.byNature("needs " + describe(capability) + ", which the store does not have");
+        }
+        return installed.flatMap(program -> program.missing(capability)).flatMap(Lack::withRemedy);
+    }
+
+    private static String describe(Capability capability) {
+        return switch (capability) {
+            case CLOCKS -> "a request that shows the node's wall clock";
+            case LEADER -> "a request that names the leader";
+            case MEMBERS -> "etcd's membership API";
+            case FAILPOINTS -> "gofail's failpoints";
+            default -> "etcd's maintenance API";
+        };
+    }
+
+    @Override
+    public boolean supports(String operation) {
+        return operations.test(operation);
+    }
+
+    @Override
+    public boolean reveals(Moment trigger) {
+        return installed.map(program -> program.tells(trigger)).orElse(true);
+    }
+}

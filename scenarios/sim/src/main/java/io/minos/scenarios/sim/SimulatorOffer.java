@@ -1,0 +1,21 @@
+package io.minos.scenarios.sim;
+
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.scenarios.plan.Lack;
+import io.minos.scenarios.plan.Offer;
+import java.util.Optional;
+
+/**
+ * The faults that the simulator models.
+ *
+ * @param source the scenario, as {@code minos run} takes it
+ */
+public record SimulatorOffer(String source) implements Offer {
+
+    @Override
+    public Optional<Lack> lacks(FaultKind kind) {
+        return SimulatedKinds.ALL.stream().anyMatch(modelled -> modelled.kind() == kind) ? Optional.empty()
+                : Lack.withRemedy("needs real processes, since the simulator has no model of it: use 'minos run "
+                        + source + "'");
+    }
+}

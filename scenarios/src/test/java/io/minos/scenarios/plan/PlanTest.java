@@ -1,0 +1,120 @@
+package io.minos.scenarios.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.nemesis.cluster.Capability;
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.fault.Target;
+import io.minos.reports.Caveats;
+import io.minos.scenarios.catalogue.Catalogue;
+import io.minos.scenarios.scenario.Endpoints;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.Workload;
+import io.minos.scenarios.store.etcd.EtcdBinary;
+import io.minos.scenarios.store.etcd.EtcdKind;
+import io.minos.scenarios.store.redis.RedisKind;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class PlanTest {
+
+    private static final Offer REDIS = StoreOffer.declaredBy(new RedisKind()).and(Place.LOCAL);
+    private static final Endpoints EXISTING = Endpoints.parse("http://a.invalid:1,http://b.invalid:1");
+
+    private static Scenario scenario(String workloads, String faults) {
+        return ScenarioFile.parse("f.yaml", "name: s\nworkloads: [" + workloads + "]\nfaults: [" + faults + "]\n");
+    }
+
+    private static Scenario withFaults(String faults) {
+        return scenario("{kind: register}", faults);
+    }
+
+    @Test
+    void a_cluster_that_has_everything_runs_the_scenario_as_it_is() {
+        Scenario asked = Catalogue.scenario("operations");
+        Plan plan = Plan.of(asked, StoreOffer.declaredBy(new EtcdKind()).and(Place.LOCAL));
+
+        assertThat(plan.scenario()).isEqualTo(asked);
+        assertThat(plan.differences()).isEmpty();
+    }
+
+    @Test
+    void what_the_store_lacks_is_skipped_by_name_and_recorded() {
+        Plan plan = Plan.of(scenario("{kind: register}, {kind: watch}", "{kind: compact}, {kind: kill}"), REDIS);
+        ObjectNode facts = JsonNodeFactory.instance.objectNode();
+        plan.describeIn(facts);
+
+        assertThat(plan.scenario().faultKinds()).containsExactly(FaultKind.KILL);
+        assertThat(plan.scenario().workloads()).extracting(Workload::kind).containsExactly("register");
+        assertThat(facts.path("faultsLeftOut").asText()).isEqualTo("compact");
+        assertThat(facts.path(Caveats.PLAN).asText()).isEqualTo(
+                "Skipped workloads: watch (needs watch, which the store does not support)."
+                + " Skipped faults: compact (needs etcd's maintenance API, which the store does not have).");
+    }
+
+    @Test
+    void what_the_user_can_supply_refuses_the_run_although_other_faults_are_left() {
+        assertThatThrownBy(() -> Plan.of(withFaults("{kind: kill}, {kind: loss}"), REDIS))
+                .hasMessage("s: faults[1].kind cannot be loss, which needs an address for each node:"
+                        + " add --hosts namespaces");
+    }
+
+    @Test
+    void the_machine_is_not_asked_for_a_fault_that_the_store_lacks() {
+        Offer bareMachine = new Offer() {
+            @Override
+            public Optional<Lack> lacks(FaultKind kind) {
+                return kind == FaultKind.KILL ? Optional.empty() : Lack.withRemedy("needs a tool");
+            }
+        };
+
+        assertThat(Plan.of(withFaults("{kind: kill}, {kind: restore}"), REDIS.and(bareMachine)).skippedFaults())
+                .containsOnlyKeys("restore");
+    }
+
+    @Test
+    void a_scenario_with_nothing_left_is_refused() {
+        assertThatThrownBy(() -> Plan.of(withFaults("{kind: compact}"), REDIS))
+                .hasMessageStartingWith("s: none of its faults can be injected: compact (needs etcd's maintenance");
+        assertThatThrownBy(() -> Plan.of(scenario("{kind: lease}", ""), REDIS))
+                .hasMessageStartingWith("s: none of its workloads can run: lease (needs ");
+    }
+
+    @Test
+    void an_existing_cluster_is_also_tested_without_faults() {
+        Plan plan = Plan.of(withFaults("{kind: kill}, {kind: partition}"), EXISTING, false);
+
+        assertThat(plan.scenario().faults()).isEmpty();
+        assertThat(plan.differences()).containsExactly("Skipped faults: kill (needs nodes that Minos has started);"
+                + " partition (needs the members' packet filters, which --hosts would reach).");
+    }
+
+    @Test
+    void without_a_leader_its_faults_hit_any_node_and_the_plan_says_so() {
+        Offer leaderless = new Offer() {
+            @Override
+            public Optional<Lack> lacks(Capability capability) {
+                return capability == Capability.LEADER ? Lack.byNature("needs a leader") : Optional.empty();
+            }
+        };
+        Plan plan = Plan.of(withFaults("{kind: kill, target: leader}"), leaderless);
+
+        assertThat(plan.scenario().faults()).extracting(FaultSpec::target).containsExactly(new Target.Any());
+        assertThat(plan.differences()).singleElement().asString().contains("hit any node");
+    }
+
+    @Test
+    void an_etcd_without_gofail_is_refused_for_failpoints() {
+        Offer plain = StoreOffer.of(new EtcdBinary(Path.of("/bin/true")));
+        String failpoint = "{kind: failpoint, parameters: {name: raftBeforeSave, term: panic}}";
+
+        assertThatThrownBy(() -> Plan.of(withFaults(failpoint), plain))
+                .hasMessageContaining("needs an etcd that was built with gofail");
+    }
+}
