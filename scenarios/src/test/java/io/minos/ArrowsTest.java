@@ -6,14 +6,15 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import org.junit.jupiter.api.Test;
 
 /** The arrows between the rooms: the judge shares nothing with the judged. */
 class ArrowsTest {
-    private static final JavaClasses MINOS = new ClassFileImporter().withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .withImportOption(location -> !location.contains("/io/minos/etcd/api/")).importPackages("io.minos");
+    private static final String TESTS = ArrowsTest.class.getProtectionDomain().getCodeSource().getLocation().getPath();
+    private static final JavaClasses MINOS = new ClassFileImporter()
+            .withImportOption(location -> !location.contains(TESTS))
+            .importPackages("io.minos.checker", "io.minos.client", "io.minos.nemesis", "io.minos.reports", "io.minos.scenarios", "io.minos.node");
 
     /** A forwarder may point in any direction, since nothing that is in use depends on it. */
     private static boolean isDeprecated(JavaClass type) {
