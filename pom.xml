@@ -28,6 +28,8 @@
     <module>scenarios/distribution</module>
     <module>scenarios/junit</module>
     <module>.ci/api</module>
+    <!-- last, because it reads the classes of all others -->
+    <module>.ci/lint</module>
   </modules>
 
   <properties>
@@ -45,6 +47,7 @@
     <!-- what Chronicle Queue needs of the JVM, and what keeps it quiet; `minos` passes the same -->
     <chronicle.flags>--add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-exports=java.base/sun.nio.ch=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED -Dchronicle.analytics.disable=true -Dchronicle.announcer.disable=true -Dchronicle.disk.monitor.disable=true</chronicle.flags>
     <surefire.flags/>
+    <lint.skip>false</lint.skip>
   </properties>
 
   <dependencyManagement>
@@ -112,6 +115,9 @@
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>3.27.3</version></dependency>
       <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>1.9.2</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>1.4.1</version></dependency>
+      <dependency><groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp</artifactId><version>0.27.0</version>
+        <!-- only its XML report needs JAXB -->
+        <exclusions><exclusion><groupId>org.glassfish.jaxb</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
       <dependency><groupId>io.etcd</groupId><artifactId>jetcd-core</artifactId><version>0.8.7</version></dependency>
     </dependencies>
   </dependencyManagement>
@@ -137,23 +143,15 @@
           <sources><source>src/main/deprecated</source></sources><skipAddSourceIfMissing>true</skipAddSourceIfMissing>
         </configuration></execution></executions>
       </plugin>
-      <!-- Lints new source files: the style of all at once, and each module for bugs. The launcher's build ends before this phase. -->
+      <!-- Lints new source files: here their style, and in .ci/lint for bugs. The launcher's build ends before this phase. -->
       <plugin><artifactId>maven-antrun-plugin</artifactId><version>3.2.0</version>
         <executions>
-          <execution><id>lint-style</id><inherited>false</inherited><phase>verify</phase><goals><goal>run</goal></goals><configuration><target>
+          <execution><id>lint-style</id><inherited>false</inherited><phase>verify</phase><goals><goal>run</goal></goals><configuration><skip>${lint.skip}</skip><target>
             <ant antfile="${project.basedir}/.ci/lint/lint.xml" target="style" inheritAll="false" inheritRefs="true"/>
-          </target></configuration></execution>
-          <execution><id>lint-bugs</id><phase>verify</phase><goals><goal>run</goal></goals><configuration><target>
-            <pathconvert property="lint.xml"><first><restrict>
-              <filelist dir="${project.basedir}" files=".ci/lint/lint.xml ../.ci/lint/lint.xml ../../.ci/lint/lint.xml"/><exists/>
-            </restrict></first></pathconvert>
-            <ant antfile="${lint.xml}" target="bugs" inheritAll="false" inheritRefs="true"><property name="module" location="${project.basedir}"/></ant>
           </target></configuration></execution>
         </executions>
         <dependencies>
           <dependency><groupId>com.puppycrawl.tools</groupId><artifactId>checkstyle</artifactId><version>12.3.1</version></dependency>
-          <!-- the last that runs on Java 17 -->
-          <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>2.42.0</version></dependency>
         </dependencies>
       </plugin>
     </plugins>

@@ -6,6 +6,7 @@
   <description>Fails the build if a public type is incompatible with a release.</description>
   <properties>
     <javassist.version>3.30.2-GA</javassist.version>
+    <surefire.flags>-XX:TieredStopAtLevel=1</surefire.flags>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
@@ -15,9 +16,7 @@
     <dependency><groupId>io.minos</groupId><artifactId>minos-junit</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.minos</groupId><artifactId>node</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.javassist</groupId><artifactId>javassist</artifactId><version>${javassist.version}</version><scope>test</scope></dependency>
-    <dependency><groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp</artifactId><version>0.27.0</version><scope>test</scope>
-      <!-- only its XML report needs JAXB -->
-      <exclusions><exclusion><groupId>org.glassfish.jaxb</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build><plugins>
     <!-- Like the lint, it also runs with -DskipTests. -->

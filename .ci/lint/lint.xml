@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Lints the source files that are new: all but those that older-files.txt lists. `mvn verify` calls it, in the root's pom.xml. -->
+<!-- Lints the source files that are new: all but those that older-files.txt lists. `mvn verify` calls it. -->
 <project name="lint" basedir="../..">
   <property name="older" location=".ci/lint/older-files.txt"/>
   <property name="first" value="2c7440f"/> <!-- the commit with the first list -->
@@ -47,13 +47,18 @@ ${added}</fail>
     </fail>
   </target>
 
-  <!-- Error Prone's errors, of one module: compiles its new files once more, against the classes that are there. It reads the
-       compiler's own classes, so that it gets a JVM to itself, which ends too soon for the optimizing compiler to pay. -->
+  <!-- Error Prone's errors: compiles the new files once more, against the classes that are there. It reads the compiler's own
+       classes, so that it gets a JVM to itself, which ends too soon for the optimizing compiler to pay. -->
   <target name="bugs">
-    <property name="path" value="${module}" relative="true" basedir="${basedir}"/>
-    <mkdir dir="${module}/target/lint"/>
-    <javac srcdir="${basedir}" includes="${path}/src/*/java/**/*.java" excludesfile="${older}" destdir="${module}/target/lint"
-        classpathref="maven.test.classpath" includeantruntime="false" release="17" encoding="UTF-8" nowarn="true" fork="true">
+    <mkdir dir=".ci/lint/target/classes"/>
+    <javac srcdir="${basedir}" sourcepath="" includes="*/src/**/*.java,*/*/src/**/*.java" excludesfile="${older}"
+        excludes="examples/**,**/target/**,**/resources/**,**/package-info.java" destdir=".ci/lint/target/classes"
+        includeDestClasses="false" includeantruntime="false" release="17" encoding="UTF-8" nowarn="true" fork="true">
+      <classpath>
+        <dirset dir="${basedir}" includes="*/target/*classes,*/*/target/*classes" excludes=".ci/**,examples/**"/>
+        <fileset dir="${basedir}" includes="scenarios/target/lib/*.jar,node/server/target/lib/*.jar" excludes="**/*-${version}.jar"/>
+        <path refid="maven.test.classpath"/>
+      </classpath>
       <compilerarg line="-proc:none -implicit:none -XDcompilePolicy=simple --should-stop=ifError=FLOW"/>
       <compilerarg value="-processorpath"/><compilerarg pathref="maven.plugin.classpath"/>
       <compilerarg value="-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:DefaultCharset:ERROR -Xep:InvalidParam:ERROR"/>

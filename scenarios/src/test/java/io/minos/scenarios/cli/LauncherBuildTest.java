@@ -117,4 +117,40 @@ class LauncherBuildTest {
         assertThat(ended.code()).isEqualTo(Main.HARNESS_FAILED);
         assertThat(ended.err()).startsWith("minos: ").contains("colon").hasLineCount(1);
     }
+
+    @Test
+    void a_module_below_scenarios_is_an_input_unless_no_command_needs_it() throws Exception {
+        Files.writeString(checkout.home().resolve("scenarios/junit/src/main/Some.java"), "changed");
+        assertThat(checkout.run("exit 100", "run").code()).isZero();
+        assertThat(checkout.builds()).hasSize(1);
+
+        Files.writeString(checkout.home().resolve("scenarios/runner/src/main/Some.java"), "changed");
+        assertThat(checkout.run("exit 100", "run").code()).isZero();
+        assertThat(checkout.builds()).hasSize(2);
+    }
+
+    @Test
+    void the_lint_runs_once_and_at_the_lowest_priority() throws Exception {
+        assertThat(test("case $* in *.ci/lint*) nice >niceness ;; esac").code()).isZero();
+
+        assertThat(checkout.home().resolve("niceness")).hasContent("19");
+        assertThat(checkout.builds()).contains("-B -ntp verify -Dlint.skip");
+    }
+
+    @Test
+    void a_lint_that_fails_after_the_tests_have_passed_fails_the_command() throws Exception {
+        Ended ended = test("case $* in *.ci/lint*) timeout 20 sh -c 'until [ -e tested ]; do sleep 0.1; done'; exit 1 ;;"
+                + " *) touch tested ;; esac");
+
+        assertThat(ended.code()).isEqualTo(255);
+        assertThat(ended.err()).contains("the tests passed, but the lint failed");
+    }
+
+    /** Runs {@code ./minos test} as an ordinary user, for whom it installs nothing. */
+    private Ended test(String mavenDoes) throws Exception {
+        Files.writeString(checkout.home().resolve("bin/id"), "#!/bin/sh\necho 1000\n").toFile().setExecutable(true);
+        ProcessBuilder launcher = checkout.launcher("", "test");
+        launcher.environment().put("MAVEN_DOES", mavenDoes);
+        return MadeUpCheckout.end(launcher.start());
+    }
 }

@@ -24,6 +24,7 @@ record MadeUpCheckout(Path home) {
             echo "$*" >>mvn.log
             mkdir -p {node/server,scenarios}/target/{lib,classes}
             touch {node/server,scenarios}/target/lib/some-$(cat version).jar node/server/target/node-7.8.jar scenarios/target/scenarios-7.8.jar
+            eval "${MAVEN_DOES:-}"
             """;
     private static final String JAVA = """
             #!/bin/bash
@@ -41,7 +42,7 @@ record MadeUpCheckout(Path home) {
     record Ended(int code, String out, String err) {}
 
     static MadeUpCheckout in(Path home) throws IOException {
-        for (String module : List.of("node/server", "node/mutants", "scenarios")) {
+        for (String module : List.of("node/server", "node/mutants", "scenarios", "scenarios/runner", "scenarios/junit")) {
             Files.createDirectories(home.resolve(module).resolve("src/main"));
             Files.writeString(home.resolve(module).resolve("pom.xml"), module);
             Files.writeString(home.resolve(module).resolve("src/main/Some.java"), module);

@@ -3,6 +3,9 @@ package io.minos.scenarios.sim.search;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minos.checker.verdict.Verdict;
+import io.minos.scenarios.campaign.Campaign;
+import io.minos.scenarios.campaign.Tally;
 import io.minos.scenarios.sim.Played;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,5 +78,18 @@ class SeedSearchTest {
 
     private SeedSearch search(SeedSearch.Plan plan, Simulator player) {
         return new SeedSearch(plan, seed -> PlantedBug.large(), player, violations::add);
+    }
+
+    @Test
+    @SuppressWarnings("deprecation")
+    void the_deprecated_campaign_returns_the_same_result() throws Exception {
+        var bug = new PlantedBug((scenario, seed) -> seed % 7 == 0);
+        var plan = new Campaign.Plan(1, 30, 2, false);
+
+        Tally tally = new Campaign(plan, seed -> PlantedBug.large(), bug::play, violations::add).run(() -> false);
+
+        assertThat(tally.verdict()).isEqualTo(Verdict.INVALID);
+        assertThat(tally.broken()).isEqualTo(4).isEqualTo(violations.size());
+        assertThat(tally.violations().get(PlantedBug.PROMISE).seed()).isEqualTo(7);
     }
 }
