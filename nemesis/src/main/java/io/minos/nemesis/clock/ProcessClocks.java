@@ -2,6 +2,7 @@ package io.minos.nemesis.clock;
 
 import io.minos.nemesis.process.Debugging;
 import io.minos.nemesis.process.Host;
+import io.minos.nemesis.process.HostNeed;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -69,7 +70,15 @@ public final class ProcessClocks {
 
     /** What this machine lacks, and what to do. */
     public static Optional<String> missing() {
-        return System.getProperty("os.arch").equals("amd64") ? Debugging.missing() : Optional.of("needs x86-64");
+        return HostNeed.missingHere(ProcessClocks::missing);
+    }
+
+    /** The same for the host of the process. */
+    public static Optional<String> missing(Host host) throws IOException {
+        String system = host.run("uname -sm");
+        return system.equals("Linux x86_64")
+                ? HostNeed.programs("dd", "od", "grep").and(Debugging::missing).missing(host)
+                : Optional.of("needs Linux on x86-64 and not " + system);
     }
 
     /** @throws IOException its clock cannot be changed; the message is for people */

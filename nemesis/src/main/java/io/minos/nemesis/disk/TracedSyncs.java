@@ -1,7 +1,8 @@
 package io.minos.nemesis.disk;
 
-import io.minos.nemesis.process.Commands;
 import io.minos.nemesis.process.Debugging;
+import io.minos.nemesis.process.Host;
+import io.minos.nemesis.process.HostNeed;
 import io.minos.nemesis.process.ProcFs;
 import io.minos.nemesis.process.ProcessTable;
 import io.minos.nemesis.process.Signal;
@@ -47,17 +48,16 @@ public final class TracedSyncs implements AutoCloseable {
 
     /** What this machine lacks for it, and what to do; empty: nothing. */
     public static Optional<String> missing() {
-        try {
-            Commands.run(List.of("sh", "-c", "command -v strace"));
-        } catch (IOException e) {
-            return Optional.of("needs strace: apt install strace");
-        }
-        try {
-            Commands.run(List.of("strace", "-o", "/dev/null", "true"));
-            return Debugging.missing();
-        } catch (IOException e) {
-            return Optional.of("needs the right to trace processes, which this machine does not give: " + e.getMessage());
-        }
+        return HostNeed.missingHere(TracedSyncs::missing);
+    }
+
+    /** The same for the host of the process. */
+    public static Optional<String> missing(Host host) throws IOException {
+        String lack = host.run("""
+                command -v strace >/dev/null || { echo 'needs strace: apt install strace'; exit 0; }
+                refusal=$(strace -o /dev/null true 2>&1) || echo "needs the right to trace processes: $refusal"
+                """);
+        return lack.isEmpty() ? Debugging.missing(host) : Optional.of(lack.replace("\n", "; "));
     }
 
     /**

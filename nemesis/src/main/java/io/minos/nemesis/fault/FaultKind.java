@@ -5,6 +5,7 @@ import io.minos.nemesis.fault.Particulars.Part;
 import io.minos.nemesis.network.HostNetwork;
 import io.minos.nemesis.network.SlowLane;
 import io.minos.nemesis.process.Host;
+import io.minos.nemesis.process.HostNeed;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -164,7 +165,7 @@ public enum FaultKind {
 
     /** What this machine lacks for it, and what to do; empty: it can be injected here. */
     public Optional<String> missing() {
-        return MISSING.computeIfAbsent(this, kind -> kind.particulars.need().missing());
+        return MISSING.computeIfAbsent(this, kind -> HostNeed.missingHere(kind.particulars.need()));
     }
 
     /** Whether the nodes' disks have to be devices that can fail. */
@@ -174,8 +175,8 @@ public enum FaultKind {
 
     /** What a host lacks for it, and what to do; empty: nodes there can be broken in this way. */
     public Optional<String> missing(Host host) throws IOException {
-        Optional<String> filter = needsPacketFilter() ? HostNetwork.missing(host) : Optional.empty();
-        return filter.isEmpty() && this == REORDER ? SlowLane.missing(host) : filter;
+        HostNeed filter = needsPacketFilter() ? HostNetwork::missing : HostNeed.NONE;
+        return particulars.need().and(filter).and(this == REORDER ? SlowLane::missing : HostNeed.NONE).missing(host);
     }
 
     /** Whether, on nodes with hosts of their own, it is made by those hosts' packet filters. */

@@ -5,6 +5,7 @@ import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.cluster.DataFiles;
 import io.minos.nemesis.disk.StoppedFiles;
 import io.minos.nemesis.fault.Particulars.Part;
+import io.minos.nemesis.process.HostNeed;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -29,12 +30,16 @@ final class LostFiles implements Fault {
     private static final Parameter<Duration> BY = Parameter.duration("by", "5s");
     private static final Parameter<Long> BYTES = Parameter.bytes("bytes", "64");
     static final Particulars BIT_FLIP = kind((it, files) -> files.flipBit(it.random().nextInt(OLD_RECORDS)), MemberChange.LEARNER)
+            .needing(HostNeed.programs("find", "od", "awk", "dd"))
             .needs(Capability.PROCESSES, Capability.FILES).says("The targets end, a bit of an old record in their logs flips, and new members replace them.");
     static final Particulars WIPE = kind((it, files) -> files.wipe(), MemberChange.LEARNER)
+            .needing(HostNeed.programs("find"))
             .needs(Capability.PROCESSES, Capability.FILES).says("The targets end, their disks are wiped, and new members replace them.");
     static final Particulars TORN_END = kind((it, files) -> files.cutEnd(BYTES.in(it.spec().parameters())), BYTES, MemberChange.LEARNER)
+            .needing(HostNeed.programs("find", "od", "awk", "dd"))
             .needs(Capability.PROCESSES, Capability.FILES).says("The targets end, their logs lose the last bytes, and new members replace them.");
     static final Particulars ROLL_BACK = kind((it, files) -> files.rollBack(), BY, MemberChange.LEARNER)
+            .needing(HostNeed.programs("find", "tar", "gzip", "cksum"))
             .needs(Capability.PROCESSES, Capability.FILES).says("The targets end, their files are those of a while ago, and new members replace them.");
 
     private static final Duration OTHERS_WRITE_WITHIN = Duration.ofSeconds(20);

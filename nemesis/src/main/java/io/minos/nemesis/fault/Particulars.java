@@ -3,9 +3,9 @@ package io.minos.nemesis.fault;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.Devices;
 import io.minos.nemesis.network.Way;
+import io.minos.nemesis.process.HostNeed;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -18,7 +18,7 @@ import java.util.Set;
  * @param deed what happens, in a sentence for {@code minos faults}
  * @param devices whether the nodes' disks have to be devices that can fail
  */
-record Particulars(Part part, boolean breaks, Making making, Reach reach, List<Parameter<?>> parameters, Set<Capability> capabilities, String deed, Need need, boolean devices) {
+record Particulars(Part part, boolean breaks, Making making, Reach reach, List<Parameter<?>> parameters, Set<Capability> capabilities, String deed, HostNeed need, boolean devices) {
     enum Part {
         PROCESS("Processes"),
         DISK("Disks and files"),
@@ -51,12 +51,6 @@ record Particulars(Part part, boolean breaks, Making making, Reach reach, List<P
         Fault fault(Injection it);
     }
 
-    /** What this machine has to have for it. */
-    interface Need {
-        /** What is missing, and what to do: {@code needs strace: apt install strace}. Empty: it works here. */
-        Optional<String> missing();
-    }
-
     /** The ways that a fault of the network is on. */
     interface Reach {
         List<Way> ways(FaultSpec spec, List<String> nodes, List<String> targets);
@@ -64,12 +58,12 @@ record Particulars(Part part, boolean breaks, Making making, Reach reach, List<P
 
     /** While it is in force no other fault can hit that part of the node. */
     static Particulars breaking(Part part, Making making, Parameter<?>... parameters) {
-        return new Particulars(part, true, making, Particulars::links, List.of(parameters), Set.of(), "", Optional::empty, false);
+        return new Particulars(part, true, making, Particulars::links, List.of(parameters), Set.of(), "", HostNeed.NONE, false);
     }
 
     /** It hits that part of the node, and leaves it to others as well. */
     static Particulars straining(Part part, Making making, Parameter<?>... parameters) {
-        return new Particulars(part, false, making, Particulars::links, List.of(parameters), Set.of(), "", Optional::empty, false);
+        return new Particulars(part, false, making, Particulars::links, List.of(parameters), Set.of(), "", HostNeed.NONE, false);
     }
 
     boolean breaks(Part which) {
@@ -91,13 +85,13 @@ record Particulars(Part part, boolean breaks, Making making, Reach reach, List<P
         return new Particulars(part, breaks, making, reach, parameters, capabilities, sentence, need, devices);
     }
 
-    Particulars needing(Need what) {
+    Particulars needing(HostNeed what) {
         return new Particulars(part, breaks, making, reach, parameters, capabilities, deed, what, devices);
     }
 
     /** On disks that are made to fail. */
     Particulars onDevices() {
-        return new Particulars(part, breaks, making, reach, parameters, capabilities, deed, Devices::missing, true);
+        return new Particulars(part, breaks, making, reach, parameters, capabilities, deed, here -> Devices.missing(), true);
     }
 
     private static List<Way> links(FaultSpec spec, List<String> nodes, List<String> targets) {

@@ -28,7 +28,8 @@ public record MachineOffer(Optional<Hosts> hosts, boolean askHosts) implements O
     }
 
     private Optional<String> missing(FaultKind kind) throws IOException {
-        Optional<String> here = kind.missing();
+        boolean actsHere = hosts.map(Hosts::areNamespaces).orElse(true);
+        Optional<String> here = actsHere ? kind.missing() : Optional.empty();
         if (here.isPresent() || hosts.isEmpty()) {
             return here;
         }
