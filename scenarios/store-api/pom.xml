@@ -15,5 +15,14 @@
       <resource><directory>src/main/resources</directory><filtering>true</filtering><includes><include>**/version.properties</include></includes></resource>
       <resource><directory>src/main/resources</directory><excludes><exclude>**/version.properties</exclude></excludes></resource>
     </resources>
+    <plugins>
+      <plugin><artifactId>maven-enforcer-plugin</artifactId>
+        <executions><execution><id>no-store-clients</id><goals><goal>enforce</goal></goals><configuration><rules>
+          <bannedDependencies>
+            <excludes><exclude>io.grpc</exclude><exclude>redis.clients</exclude><exclude>org.apache.zookeeper</exclude></excludes>
+            <message>A plug-in must not need the client library of a built-in store: use it in scenarios/stores.</message>
+          </bannedDependencies>
+        </rules></configuration></execution></executions></plugin>
+    </plugins>
   </build>
 </project>

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.process.Question;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -32,7 +33,11 @@ class JavaStoreTest {
 
     @BeforeAll
     static void compile() throws IOException {
-        List<String> words = Stream.concat(Stream.of("-proc:none", "-d", directory.toString(), "-cp", System.getProperty("java.class.path")), sources().map(Path::toString)).toList();
+        // The example depends on the store API alone.
+        String storeApi = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .filter(entry -> !entry.matches(".*(/scenarios/(stores|runner|sim|bench|cli|target)/|/io/grpc/|/jedis/|/zookeeper/).*"))
+                .collect(Collectors.joining(File.pathSeparator));
+        List<String> words = Stream.concat(Stream.of("-proc:none", "-d", directory.toString(), "-cp", storeApi), sources().map(Path::toString)).toList();
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, words.toArray(String[]::new))).isZero();
     }
 

@@ -3,7 +3,6 @@ package io.minos.scenarios.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.minos.scenarios.installation.Version;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.nio.file.Files;
 import java.nio.file.Path;
