@@ -14,6 +14,9 @@ public final class Caveats {
     /** The fact of a run that lists the settings which Minos gave the store and the scenario did not. */
     public static final String IMPOSED_SETTINGS = "imposedSettings";
 
+    /** The fact of a run that names the traffic for which Minos started it again in network namespaces. */
+    public static final String BYPASS = "restartedForBypass";
+
     /** The fact of a run that says which workloads and faults of its scenario were skipped, and why. */
     public static final String PLAN = "plan";
 
@@ -24,6 +27,9 @@ public final class Caveats {
 
     public static List<Caveat> of(Judgement judgement) {
         List<Caveat> caveats = new ArrayList<>();
+        Optional.ofNullable(judgement.run().get(BYPASS)).ifPresent(traffic -> caveats.add(new Caveat("network",
+                "Minos started the nodes again in network namespaces, because they bypassed the proxies: "
+                        + RunFacts.text(traffic) + ".")));
         Optional.ofNullable(judgement.run().get(PLAN))
                 .ifPresent(differences -> caveats.add(new Caveat("plan", RunFacts.text(differences))));
         Optional.ofNullable(judgement.run().get(IMPOSED_SETTINGS)).ifPresent(settings -> caveats.add(new Caveat("settings",

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -31,13 +32,14 @@ import org.slf4j.LoggerFactory;
  */
 final class DirectTraffic implements DirectAccess {
     private static final Logger log = LoggerFactory.getLogger(DirectTraffic.class);
-    private static final String REMEDY = "give the nodes only the peer addresses that Minos passes to them, or run as"
-            + " root with --hosts namespaces, which cuts all traffic between nodes";
+    private static final String REMEDY = "give the nodes only the peer addresses that Minos passes to them, or run"
+            + " with --hosts namespaces, which cuts all traffic between nodes";
 
     /** A scan can take a second on a busy machine. Those around accesses rest for so many times as long as they took. */
     private static final int REST_FACTOR = 10;
 
     private final NodePids pids;
+    private final long datagramsAtOpen;
     private final List<Watch> watches = new CopyOnWriteArrayList<>();
     private final Queue<NodeSockets.Ends> ofProxies = new ConcurrentLinkedQueue<>();
     /** The connections of the last two scans: a table that changes while it is read may skip a row. */
@@ -49,8 +51,9 @@ final class DirectTraffic implements DirectAccess {
     private Set<Integer> attributablePorts = Set.of();
     private long restUntilNanos = System.nanoTime();
 
-    DirectTraffic(NodePids pids) {
+    DirectTraffic(NodePids pids) throws IOException {
         this.pids = pids;
+        datagramsAtOpen = KernelCounters.datagramsReceived();
     }
 
     /** Takes note of a connection that a proxy has opened to a node. Does not block. */
@@ -105,8 +108,21 @@ final class DirectTraffic implements DirectAccess {
         restUntilNanos = System.nanoTime() + REST_FACTOR * (System.nanoTime() - startNanos);
     }
 
-    synchronized BypassWatch watch(Collection<Way> ways) throws IOException {
-        var watch = new Watch(ways, KernelCounters.datagramsReceived());
+    BypassWatch watch(Collection<Way> ways) throws IOException {
+        return begin(new Watch(ways, KernelCounters.datagramsReceived()));
+    }
+
+    /** See {@link Fabric#bypassSinceOpened}. */
+    Optional<String> sinceOpened(Collection<Way> ways, Runnable work) throws IOException {
+        var sinceOpen = new Watch(ways, datagramsAtOpen);
+        sinceOpen.begun = true;
+        try (Watch watch = begin(sinceOpen)) {
+            work.run();
+            return watch.news().stream().findFirst();
+        }
+    }
+
+    private synchronized Watch begin(Watch watch) throws IOException {
         watches.add(watch);
         try {
             scan();
@@ -202,12 +218,16 @@ final class DirectTraffic implements DirectAccess {
 
         private void report(Object bypass, String sentence) {
             if (reported.add(bypass)) {
-                found.add(sentence + "; " + REMEDY);
+                found.add(sentence);
             }
         }
 
         @Override
         public List<String> look() throws IOException {
+            return news().stream().map(sentence -> sentence + "; " + REMEDY).toList();
+        }
+
+        List<String> news() throws IOException {
             synchronized (DirectTraffic.this) {
                 scan();
                 List<String> news = List.copyOf(found);

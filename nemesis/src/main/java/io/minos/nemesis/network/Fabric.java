@@ -265,6 +265,14 @@ public final class Fabric implements Network, AutoCloseable {
     }
 
     /**
+     * Returns the first traffic between nodes that has gone past the proxies: datagrams, bytes on connections that are
+     * still open, and connections that the nodes open and close during this work.
+     */
+    public Optional<String> bypassSinceOpened(Runnable work) throws IOException {
+        return direct.sinceOpened(Way.fromTo(nodes.keySet(), nodes.keySet()), work);
+    }
+
+    /**
      * Returns where Minos announces its own connections to the nodes. The caller undertakes to announce all of them:
      * from now on, a closed connection that neither the proxies nor Minos made is taken for a node's.
      */

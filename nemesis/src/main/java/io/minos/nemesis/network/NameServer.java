@@ -31,12 +31,7 @@ public final class NameServer {
 
     /** What this machine lacks for one, and what to do; empty: nothing. */
     public static Optional<String> missing() {
-        try {
-            Host.HERE.run("command -v dnsmasq");
-            return Optional.empty();
-        } catch (IOException e) {
-            return Optional.of("needs dnsmasq: apt install dnsmasq-base");
-        }
+        return NamespacePrivileges.missingTool("dnsmasq:dnsmasq-base");
     }
 
     /** The name of {@code n1}, {@code n2} and so on. */

@@ -52,13 +52,26 @@ public final class NamespaceNetwork implements Network, AutoCloseable {
             for (Way link : links) {
                 gates.put(link, fabric.gate(link, own, redirection::dialedPort));
             }
+            load(namespaces.atBorder(), redirection.ofBorder());
             load(namespaces.atSwitch(), redirection.ofSwitch(gates));
-            filters.atOnce(names, node -> load(filters.node(node).host(), redirection.ofNode()));
+            filters.atOnce(names, node ->
+                    load(filters.node(node).host(), redirection.ofNode(portsOfOthers(node, names))));
             filters.filter(METER, SWITCH, table -> PacketRules.datagramMeter(table, links, filters::node));
         } catch (IOException | RuntimeException e) {
             close();
             throw e;
         }
+    }
+
+    private List<Integer> portsOfOthers(String node, List<String> names) {
+        List<Integer> own = filters.node(node).ports();
+        return names.stream().flatMap(other -> filters.node(other).ports().stream())
+                .filter(port -> !own.contains(port)).distinct().toList();
+    }
+
+    /** Returns whether the node has dialed its own loopback interface at a port that only other nodes have. */
+    public boolean seeksPeersAtLoopback(String node) throws IOException {
+        return PacketRules.hit(filters.node(node).host().run("nft list counters table ip minos")) > 0;
     }
 
     /** These rules go with their namespace. */

@@ -10,20 +10,29 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * A network namespace of this machine for each node, and one more with the switch that routes between them: this
- * machine's own packet filter, which Docker for instance fills with rules, has no say there. They have no names;
- * processes at the end of a pipe from here hold them, so that nothing is left when this process ends.
+ * A network namespace of this machine for each node, one with the switch that routes between them, and one at the
+ * border between the switch and this process. This machine's own packet filter, which Docker for instance fills with
+ * rules, has no say there. They have no names; processes at the end of a pipe from here hold them, so that nothing is
+ * left when this process ends.
+ *
+ * <pre>
+ * node .1 ─┐
+ * node .2 ─┼─ switch .253 ── border .252 ── this process .254
+ * node .3 ─┘
+ * </pre>
  */
 public final class Namespaces implements AutoCloseable {
     /** RFC 2544 keeps 198.18.0.0/15 for tests of networks; one run has 256 addresses of it. */
     private static final String SUBNET = "198.18.";
     /** The relay is reached from, and dials, addresses of 253.N.0.0/16, which is reserved (RFC 1112 §4). */
     private static final String RELAYED = "253.";
+    /** The time to live with which packets to those addresses leave this process. */
+    static final int RELAY_TTL = 200;
     private static final int SUBNETS = 256;
     private static final String NAME_TAKEN = "File exists";
     /**
      * Arguments: the subnet, its number, its relayed addresses, how many nodes, and more options of unshare. Prints a
-     * process in each node's namespace, and one in the switch's.
+     * process in each node's namespace, one in the switch's and one in the border's.
      */
     private static final String MAKE = """
             exec 3<&0
@@ -35,26 +44,36 @@ public final class Namespaces implements AutoCloseable {
             }
             within() { at=$1; shift; nsenter --net="/proc/$at/ns/net" "$@" || exit 1; }
             set_up() { at=$1; shift; printf '%s\\n' "$@" | within "$at" ip -batch - || exit 1; }
-            plug() {
-              set_up "$switch" "link add $1 type veth peer name $3 netns $2" "addr add $5.253 peer $5.$4 dev $1" \\
-                "link set dev $1 up"
+            router() {
+              namespace
+              within "$made" sh -ec 'cd /proc/sys/net/ipv4; echo 1 >ip_forward
+                for device in all default; do echo 0 >conf/$device/rp_filter; done'
             }
-            namespace; switch=$made
-            within "$switch" sh -ec 'cd /proc/sys/net/ipv4; echo 1 >ip_forward
-              for device in all default; do echo 0 >conf/$device/rp_filter; done'
-            plug uplink "$$" "minos$2" 254 "$1"
-            ip addr add "$1.254/32" dev "minos$2" && ip link set dev "minos$2" up || exit 1
-            for net in "$1.0/24" "$3.0.0/16"; do ip route add "$net" via "$1.253" dev "minos$2" onlink || exit 1; done
+            net=$1
+            # Arguments: a router, its address, its device, and the same for the other end.
+            plug() {
+              set_up "$1" "link add $3 type veth peer name $6 netns $4" "addr add $net.$2 peer $net.$5 dev $3" \\
+                "link set dev $3 up"
+              set_up "$4" "addr add $net.$5/32 dev $6" "link set dev $6 up"
+            }
+            router; border=$made
+            plug "$border" 252 outside "$$" 254 "minos$2"
+            set_up "$$" "route add $net.0/24 via $net.252 dev minos$2 onlink" \\
+              "route add $3.0.0/16 via $net.252 dev minos$2 onlink hoplimit RELAY_TTL"
+            router; switch=$made
+            plug "$switch" 253 uplink "$border" 252 inside
+            set_up "$border" "route add default via $net.253 dev inside onlink"
+            set_up "$switch" "route add $net.254 via $net.252" "route add $3.0.0/16 via $net.252"
             node=1
             while [ "$node" -le "$4" ]; do
-              namespace; plug "n$node" "$made" eth0 "$node" "$1"
-              set_up "$made" "link set dev lo up" "addr add $1.$node/32 dev eth0" "link set dev eth0 up" \\
-                "route add default via $1.253 dev eth0 onlink"
+              namespace; plug "$switch" 253 "n$node" "$made" "$node" eth0
+              set_up "$made" "link set dev lo up" "route add default via $net.253 dev eth0 onlink"
               echo "$made"
               node=$((node + 1))
             done
             echo "$switch"
-            """;
+            echo "$border"
+            """.replace("RELAY_TTL", Integer.toString(RELAY_TTL));
 
     private final Held held;
     private final int number;
@@ -150,6 +169,10 @@ public final class Namespaces implements AutoCloseable {
 
     Host atSwitch() {
         return host(nodes);
+    }
+
+    Host atBorder() {
+        return host(nodes + 1);
     }
 
     String switchAddress() {

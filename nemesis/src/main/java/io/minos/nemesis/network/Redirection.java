@@ -6,26 +6,31 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * The nftables rules by which the switch of {@link Namespaces} brings every TCP connection between nodes to the relay,
- * and makes the relay's connections look like the dialer's own.
+ * The nftables rules that bring every TCP connection between {@link Namespaces} to the relay, and make the relay's
+ * connections look like the dialer's own. Addresses carry what Java cannot ask or tell the kernel, since it has neither
+ * SO_ORIGINAL_DST nor IP_TRANSPARENT:
  *
  * <pre>
- * node A dials B:port        the switch makes it   253.N.high.low → gate of A→B    high.low is the port
- * outlet dials 253.N.a.b:port   the switch makes it   A → B:port                   a and b number the nodes
+ * node A dials        A → B:port
+ *   at the switch     A → 253.N.high.low:gate        high.low is the port, and the gate is that of the link A→B
+ *   at the border     253.N.high.low → relay:gate
+ * the relay dials     relay → 253.N.a.b:port         a and b number the nodes
+ *   at the switch     A → B:port
  * </pre>
  *
- * <p>Addresses carry what Java cannot ask or tell the kernel, since it has neither SO_ORIGINAL_DST nor IP_TRANSPARENT.
+ * <p>That takes two namespaces because each translates a destination only once, and because newer kernels let no rule
+ * in a user namespace rewrite a header in any other way.
  *
  * <p>A gate accepts every connection, but a dial to a closed port must be refused. So a SYN first visits the dialed
- * node, marked and untracked. If a socket listens there, the node returns it to the switch, which now redirects it;
- * otherwise the node's kernel refuses it as usual.
+ * node, untracked. If a socket listens there, the node returns it to the switch, which now redirects it; otherwise the
+ * node's kernel refuses it as usual.
  */
 final class Redirection {
-    /** A code point for local use (RFC 2474 §6), which marks a SYN on its visit. */
-    private static final int VISITING = 0x3f;
+    /** Tells the relay's SYN from a visiting one, after the border and the switch. */
+    private static final int RELAY_TTL_AT_NODE = Namespaces.RELAY_TTL - 2;
 
     private final Namespaces namespaces;
     private final List<String> nodes;
@@ -52,65 +57,92 @@ final class Redirection {
 
     /** Returns the rules of the switch. Its last chain drops whatever TCP would pass between nodes in another way. */
     String ofSwitch(Map<Way, InetSocketAddress> gates) {
-        var toGates = new StringBuilder();
-        var fromOutlets = new StringBuilder();
+        var visits = new StringBuilder();
+        for (String node : nodes) {
+            visits.append("iifname n" + (nodes.indexOf(node) + 1) + " ip saddr " + address(node)
+                    + " ip daddr NODES tcp flags syn / syn,ack notrack\n");
+        }
+        var destinations = new StringBuilder();
+        var sources = new StringBuilder();
         gates.forEach((link, gate) -> {
-            String from = address(link.from());
-            String to = address(link.to());
-            toGates.append("ip saddr " + from + " ip daddr " + to + " meta l4proto tcp dnat to "
-                    + namespaces.ownAddress() + ":" + gate.getPort() + "\n");
-            toGates.append("ip daddr " + alias(link) + " dnat to " + to + "\n");
-            fromOutlets.append("ct original ip daddr " + alias(link) + " snat to " + from + "\n");
+            // The first 32 bits of a TCP header end with the port that is dialed.
+            destinations.append("ip saddr " + address(link.from()) + " ip daddr " + address(link.to()) + " meta l4proto"
+                    + " tcp dnat to @th,0,32 & 0xffff | " + relayedPrefix() + " : " + gate.getPort() + "\n");
+            destinations.append("iifname uplink ip daddr " + alias(link) + " dnat to " + address(link.to()) + "\n");
+            sources.append("ip saddr " + namespaces.ownAddress() + " ct original ip daddr " + alias(link)
+                    + " snat to " + address(link.from()) + "\n");
         });
         return """
                 table ip minos {
                   chain visit {
                     type filter hook prerouting priority raw;
-                    ip saddr NODES ip daddr NODES tcp flags syn / syn,ack ip dscp != VISITING ip dscp set VISITING notrack
+                    VISITS
                     ip saddr NODES ip daddr NODES tcp flags rst,ack / rst,ack tcp sequence 0 notrack
                   }
                   chain destinations {
                     type nat hook prerouting priority dstnat;
-                    TO_GATES
+                    DESTINATIONS
                   }
                   chain sources {
                     type nat hook postrouting priority srcnat;
-                    FROM_OUTLETS
-                    ct status dnat goto port_into_source
-                  }
-                  chain port_into_source {
-                    ip saddr set RELAYED
-                    PORT_BITS
-                    snat to ip saddr
+                    SOURCES
                   }
                   chain no_bypass {
                     type filter hook forward priority filter;
                     ip saddr NODES ip daddr NODES meta l4proto tcp ct state != untracked drop
                   }
                 }
-                """.replace("NODES", allAddresses()).replace("VISITING", Integer.toString(VISITING))
-                .replace("TO_GATES", toGates).replace("FROM_OUTLETS", fromOutlets)
-                .replace("RELAYED", namespaces.relayed(0, 0)).replace("PORT_BITS", portBits());
+                """.replace("VISITS", visits).replace("DESTINATIONS", destinations).replace("SOURCES", sources)
+                .replace("NODES", allAddresses());
     }
 
-    /** Returns the rules of each node, which send a visiting SYN back if a socket listens for it. */
-    String ofNode() {
+    /** Returns the rules of the border, which moves the dialed port from the destination to the source. */
+    String ofBorder() {
         return """
                 table ip minos {
-                  chain visit {
-                    type filter hook prerouting priority raw;
-                    iifname eth0 ip dscp VISITING tcp flags syn / syn,ack socket transparent { 0, 1 } dup to SWITCH drop
+                  chain destinations {
+                    type nat hook prerouting priority dstnat;
+                    iifname inside ip daddr RELAYED/16 dnat to OWN
+                  }
+                  chain sources {
+                    type nat hook postrouting priority srcnat;
+                    ct status dnat snat to ct original ip daddr
                   }
                 }
-                """.replace("VISITING", Integer.toString(VISITING)).replace("SWITCH", namespaces.switchAddress());
+                """.replace("RELAYED", namespaces.relayed(0, 0)).replace("OWN", namespaces.ownAddress());
     }
 
-    /** nft copies no port into an address, so this does it bit by bit. */
-    private static String portBits() {
-        return IntStream.range(0, Short.SIZE).map(bit -> 1 << bit)
-                .mapToObj(bit -> "meta l4proto tcp ct original proto-dst & " + bit + " != 0 ip saddr set ip saddr | 0.0."
-                        + (bit >> 8) + "." + (bit & 0xff))
-                .collect(Collectors.joining("\n"));
+    /**
+     * Returns the rules of a node. They send a visiting SYN back if a socket listens for it, and count the dials that
+     * seek these ports of other nodes on the loopback interface.
+     */
+    String ofNode(List<Integer> foreignPorts) {
+        return """
+                table ip minos {
+                  counter hit {}
+                  chain loopback {
+                    type filter hook output priority filter;
+                    MISDIRECTED
+                  }
+                  chain visit {
+                    type filter hook prerouting priority raw;
+                    iifname eth0 ip saddr NODES ip ttl != TTL tcp flags syn / syn,ack goto bounce
+                  }
+                  chain bounce {
+                    socket transparent { 0, 1 } dup to SWITCH drop
+                  }
+                }
+                """.replace("NODES", allAddresses()).replace("TTL", Integer.toString(RELAY_TTL_AT_NODE))
+                .replace("SWITCH", namespaces.switchAddress())
+                .replace("MISDIRECTED", foreignPorts.stream()
+                        .map(port -> "ip daddr 127.0.0.0/8 tcp dport " + port + " counter name hit\n")
+                        .collect(Collectors.joining()));
+    }
+
+    /** Returns 253.N.0.0 as a number. */
+    private long relayedPrefix() {
+        return Stream.of(namespaces.relayed(0, 0).split("\\.")).mapToLong(Long::parseLong)
+                .reduce(0, (high, low) -> high << Byte.SIZE | low);
     }
 
     private String allAddresses() {

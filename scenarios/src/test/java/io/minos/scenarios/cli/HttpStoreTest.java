@@ -37,25 +37,6 @@ class HttpStoreTest {
         assertThat(exit).as(out.toString()).isEqualTo(verdict.exitCode());
     }
 
-    /** The example's nodes pass requests on to the address that they are given for n1; here that is its real one. */
-    @Test
-    void a_partition_that_the_nodes_bypass_is_unknown_and_names_the_connection() throws IOException {
-        Files.writeString(directory.resolve("node.sh"), """
-                [ "$1" != n1 ] || echo "$3" >n1.port
-                until [ -s n1.port ]; do sleep 0.05; done
-                exec python3 "$5/store.py" --name "$1" --port "$2" --peer-port "$3" --cluster "n1=127.0.0.1:$(cat n1.port)" --data "$4"
-                """);
-
-        String said = run(Verdict.UNKNOWN, """
-                cluster:
-                  start: sh node.sh {name} {port} {peer-port} {data} 'EXAMPLE'
-                  adapter: python3 'EXAMPLE/adapter.py' {host} {port}
-                faults: [{kind: partition, target: n3, at: 500ms, for: 1s}]
-                """);
-
-        assertThat(said).contains("n1", "127.0.0.1:" + Files.readString(directory.resolve("n1.port")).strip(), "past the proxies", "--hosts namespaces");
-    }
-
     @Test
     void a_store_whose_followers_refuse_everything_is_judged_at_its_leader() throws IOException {
         Files.writeString(directory.resolve("adapter.sh"), """

@@ -24,6 +24,11 @@ final class LauncherProcess {
         return pid().isPresent() && code <= Verdict.UNKNOWN.exitCode() ? VERDICTS + code : code;
     }
 
+    /** Returns whether a JVM that was given {@link #PROPERTY} has ended with a verdict. */
+    static boolean isVerdict(int status) {
+        return status >= VERDICTS && status <= VERDICTS + Verdict.UNKNOWN.exitCode();
+    }
+
     /**
      * Ends this JVM in order, within seconds, when the launcher ends before it. That happens when it is killed, which it cannot
      * hand on: nodes, mounted disks and files would stay.

@@ -1,6 +1,7 @@
 package io.minos.scenarios.cli;
 
 import io.minos.checker.verdict.Judgement;
+import io.minos.scenarios.cluster.BypassRestart;
 import io.minos.scenarios.cluster.ClusterSpec;
 import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.plan.Plan;
@@ -11,6 +12,7 @@ import io.minos.scenarios.runner.Run;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,8 +44,9 @@ record PlannedRun(Plan plan, long seed, String again, StoreProgram program, Opti
     @Override
     public Judgement perform(Path directory, PrintWriter terminal) {
         var options = new Options(plan.scenario(), seed, again, directory, keep, failFast, RunCommand.TIME_PER_CHECK, written);
-        return ToldRun.perform(options, program.name(), String.join("\n", plan.differences()), terminal, told -> {
-            try (var interruption = new Interruption(terminal, () -> "the nodes are stopped, and what was recorded is in " + directory)) {
+        PrintWriter narration = RootlessRun.isChild() ? new PrintWriter(Writer.nullWriter()) : terminal;
+        return ToldRun.perform(options, program.name(), String.join("\n", plan.differences()), narration, told -> {
+            try (var interruption = new Interruption(narration, () -> "the nodes are stopped, and what was recorded is in " + directory)) {
                 return perform(told, terminal);
             }
         });
@@ -51,8 +54,18 @@ record PlannedRun(Plan plan, long seed, String again, StoreProgram program, Opti
 
     private Judgement perform(Options options, PrintWriter terminal) throws Exception {
         var spec = new ClusterSpec(program, plan.scenario(), options.directory().resolve("nodes"), toxiproxy, new SplittableRandom(seed).split());
+        return perform(RootlessRun.inherited(spec), options, terminal);
+    }
+
+    private Judgement perform(ClusterSpec spec, Options options, PrintWriter terminal) throws Exception {
+        return RootlessRun.isNeededFor(spec) ? RootlessRun.perform(spec, options, terminal)
+                : BypassRestart.perform(spec, terminal::println, cluster -> perform(cluster, options, terminal),
+                        again -> perform(again, options, terminal));
+    }
+
+    private Judgement perform(ManagedCluster cluster, Options options, PrintWriter terminal) throws Exception {
         var progress = new Progress();
-        try (var cluster = new ManagedCluster(spec); var printer = ProgressLine.printer(progress::line, terminal)) {
+        try (var printer = ProgressLine.printer(progress::line, terminal)) {
             return new Run(plan, options, cluster, (recorder, random) -> Faults.of(cluster.nemesis(recorder, random)), progress).perform();
         }
     }

@@ -84,7 +84,7 @@ final class RunCommand extends Subcommand {
     @Option(names = "--nodes", paramLabel = "N", description = "Size of the cluster.")
     private @Nullable Integer nodes;
 
-    @Option(names = "--hosts", paramLabel = "HOSTS", description = "Where the nodes run: namespaces (a network for each, as root), or a command prefix each: '{n1: ssh a, n2: ssh b}'.")
+    @Option(names = "--hosts", paramLabel = "HOSTS", description = "Where the nodes run: namespaces (a network for each), or a command prefix each: '{n1: ssh a, n2: ssh b}'.")
     private @Nullable String hosts;
 
     @Option(names = "--time-limit", paramLabel = "TIME", description = "Duration of the load, such as 90s or 2m; the faults' times are stretched with it.")

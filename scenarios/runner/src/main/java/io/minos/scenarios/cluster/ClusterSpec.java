@@ -2,10 +2,12 @@ package io.minos.scenarios.cluster;
 
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
+import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.store.StoreProgram;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
@@ -18,15 +20,28 @@ import java.util.random.RandomGenerator;
  * @param random decides what is random in the network
  * @param faults the kinds that may be injected
  * @param fillsQuota whether a fault fills the store's quota, which then has to be small
+ * @param bypass the traffic past the proxies for which the nodes were moved into namespaces
  */
 public record ClusterSpec(StoreProgram program, Scenario.Cluster cluster, Path directory, Optional<URI> toxiproxy,
-        RandomGenerator random, Set<FaultKind> faults, boolean fillsQuota) {
+        RandomGenerator random, Set<FaultKind> faults, boolean fillsQuota, Optional<String> bypass) {
+
+    public ClusterSpec(StoreProgram program, Scenario.Cluster cluster, Path directory, Optional<URI> toxiproxy,
+            RandomGenerator random, Set<FaultKind> faults, boolean fillsQuota) {
+        this(program, cluster, directory, toxiproxy, random, faults, fillsQuota, Optional.empty());
+    }
 
     /** Describes the cluster that a scenario and its faults need. */
     public ClusterSpec(StoreProgram program, Scenario scenario, Path directory, Optional<URI> toxiproxy,
             RandomGenerator random) {
         this(program, scenario.cluster(), directory, toxiproxy, random, scenario.faultKinds(),
                 scenario.faults().stream().anyMatch(FaultSpec::fillsQuota));
+    }
+
+    /** Returns the same cluster in network namespaces, because this traffic has bypassed the proxies. */
+    public ClusterSpec afterBypass(String traffic) {
+        var moved = new Scenario.Cluster(cluster.target(), cluster.nodes(), cluster.flags(), cluster.diskBytes(),
+                Optional.of(new Hosts(List.of())));
+        return new ClusterSpec(program, moved, directory, toxiproxy, random, faults, fillsQuota, Optional.of(traffic));
     }
 
     boolean hasSmallQuota() {

@@ -6,6 +6,7 @@ import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.NameServer;
 import io.minos.nemesis.network.NamespaceNetwork;
+import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.nemesis.network.Namespaces;
 import io.minos.nemesis.network.Network;
 import io.minos.nemesis.network.NodeAddress;
@@ -36,6 +37,10 @@ final class InNamespaces extends LocalNodes {
         super(spec);
         Namespaces made = null;
         try {
+            if (!NamespacePrivileges.areHeld()) {
+                throw new IOException("this JVM may not make them: run it as root, or start it with 'unshare --user"
+                        + " --map-current-user --keep-caps --net' as docs/hosts.md shows");
+            }
             made = Namespaces.open(names.size());
             namespaces = made;
             boolean byName = spec.faults().contains(FaultKind.DNS_FAILURE);
@@ -108,12 +113,15 @@ final class InNamespaces extends LocalNodes {
     @Override
     public Optional<String> unreachable(NodePlace node) throws IOException {
         List<InetSocket> listeners = namespaces.listeners(names.indexOf(node.name()));
-        return Stream.concat(Stream.of(node.client()), node.peerPorts().stream())
+        Optional<String> listens = Stream.concat(Stream.of(node.client()), node.peerPorts().stream())
                 .filter(wanted -> listeners.stream().noneMatch(socket -> socket.isBoundTo(wanted)))
                 .flatMap(wanted -> listeners.stream().map(InetSocket::local)
                         .filter(bound -> bound.getPort() == wanted.getPort() && bound.getAddress().isLoopbackAddress()))
                 .findFirst().map(bound -> "listens at " + InetSocket.text(bound) + ", which nobody can reach from"
                         + " outside its network namespace: let it listen at {host}, which is " + address(node.name()));
+        return listens.isPresent() || !network.seeksPeersAtLoopback(node.name()) ? listens
+                : Optional.of("dials the port of another node at 127.0.0.1, and in its network namespace nobody else is"
+                        + " there: give it the other nodes' hosts as well as their ports");
     }
 
     @Override

@@ -21,7 +21,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
 /** A place whose nodes are processes of this machine, each with a file system of its own. */
-abstract class LocalNodes implements Site {
+abstract class LocalNodes implements Placement {
     /** Besides a full database, a disk must hold the log and a copy of the database, such as a snapshot. */
     private static final int QUOTAS_A_DISK = 12;
 

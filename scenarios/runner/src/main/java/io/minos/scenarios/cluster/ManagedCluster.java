@@ -17,6 +17,7 @@ import io.minos.nemesis.cluster.WallClocks;
 import io.minos.nemesis.cluster.WriteProbe;
 import io.minos.nemesis.fault.BackupRestorer;
 import io.minos.nemesis.fault.ClusterState;
+import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Membership;
 import io.minos.nemesis.fault.Nemesis;
 import io.minos.nemesis.fault.Operators;
@@ -53,17 +54,19 @@ import org.jspecify.annotations.Nullable;
 public class ManagedCluster implements SystemUnderTest {
 
     private static final Duration ANSWER_WITHIN = Duration.ofMillis(700);
+    private static final Duration FIRST_READ_WITHIN = Duration.ofSeconds(5);
     /** No workload writes below this prefix. */
     private static final String BALLAST = "ballast/";
 
     private final ClusterSpec spec;
-    private final Site site;
+    private final Placement placement;
     private final Roster roster;
     private final StoreNodes store;
     private final NodeLifecycle processes;
     private final Capabilities capabilities;
     private final Thread atShutdown = new Thread(this::abandon, "cluster-shutdown");
     private volatile @Nullable Journal journal;
+    private boolean checksForBypass;
     private boolean closed;
 
     /** Chooses ports and sets up the network and the disks. It starts no node yet. */
@@ -73,22 +76,22 @@ public class ManagedCluster implements SystemUnderTest {
         Set<String> withheld = spec.program().withheld(System.getenv().keySet());
         Files.createDirectories(spec.directory());
         Optional<Hosts> hosts = spec.cluster().hosts();
-        site = hosts.isEmpty() ? new ThisMachine(spec, this::pids)
+        placement = hosts.isEmpty() ? new ThisMachine(spec, this::pids)
                 : hosts.get().areNamespaces() ? new InNamespaces(spec) : new OtherHosts(spec, hosts.get());
-        roster = new Roster(site.places().stream().map(place -> member(place, withheld)).toList(),
+        roster = new Roster(placement.places().stream().map(place -> member(place, withheld)).toList(),
                 spec.cluster().nodes());
-        store = spec.program().nodes(site.places(), node -> roster.member(node).process().isAlive(), this::recorded,
+        store = spec.program().nodes(placement.places(), node -> roster.member(node).process().isAlive(), this::recorded,
                 spec.directory());
-        store.announceDirectAccess(site::directAccess);
-        processes = new NodeLifecycle(roster, store, site);
-        capabilities = withStore(site.stackOn(withProcesses()));
+        store.announceDirectAccess(placement::directAccess);
+        processes = new NodeLifecycle(roster, store, placement);
+        capabilities = withStore(placement.stackOn(withProcesses()));
         Runtime.getRuntime().addShutdownHook(atShutdown);
     }
 
     private Member member(NodePlace place, Set<String> withheld) {
         Path log = spec.directory().resolve(place.name() + RunLogs.SUFFIX);
         var start = new StartLine(place, spec.program(), spec.cluster().flags());
-        return new Member(place, start, site.process(place, start, withheld, log,
+        return new Member(place, start, placement.process(place, start, withheld, log,
                 (status, wanted) -> processes.exited(place.name(), status, wanted)));
     }
 
@@ -97,7 +100,7 @@ public class ManagedCluster implements SystemUnderTest {
     }
 
     private Capabilities withProcesses() {
-        var nodes = new PlacedNodes(spec, roster, store, site);
+        var nodes = new PlacedNodes(spec, roster, store, placement);
         return Capabilities.of(nodes)
                 .with(DataFiles.class, nodes)
                 .with(Processes.class, processes)
@@ -134,6 +137,25 @@ public class ManagedCluster implements SystemUnderTest {
     public void start(Recorder recorder, ProcessIds ids) throws IOException {
         journal = (node, client, operation) -> new RecordedStore(recorder, client, node).perform(ids.next(), operation);
         processes.startAll(recorder);
+        if (checksForBypass) {
+            placement.bypass(this::readAtEveryNode).ifPresent(traffic -> {
+                throw new BypassRestart.Bypassed(traffic);
+            });
+        }
+    }
+
+    /** Makes {@link #start} fail if the nodes bypass the proxies and a fault relies on those. */
+    void checkForBypassAtStart() {
+        checksForBypass = spec.faults().stream().anyMatch(FaultKind::isBetweenNodes);
+    }
+
+    /** Some nodes dial each other only for a request. A read changes nothing, so the history can do without it. */
+    private void readAtEveryNode() {
+        var read = new Operation.Read(OWN_PREFIX + "setup");
+        if (answers(read)) {
+            nodes().stream().map(node -> connect(node, FIRST_READ_WITHIN).perform(read)).toList()
+                    .forEach(CompletableFuture::join);
+        }
     }
 
     private CompletableFuture<Outcome<Answer>> recorded(String node, Store client, Operation operation) {
@@ -168,8 +190,9 @@ public class ManagedCluster implements SystemUnderTest {
         if (spec.program().hasSparseRevisions()) {
             facts.put(RevisionMonotonic.SPARSE, "true");
         }
-        facts.putAll(site.facts());
-        Map<String, String> imposed = spec.program().imposedSettings(site.places().get(0), spec.cluster().flags());
+        facts.putAll(placement.facts());
+        spec.bypass().ifPresent(traffic -> facts.put(Caveats.BYPASS, traffic));
+        Map<String, String> imposed = spec.program().imposedSettings(placement.places().get(0), spec.cluster().flags());
         if (!imposed.isEmpty()) {
             facts.put(Caveats.IMPOSED_SETTINGS, imposed.entrySet().stream().map(setting -> setting.getKey() + "=" + setting.getValue()).collect(Collectors.joining(", ")));
         }
@@ -183,7 +206,7 @@ public class ManagedCluster implements SystemUnderTest {
 
     @Override
     public Store connect(String node, Duration timeout) {
-        return store.connect(node, entrances(site::entrance), timeout);
+        return store.connect(node, entrances(placement::entrance), timeout);
     }
 
     @Override
@@ -232,18 +255,18 @@ public class ManagedCluster implements SystemUnderTest {
 
     @Override
     public List<ObjectNode> raftLogs() throws IOException {
-        if (!site.seesData()) {
+        if (!placement.seesData()) {
             return List.of();
         }
         Map<String, Path> data = new LinkedHashMap<>();
-        nodes().forEach(node -> data.put(node, site.data(node)));
+        nodes().forEach(node -> data.put(node, placement.data(node)));
         return store.raftLogs(data, spec.directory());
     }
 
     @Override
     public void keepData() throws IOException {
         for (String node : nodes()) {
-            site.fetch(node, spec.directory().resolve(node + ".data"));
+            placement.fetch(node, spec.directory().resolve(node + ".data"));
         }
     }
 
@@ -256,7 +279,7 @@ public class ManagedCluster implements SystemUnderTest {
         processes.stopRecording();
         roster.all().parallelStream().forEach(member -> member.process().abandon());
         store.close();
-        site.close();
+        placement.close();
         try {
             Runtime.getRuntime().removeShutdownHook(atShutdown);
         } catch (IllegalStateException e) {
@@ -268,7 +291,7 @@ public class ManagedCluster implements SystemUnderTest {
     private void abandon() {
         roster.all().parallelStream().forEach(member -> member.process().abandon());
         try {
-            site.close();
+            placement.close();
         } catch (IOException e) {
             // empty directories stay behind; there is nobody left to tell
         }

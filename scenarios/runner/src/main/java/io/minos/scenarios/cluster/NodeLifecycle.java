@@ -6,6 +6,7 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
 import io.minos.nemesis.cluster.Processes;
 import io.minos.scenarios.process.Pause;
+import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.StoreNodes;
 import java.io.IOException;
 import java.time.Duration;
@@ -27,14 +28,14 @@ final class NodeLifecycle implements Processes {
 
     private final Roster roster;
     private final StoreNodes store;
-    private final Site site;
+    private final Placement placement;
     private volatile @Nullable Recorder recorder;
     private volatile BooleanSupplier mayBeIsolated = () -> false;
 
-    NodeLifecycle(Roster roster, StoreNodes store, Site site) {
+    NodeLifecycle(Roster roster, StoreNodes store, Placement placement) {
         this.roster = roster;
         this.store = store;
-        this.site = site;
+        this.placement = placement;
     }
 
     /** Starts all nodes and returns when each of them serves. */
@@ -71,9 +72,9 @@ final class NodeLifecycle implements Processes {
         while (!answers.test(member.name())) {
             if (System.nanoTime() - lookNanos > 0) {
                 lookNanos = System.nanoTime() + UNREACHABLE_AFTER.toNanos();
-                Optional<String> why = site.unreachable(member.place());
+                Optional<String> why = placement.unreachable(member.place());
                 if (why.isPresent()) {
-                    throw new IOException(member.name() + " " + why.get());
+                    throw new ScenarioException(member.name() + " " + why.get());
                 }
             }
             for (Member one : needed) {
@@ -83,7 +84,7 @@ final class NodeLifecycle implements Processes {
             }
             if (System.nanoTime() > deadlineNanos) {
                 String reason = store.reason(member.name());
-                throw member.complaint("does not serve" + (reason.isEmpty() ? "" : ": " + reason) + site.suspicion());
+                throw member.complaint("does not serve" + (reason.isEmpty() ? "" : ": " + reason) + placement.suspicion());
             }
             Pause.brief();
         }

@@ -31,7 +31,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /** A host for each node, reached by a prefix for commands. */
-final class OtherHosts implements Site {
+final class OtherHosts implements Placement {
     /**
      * Arguments: the node's directory, its program, the address (or nothing), and how Minos itself is connected by ssh, which a host that is this machine inherits. Prints the
      * address.

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The nodes of a managed cluster, with their machines and data directories. */
-record PlacedNodes(ClusterSpec spec, Roster roster, StoreNodes store, Site site) implements Nodes, DataFiles {
+record PlacedNodes(ClusterSpec spec, Roster roster, StoreNodes store, Placement placement) implements Nodes, DataFiles {
 
     @Override
     public List<String> nodes() {
@@ -30,12 +30,12 @@ record PlacedNodes(ClusterSpec spec, Roster roster, StoreNodes store, Site site)
 
     @Override
     public String host(String node) {
-        return site.address(node);
+        return placement.address(node);
     }
 
     @Override
     public Host machine(String node) {
-        return site.machine(node);
+        return placement.machine(node);
     }
 
     /** Beside the nodes' own directory. */
@@ -46,7 +46,7 @@ record PlacedNodes(ClusterSpec spec, Roster roster, StoreNodes store, Site site)
 
     @Override
     public Path data(String node) {
-        return site.data(node);
+        return placement.data(node);
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.minos.nemesis.network.NodeAddress;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** All nodes on this machine's loopback interface, where they reach each other at the addresses of proxies. */
@@ -42,6 +43,11 @@ final class ThisMachine extends LocalNodes {
     @Override
     public DirectAccess directAccess() {
         return fabric.directAccess();
+    }
+
+    @Override
+    public Optional<String> bypass(Runnable work) throws IOException {
+        return fabric.bypassSinceOpened(work);
     }
 
     @Override

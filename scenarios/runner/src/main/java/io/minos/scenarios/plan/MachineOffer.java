@@ -3,6 +3,7 @@ package io.minos.scenarios.plan;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.network.NameServer;
+import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.nemesis.process.Host;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -34,8 +35,8 @@ public record MachineOffer(Optional<Hosts> hosts, boolean askHosts) implements O
             return here;
         }
         if (hosts.get().areNamespaces()) {
-            return kind.missing(Host.HERE)
-                    .or(() -> kind.needs().contains(Capability.NAMES) ? NameServer.missing() : Optional.empty());
+            return kind == FaultKind.REORDER ? NamespacePrivileges.missingTool("tc:iproute2")
+                    : kind.needs().contains(Capability.NAMES) ? NameServer.missing() : Optional.empty();
         }
         List<Hosts.Place> places = askHosts ? hosts.get().places() : List.of();
         for (int i = 0; i < places.size(); i++) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.nemesis.process.Placeholders;
 import io.minos.reports.Caveats;
 import io.minos.scenarios.scenario.Endpoints;
@@ -52,6 +53,11 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
      */
     public static Plan of(Scenario asked, StoreProgram program, boolean askHosts) {
         Upgrades.requirePrograms(asked);
+        if (Place.of(asked.cluster()) == Place.NAMESPACES) {
+            NamespacePrivileges.missing().ifPresent(missing -> {
+                throw new ScenarioException(asked.name() + ": hosts: namespaces " + missing);
+            });
+        }
         return of(asked, StoreOffer.of(program).and(Place.of(asked.cluster()))
                 .and(new MachineOffer(asked.cluster().hosts(), askHosts)));
     }

@@ -15,8 +15,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
-/** Where the nodes of a cluster run, and what connects them. Open before the nodes start, and closed after they have ended. */
-interface Site extends Closeable {
+/**
+ * A {@code Place} that was set up for one cluster: where its nodes run, and what connects them. It is opened before
+ * the nodes start, and closed after they have ended.
+ */
+interface Placement extends Closeable {
     /** In the scenario's order; after them a spare one, if a fault needs it. */
     List<NodePlace> places();
 
@@ -57,6 +60,11 @@ interface Site extends Closeable {
     /** Returns where Minos announces its own connections to the nodes. */
     default DirectAccess directAccess() {
         return DirectAccess.UNWATCHED;
+    }
+
+    /** Has the started nodes do some work, and returns traffic between them that network faults would miss. */
+    default Optional<String> bypass(Runnable work) throws IOException {
+        return Optional.empty();
     }
 
     /** Returns the cluster with the capabilities of this place added: its network, and its disks if it has any. */

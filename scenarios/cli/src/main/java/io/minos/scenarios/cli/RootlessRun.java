@@ -1,0 +1,121 @@
+package io.minos.scenarios.cli;
+
+import io.minos.checker.judge.JudgementFile;
+import io.minos.checker.verdict.Judgement;
+import io.minos.nemesis.network.NamespacePrivileges;
+import io.minos.reports.Reports;
+import io.minos.reports.RunFacts;
+import io.minos.scenarios.cluster.ClusterSpec;
+import io.minos.scenarios.installation.Launcher;
+import io.minos.scenarios.runner.Options;
+import io.minos.scenarios.scenario.Hosts;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.suite.CampaignDirectory;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Performs a run in network namespaces for a user who may not make them: a second JVM repeats that one run in a user
+ * namespace. It shares this one's input, working directory and user, and ends when this one does.
+ */
+final class RootlessRun {
+    /** The property that marks the second JVM. It has the traffic that bypassed the proxies, or is empty. */
+    private static final String PROPERTY = "minos.rootless";
+    private static final String SAYS = "minos: ";
+    private static final long STOP_SECONDS_MAX = 60;
+
+    private RootlessRun() {}
+
+    /** Returns whether this is the second JVM, whose parent introduces the run and prints its verdict. */
+    static boolean isChild() {
+        return System.getProperty(PROPERTY) != null;
+    }
+
+    /** Returns the cluster as the parent wants it, which may have seen its nodes bypass the proxies. */
+    static ClusterSpec inherited(ClusterSpec spec) {
+        String bypass = System.getProperty(PROPERTY, "");
+        return bypass.isEmpty() ? spec : spec.afterBypass(bypass);
+    }
+
+    static boolean isNeededFor(ClusterSpec spec) {
+        return spec.cluster().hosts().filter(Hosts::areNamespaces).isPresent() && !isChild()
+                && !NamespacePrivileges.areHeld();
+    }
+
+    /** Runs it, copies its progress to the terminal, and fails as it does. */
+    static Judgement perform(ClusterSpec spec, Options options, PrintWriter terminal)
+            throws IOException, InterruptedException {
+        if (spec.toxiproxy().isPresent()) {
+            throw new ScenarioException("--toxiproxy needs root together with namespaces, since an ordinary user's"
+                    + " namespaces cannot reach this machine's network: leave it out");
+        }
+        Files.deleteIfExists(options.directory().resolve(Destination.LOG)); // the child claims the directory anew
+        Process child = new ProcessBuilder(NamespacePrivileges.granting(command(spec, options)))
+                .redirectInput(ProcessBuilder.Redirect.INHERIT).start();
+        Thread atShutdown = new Thread(() -> stop(child), "rootless-shutdown");
+        Runtime.getRuntime().addShutdownHook(atShutdown);
+        try {
+            var errors = new FutureTask<>(() -> child.errorReader(StandardCharsets.UTF_8).lines().toList());
+            new Thread(errors, "rootless-errors").start();
+            child.inputReader(StandardCharsets.UTF_8).lines().forEach(terminal::println);
+            return judgement(child.waitFor(), errors.get(), options.directory());
+        } catch (ExecutionException e) {
+            throw new IOException(e.getCause());
+        } finally {
+            stop(child);
+            try {
+                Runtime.getRuntime().removeShutdownHook(atShutdown);
+            } catch (IllegalStateException e) {
+                // The hook is running.
+            }
+        }
+    }
+
+    /** The run's command line is quoted for a shell, so a shell appends its words to those that start Java. */
+    private static List<String> command(ClusterSpec spec, Options options) {
+        String arguments = options.command().substring(Launcher.command("").length())
+                + (options.keepData() ? " --keep" : "") + " --out=" + RunFacts.quoted(options.directory().toString());
+        List<String> words = new ArrayList<>(List.of("sh", "-c", "exec \"$@\" " + arguments, "minos",
+                Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+        words.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        words.addAll(List.of("-D" + LauncherProcess.PROPERTY + "=" + ProcessHandle.current().pid(),
+                "-D" + PROPERTY + "=" + spec.bypass().orElse(""),
+                "-cp", System.getProperty("java.class.path"), Main.class.getName()));
+        return words;
+    }
+
+    private static Judgement judgement(int status, List<String> errors, Path directory) throws IOException {
+        if (LauncherProcess.isVerdict(status)) {
+            return JudgementFile.read(directory.resolve(Reports.RESULT));
+        }
+        String said = errors.stream().filter(line -> line.startsWith(SAYS)).reduce((first, last) -> last)
+                .map(line -> line.substring(SAYS.length()).replaceAll("^the harness failed: |; details in .*", ""))
+                .orElse("Java ended with exit status " + status + " in a user namespace: " + String.join("; ", errors));
+        if (status == Main.USAGE) {
+            throw new ScenarioException(said);
+        }
+        Path details = directory.resolve(CampaignDirectory.FAILURE);
+        throw new IOException(said + "\n" + (Files.exists(details) ? Files.readString(details) : ""));
+    }
+
+    /** Unlike {@link Process#destroy}, the handle leaves the pipes open. */
+    private static void stop(Process child) {
+        child.toHandle().destroy();
+        try {
+            if (!child.waitFor(STOP_SECONDS_MAX, TimeUnit.SECONDS)) {
+                child.destroyForcibly();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
