@@ -2,6 +2,7 @@ package io.minos.reports;
 
 import io.minos.checker.check.NodeLogs;
 import io.minos.checker.history.HistoryReader;
+import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.plot.Units;
 import java.util.ArrayList;
@@ -32,11 +33,28 @@ public final class Caveats {
                         + RunFacts.text(traffic) + ".")));
         Optional.ofNullable(judgement.run().get(PLAN))
                 .ifPresent(differences -> caveats.add(new Caveat("plan", RunFacts.text(differences))));
+        Optional.ofNullable(judgement.run().get(Judge.WEAKER_PROMISES))
+                .ifPresent(weaker -> caveats.add(new Caveat("promises", weakerPromises(judgement).strip())));
+        if (judgement.run().get(Judge.EXCUSED_VIOLATIONS) instanceof Collection<?> excused) {
+            excused.forEach(sentence -> caveats.add(new Caveat("excused", String.valueOf(sentence))));
+        }
         Optional.ofNullable(judgement.run().get(IMPOSED_SETTINGS)).ifPresent(settings -> caveats.add(new Caveat("settings",
                 "Minos ran the store with these settings in place of its defaults: " + RunFacts.text(settings) + ".")));
         Optional.ofNullable(judgement.run().get(HistoryReader.CUT_OFF_LINE)).ifPresent(line -> caveats.add(new Caveat("history",
                 "The history's last line, line " + line + ", is cut off and was not judged.")));
         return caveats;
+    }
+
+    /** Returns a sentence, with a space before it, that names the weaker promises; empty if there are none. */
+    static String weakerPromises(Judgement judgement) {
+        Object weaker = judgement.run().get(Judge.WEAKER_PROMISES);
+        return weaker == null ? "" : " The store was judged by the weaker promises that it states: " + weaker + ".";
+    }
+
+    /** Returns a sentence, with a space before it, that counts the checks with excused violations, if there are any. */
+    static String excusedViolations(Judgement judgement) {
+        return judgement.run().get(Judge.EXCUSED_VIOLATIONS) instanceof Collection<?> checks
+                ? " " + (checks.size() == 1 ? "1 check" : checks.size() + " checks") + " found violations that these promises excuse." : "";
     }
 
     /** Returns a sentence, with a space before it, that counts the excused crashes; empty if there were none. */

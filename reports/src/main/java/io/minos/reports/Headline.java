@@ -1,12 +1,16 @@
 package io.minos.reports;
 
+import io.minos.checker.check.DurableWrites;
+import io.minos.checker.check.FreshReads;
 import io.minos.checker.check.RecoveryCheck;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The judgement in one breath: the same words in every report and on the terminal.
@@ -16,8 +20,8 @@ import java.util.stream.Collectors;
 public record Headline(Verdict verdict, String sentence) {
     public static Headline of(Judgement judgement) {
         String sentence = switch (judgement.verdict()) {
-            case VALID -> valid(judgement) + skipped(judgement) + Caveats.excusedCrashes(judgement);
-            case INVALID -> invalid(judgement);
+            case VALID -> valid(judgement) + Caveats.weakerPromises(judgement) + Caveats.excusedViolations(judgement) + skipped(judgement) + Caveats.excusedCrashes(judgement);
+            case INVALID -> invalid(judgement) + Caveats.weakerPromises(judgement);
             case UNKNOWN -> unknown(judgement);
         };
         return new Headline(judgement.verdict(), sentence);
@@ -48,13 +52,18 @@ public record Headline(Verdict verdict, String sentence) {
             case 0 -> "The store broke a promise: " + ended(judgement.reason());
             case 1 -> "The store broke a promise, " + broken.get(0).check() + ": " + ended(broken.get(0).reason());
             default -> "The store broke " + broken.size() + " of " + judgement.checks().size() + " promises: " + broken.stream().map(CheckResult::check).collect(Collectors.joining(", ")) + "."
-                    + broken.stream().filter(Headline::isLastingDamage).findFirst().map(check -> " " + ended(check.reason())).orElse("");
+                    + broken.stream().filter(Headline::isLastingDamage).findFirst().or(() -> lostOrStale(broken)).map(check -> " " + ended(check.reason())).orElse("");
         };
     }
 
     /** A cluster that stays down or divided is what an operator needs to hear, whatever else was violated. */
     private static boolean isLastingDamage(CheckResult check) {
         return check.check().equals(RecoveryCheck.NAME) || check.anomalies().stream().limit(1).anyMatch(anomaly -> anomaly.kind().equals("behind"));
+    }
+
+    /** Returns the check that says whether writes were lost or, failing that, whether reads were stale. */
+    private static Optional<CheckResult> lostOrStale(List<CheckResult> broken) {
+        return Stream.of(DurableWrites.NAME, FreshReads.NAME).flatMap(name -> broken.stream().filter(check -> check.check().equals(name))).findFirst();
     }
 
     private static String skipped(Judgement judgement) {

@@ -26,7 +26,7 @@ public record RunFacts(Map<String, Object> run, String directory) {
 
     /** What stands elsewhere in every report. */
     private static final Set<String> BY_THEMSELVES = Set.of(COMMAND, Judge.HYPOTHESIS, Caveats.IMPOSED_SETTINGS, HistoryReader.CUT_OFF_LINE, EnoughEvidence.WORKLOADS,
-            RevisionMonotonic.SPARSE);
+            RevisionMonotonic.SPARSE, Judge.WEAKER_PROMISES, Judge.EXCUSED_VIOLATIONS);
 
     private static final String FORMAT = "historyVersion";
     private static final String SCENARIO = "scenario";

@@ -10,6 +10,7 @@ import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Impossible;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +55,11 @@ public final class Convergence implements Check {
     @Override
     public Optional<String> skipReason(History history) {
         boolean alone = history.run().path("nodes").size() <= 1 && lastReads(history).values().stream().allMatch(byNode -> byNode.size() <= 1);
-        return alone ? Optional.of(ONE_MEMBER) : Optional.empty();
+        if (alone) return Optional.of(ONE_MEMBER);
+        Collection<Map<String, Operation>> reads = lastReads(history).values();
+        boolean oneAnswered = !reads.isEmpty() && reads.stream().allMatch(byNode -> ofDistinctNodes(byNode).size() == 1)
+                && reads.stream().flatMap(byNode -> byNode.values().stream()).anyMatch(Operation::redirected);
+        return oneAnswered ? Optional.of("one node answered all final reads, so there was nothing to compare it with") : Optional.empty();
     }
 
     @Override
@@ -66,19 +71,31 @@ public final class Convergence implements Check {
         reads.values().forEach(byNode -> nodes.addAll(byNode.keySet()));
         long healed = WatchCheck.healedNanos(history);
         long compared = 0;
+        Set<String> answering = new TreeSet<>();
         for (Map.Entry<String, Map<String, Operation>> entry : reads.entrySet()) {
             for (String node : nodes) {
                 if (!entry.getValue().containsKey(node)) ruling.doubt("no final read of " + node + (entry.getKey().isEmpty() ? "" : " for " + entry.getKey() + "*"));
             }
-            compared += compare(List.copyOf(entry.getValue().values()), history, healed, ruling);
+            compared += compare(ofDistinctNodes(entry.getValue()), history, healed, ruling);
+            entry.getValue().values().forEach(read -> answering.add(read.answeredBy()));
         }
         List<String> lists = new Lists(history, ruling).compare(nodes, healed, catchUpNanos);
         ruling.fact("nodes", nodes.size());
         ruling.fact("keysCompared", compared);
         if (!lists.isEmpty()) ruling.fact("listsCompared", lists);
         if (reads.isEmpty()) ruling.doubt("no member's own state was read in the end");
-        else if (nodes.size() > 1 && compared == 0) ruling.doubt("the final reads show no keys to compare");
-        return ruling.result(nodes.size() == 1 ? "one member agrees with itself" : nodes.size() + " members agree on " + Quantity.of(compared, "key"));
+        else if (nodes.size() > 1 && compared == 0 && skipReason(history).isEmpty()) ruling.doubt("the final reads show no keys to compare");
+        nodes.removeAll(answering);
+        String unseen = nodes.isEmpty() ? "" : "; not compared, since other nodes answered for them: " + String.join(", ", nodes);
+        return ruling.result(answering.size() == 1 ? "there is one member's state, and nothing to compare it with"
+                : answering.size() + " members agree on " + Quantity.of(compared, "key") + unseen);
+    }
+
+    /** Returns the latest of these reads for each node that answered one. A redirected read shows the leader's state. */
+    private static List<Operation> ofDistinctNodes(Map<String, Operation> byNodeAsked) {
+        Map<String, Operation> byAnswering = new TreeMap<>();
+        byNodeAsked.values().forEach(read -> byAnswering.merge(read.answeredBy(), read, (one, other) -> one.index() > other.index() ? one : other));
+        return List.copyOf(byAnswering.values());
     }
 
     /** By prefix, then by node. */
@@ -135,7 +152,7 @@ public final class Convergence implements Check {
     }
 
     private static void differ(Operation one, Operation other, String key, @Nullable Kv left, @Nullable Kv right, Ruling ruling) {
-        ruling.anomaly("diverged", (one.revision() == 0 ? "In the end " : "At revision " + one.revision() + " ") + one.node() + " and " + other.node() + " differ on " + key + ": " + words(left) + " and " + words(right) + ".", key,
+        ruling.anomaly("diverged", (one.revision() == 0 ? "In the end " : "At revision " + one.revision() + " ") + one.answeredBy() + " and " + other.answeredBy() + " differ on " + key + ": " + words(left) + " and " + words(right) + ".", key,
                 List.of(one.index(), other.index()), List.of(one.describe() + ": " + words(left) + ".", other.describe() + ": " + words(right) + "."));
     }
 
@@ -151,7 +168,7 @@ public final class Convergence implements Check {
             if (same != null && same.mod() == kv.mod() && !same.equals(kv)) differ(newest, read, kv.key(), same, kv, ruling);
         }
         long since = healed == Long.MAX_VALUE ? 0 : read.invokedNanos() - healed;
-        String summary = read.node() + " was at revision " + read.revision() + " when " + newest.node() + " was at " + newest.revision();
+        String summary = read.answeredBy() + " was at revision " + read.revision() + " when " + newest.answeredBy() + " was at " + newest.revision();
         boolean wasAhead = newest.completedNanos() < read.invokedNanos() || read.invokedNanos() - told.exceededNanos(read.revision()) > catchUpNanos;
         if (healed != Long.MAX_VALUE && since > catchUpNanos && wasAhead) {
             String when = healed == 0 ? "although no fault was injected" : since / 1_000_000_000 + " s after the last fault was healed";

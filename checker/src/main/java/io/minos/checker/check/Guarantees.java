@@ -116,7 +116,7 @@ public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durabl
 
     /** @throws HarnessFailure one line, if the run event states them wrongly */
     public static Guarantees of(History history) {
-        return of(history.run());
+        return history.derived(Guarantees.class, whole -> of(whole.run()));
     }
 
     /** @throws HarnessFailure one line, if the run event states them wrongly */

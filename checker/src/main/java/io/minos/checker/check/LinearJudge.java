@@ -105,7 +105,7 @@ final class LinearJudge {
         spansJudged += spans.size();
         steps += finding.steps();
         if (finding instanceof Finding.Undecided undecided) {
-            ruling.doubt(undecided.steps() == 0 ? name + ": the engine did not decide it" : name + ": the budget ran out after " + Quantity.of(undecided.steps(), "step") + " with " + undecided.deepest() + " of " + Quantity.of(undecided.definite(), "operation") + " placed");
+            ruling.unfinished(undecided.steps() == 0 ? name + ": the engine did not decide it" : name + ": the budget ran out after " + Quantity.of(undecided.steps(), "step") + " with " + undecided.deepest() + " of " + Quantity.of(undecided.definite(), "operation") + " placed");
             return;
         }
         decided++;

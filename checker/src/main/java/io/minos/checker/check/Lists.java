@@ -33,6 +33,8 @@ final class Lists {
             Map<String, Operation> last = last(f);
             if (last.isEmpty()) continue;
             for (String node : nodes) if (!last.containsKey(node)) ruling.doubt("no answer of " + node + " to " + f);
+            last.values().removeIf(Operation::redirected); // it shows another node's list
+            if (last.size() < 2) continue;
             Operation one = last.values().iterator().next();
             for (Operation other : last.values()) if (!listed(one).equals(listed(other))) differ(f, one, other, healedNanos, catchUpNanos);
             compared.add(f);

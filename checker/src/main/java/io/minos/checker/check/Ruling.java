@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A result in the making: anomalies make it INVALID, else doubts make it UNKNOWN, else it is VALID. */
 public final class Ruling {
+    /** The fact of a check whose budget ran out. */
+    static final String UNFINISHED = "unfinished";
+
     private static final int ANOMALIES_MAX = 20;
     private static final int DOUBTS_SHOWN_MAX = 3;
     private static final Comparator<Anomaly> BEST_EXAMPLE = Comparator.comparing(Anomaly::onProbeKey).thenComparingInt(anomaly -> anomaly.operations().size());
@@ -89,6 +92,12 @@ public final class Ruling {
     /** Something that keeps the promise from being judged. */
     public void doubt(String reason) {
         doubts.add(reason);
+    }
+
+    /** A doubt that more time or memory might have removed. */
+    void unfinished(String reason) {
+        doubt(reason);
+        fact(UNFINISHED, reason);
     }
 
     public void fact(String name, Object value) {

@@ -43,7 +43,7 @@ public final class SerializableTxn implements Check {
         Ruling ruling = new Ruling(name(), "What transactions read and wrote, and when they ran, contradicts itself nowhere.", history);
         Optional<Txns> txns = TxnColumns.of(Workloads.of(history).txns(), budget);
         if (txns.isEmpty()) {
-            ruling.doubt("time was over before the history's transactions were put together");
+            ruling.unfinished("time was over before the history's transactions were put together");
             return ruling.result("");
         }
         TxnReport report = TxnAnalysis.of(txns.get(), Options.NOTHING_GRANTED, budget);
@@ -64,7 +64,7 @@ public final class SerializableTxn implements Check {
         report.doubts().forEach(ruling::doubt);
         boolean nothing = report.externalReads() == 0 && report.dependencies().values().stream().allMatch(count -> count == 0);
         if (report.finished() && nothing) ruling.doubt("no transaction read what another could have written");
-        if (!report.finished()) ruling.fact("unfinished", report.doubts().get(report.doubts().size() - 1));
+        if (!report.finished()) ruling.fact(Ruling.UNFINISHED, report.doubts().get(report.doubts().size() - 1));
         ruling.fact("transactions", report.transactions());
         report.dependencies().forEach(ruling::fact);
         if (report.clean()) return;

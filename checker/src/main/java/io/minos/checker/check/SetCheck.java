@@ -60,7 +60,7 @@ public final class SetCheck implements Check {
         ruling.fact("reads", reads.size());
         if (acknowledged == 0) ruling.doubt("no element was added for certain");
         if (!judged) ruling.doubt("no read of the whole set was answered");
-        else if (presence.unread > 0) ruling.doubt("no read follows the addition of " + Quantity.of(presence.unread, "element") + ", so a loss would not show");
+        else if (presence.unread > 0 && history.isWhole()) ruling.doubt("no read follows the addition of " + Quantity.of(presence.unread, "element") + ", so a loss would not show");
         return ruling.result(Quantity.of(acknowledged, "element") + " added, none lost, stale or doubled in " + Quantity.of(reads.size(), "read"));
     }
 

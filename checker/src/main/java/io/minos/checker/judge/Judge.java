@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.checker.availability.AvailabilityReckoning;
 import io.minos.checker.check.Check;
+import io.minos.checker.check.ExcusingCheck;
+import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
@@ -43,6 +45,12 @@ public final class Judge {
 
     /** Of the run event: what was to stay true, in words. */
     public static final String HYPOTHESIS = "hypothesis";
+
+    /** The fact of a run that says in which ways the store's promises are weaker than the default. */
+    public static final String WEAKER_PROMISES = "weakerPromises";
+
+    /** The fact of a run with a sentence for each check whose violations a fault excuses. */
+    public static final String EXCUSED_VIOLATIONS = "excusedViolations";
 
     private static final ObjectMapper JSON = new ObjectMapper();
     /** For the cache of one search: half a GiB, or a quarter of a small heap, since two searches may run at a time. */
@@ -89,10 +97,13 @@ public final class Judge {
     public Judgement judge(History history, List<Check> checks, Map<String, Supplier<Stream<String>>> logs, List<SkippedCheck> notRun) {
         List<CompletableFuture<CheckResult>> running = checks.stream().map(check -> CompletableFuture.supplyAsync(() -> run(check, history), executor)).toList();
         List<CheckResult> counted = new ArrayList<>();
+        List<String> excused = new ArrayList<>();
         List<SkippedCheck> skipped = new ArrayList<>(notRun);
         for (int i = 0; i < checks.size(); i++) {
             CheckResult result = running.get(i).join();
             Optional<String> skipReason = result.verdict() == Verdict.VALID ? checks.get(i).skipReason(history) : Optional.empty();
+            if (result.facts().get(ExcusingCheck.EXCUSED) instanceof String sentence) excused.add(result.check() + ": " + sentence);
+            if (result.verdict() == Verdict.VALID && result.facts().containsKey(ExcusingCheck.WHOLLY_EXCUSED)) skipReason = Optional.of(result.reason());
             skipReason.ifPresentOrElse(why -> skipped.add(new SkippedCheck(result.check(), why)), () -> counted.add(result));
         }
         // Reports begin with the first violation, which is to be the cause and not what a probe saw of it afterwards.
@@ -110,7 +121,7 @@ public final class Judge {
             verdict = verdict.and(Verdict.UNKNOWN);
             reason = verdict == Verdict.INVALID ? reason + " " + abort.sentence() : abort.sentence();
         }
-        return new Judgement(Judgement.FORMAT_VERSION, verdict, reason, run(history), results, reckoning.faults(), reckoning.availability(), counts, Performances.of(history),
+        return new Judgement(Judgement.FORMAT_VERSION, verdict, reason, run(history, excused), results, reckoning.faults(), reckoning.availability(), counts, Performances.of(history),
                 experiments.of(verdict, reason, results), skipped);
     }
 
@@ -154,10 +165,13 @@ public final class Judge {
                 : String.format(Locale.ROOT, " The load was ended there, %.1f s into the run.", note.timeNanos() / 1e9)).orElse("");
     }
 
-    private static Map<String, Object> run(History history) {
+    private static Map<String, Object> run(History history, List<String> excused) {
         if (!history.run().isObject()) return Map.of();
         Map<String, Object> run = JSON.convertValue(history.run(), new TypeReference<Map<String, Object>>() {});
         history.notes(F.RATE).stream().findFirst().map(Event::value).ifPresent(rate -> run.put(RATE_REACHED, rate.path("reached").asDouble()));
+        List<String> weaknesses = Guarantees.of(history).weaknesses();
+        if (!weaknesses.isEmpty()) run.put(WEAKER_PROMISES, String.join("; ", weaknesses));
+        if (!excused.isEmpty()) run.put(EXCUSED_VIOLATIONS, excused);
         return run;
     }
 

@@ -1,13 +1,17 @@
 package io.minos.checker.online;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.check.Check;
 import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -17,6 +21,7 @@ import java.util.function.Supplier;
 public final class OnlineJudge {
     private final Window window;
     private final Supplier<Budget> budgets;
+    private final Set<String> injected = new HashSet<>();
 
     /**
      * @param weightMax how many operations, and keys shown to readers and watchers, are kept at most; at some hundred bytes each
@@ -29,13 +34,15 @@ public final class OnlineJudge {
 
     /** The next event of the run. */
     public void accept(Event event) {
+        JsonNode fault = event.f().equals(F.FAULT_INJECT) ? event.value() : null;
+        if (fault != null) injected.add(fault.path("kind").asText());
         window.accept(event);
     }
 
     /** The first check that finds what it has seen so far to be INVALID. Takes as long as judging what is kept. */
     public Optional<CheckResult> look() {
         History history = window.history();
-        for (Check check : CheckSelection.online(history).checks()) {
+        for (Check check : CheckSelection.online(history, injected)) {
             CheckResult result = check.check(history, budgets.get());
             if (result.verdict() == Verdict.INVALID) return Optional.of(result);
         }

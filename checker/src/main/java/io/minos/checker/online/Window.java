@@ -4,6 +4,7 @@ import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
+import io.minos.checker.history.KeyProjection;
 import io.minos.checker.history.Value;
 import io.minos.checker.history.Values;
 import io.minos.checker.history.WatchStream.Message;
@@ -70,10 +71,10 @@ final class Window {
     }
 
     private void keep(Event event, Value said) {
-        Projection.timedKeys(said, this::letGo);
-        Projection.keys(said, key -> { if (!letGo.mayContain(key)) births.putIfAbsent(key, event.index()); });
+        KeyProjection.timedKeys(said, this::letGo);
+        KeyProjection.keys(said, key -> { if (!letGo.mayContain(key)) births.putIfAbsent(key, event.index()); });
         if (said instanceof Action.Compact compact) compactRevisionMax = Math.max(compactRevisionMax, compact.revision());
-        Value left = Projection.onto(births::containsKey, said);
+        Value left = KeyProjection.onto(births::containsKey, said);
         if (left != null && !isIdle(left)) add(with(event, left));
         else if (event.type() == Event.Type.INVOKE) passedOver.add(event.process());
         // an answer always has what its invocation had: it is never left out alone
@@ -81,7 +82,7 @@ final class Window {
 
     private void add(Event event) {
         events.add(event);
-        weight += Projection.weight(event.said());
+        weight += KeyProjection.weight(event.said());
     }
 
     /** A response that tells of no key that is kept, nor of the stream itself. */
@@ -133,7 +134,7 @@ final class Window {
                 Value left = watching.contains(event.process()) ? left(event, oldest) : null;
                 if (left != null) add(with(event, left));
             } else if (!dropping.remove(event.process())) {
-                add(with(event, event.said() == null ? null : Projection.onto(births::containsKey, event.said())));
+                add(with(event, event.said() == null ? null : KeyProjection.onto(births::containsKey, event.said())));
             }
         }
         passedOver.addAll(dropping); // what is under way of them ends later
@@ -144,7 +145,7 @@ final class Window {
         boolean past = event.index() < oldest;
         if (past && said instanceof Action.Range) return null; // it shows none of the keys that are left
         if (said instanceof Action.Compact compact && compact.revision() < compactRevisionMax) return null;
-        Value left = Projection.onto(births::containsKey, said);
+        Value left = KeyProjection.onto(births::containsKey, said);
         boolean mere = left instanceof Message message && message.events().isEmpty() && !message.created() && !message.canceled();
         return mere && past ? null : left;
     }

@@ -1,7 +1,9 @@
 package io.minos.checker.registry;
 
 import io.minos.checker.check.Check;
+import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.check.Guarantees;
+import io.minos.checker.history.F;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,6 +27,12 @@ public record CheckDefinition(String name, Function<CheckContext, Check> factory
         NEEDS_TWO_NODES,
         /** It runs during the load, with {@code --fail-fast}. It must hold of any prefix of any set of keys. */
         ONLINE,
+        /** What it says of all keys it says of any set of them, up to their final reads. */
+        PER_KEY,
+        /** It judges the store's data, so a fault that the store's promises do not cover can excuse a violation. */
+        EXCUSABLE,
+        /** A lost write violates it, so any fault can excuse a violation if writes are not durable. */
+        VIOLATED_BY_LOSS,
         /** It judges every simulation. */
         SIMULATED,
         /** It judges a simulation whose scenario names it. */
@@ -61,6 +69,16 @@ public record CheckDefinition(String name, Function<CheckContext, Check> factory
 
     public boolean has(Trait trait) {
         return traits.contains(trait);
+    }
+
+    /** Returns the check, which excuses violations where the store does not promise what it judges. */
+    Check create(CheckContext context, Guarantees guarantees) {
+        Check check = factory.apply(context);
+        if (!has(Trait.EXCUSABLE) && !has(Trait.VIOLATED_BY_LOSS)) return check;
+        // A stream of a watch cannot be cut into periods.
+        ExcusingCheck.Scope scope = has(Trait.ONLINE) && !operations.contains(F.WATCH) ? ExcusingCheck.Scope.ANY_PREFIX
+                : has(Trait.PER_KEY) ? ExcusingCheck.Scope.ANY_KEYS : ExcusingCheck.Scope.WHOLE_HISTORY;
+        return ExcusingCheck.around(check, scope, has(Trait.VIOLATED_BY_LOSS), guarantees);
     }
 
     /** Returns why the check does not apply to a store with these guarantees; empty if it does. */

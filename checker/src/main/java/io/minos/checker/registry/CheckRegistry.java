@@ -1,11 +1,14 @@
 package io.minos.checker.registry;
 
+import static io.minos.checker.registry.CheckDefinition.Trait.EXCUSABLE;
 import static io.minos.checker.registry.CheckDefinition.Trait.IMPLIED;
 import static io.minos.checker.registry.CheckDefinition.Trait.NEEDS_LOGS;
 import static io.minos.checker.registry.CheckDefinition.Trait.NEEDS_TWO_NODES;
 import static io.minos.checker.registry.CheckDefinition.Trait.ONLINE;
+import static io.minos.checker.registry.CheckDefinition.Trait.PER_KEY;
 import static io.minos.checker.registry.CheckDefinition.Trait.SIMULATED;
 import static io.minos.checker.registry.CheckDefinition.Trait.SIMULATED_IF_NAMED;
+import static io.minos.checker.registry.CheckDefinition.Trait.VIOLATED_BY_LOSS;
 import static io.minos.checker.registry.CheckDefinition.of;
 
 import io.minos.checker.check.AvailabilityCheck;
@@ -14,10 +17,14 @@ import io.minos.checker.check.Check;
 import io.minos.checker.check.Compactions;
 import io.minos.checker.check.Convergence;
 import io.minos.checker.check.Durability;
+import io.minos.checker.check.DurableWrites;
 import io.minos.checker.check.EnoughEvidence;
 import io.minos.checker.check.FaultsEffective;
+import io.minos.checker.check.FreshReads;
 import io.minos.checker.check.Guarantees;
+import io.minos.checker.check.Guarantees.Reads;
 import io.minos.checker.check.InnerPromises;
+import io.minos.checker.check.Isolation;
 import io.minos.checker.check.KeyVersions;
 import io.minos.checker.check.LeaseCheck;
 import io.minos.checker.check.LinearizableRegister;
@@ -36,6 +43,7 @@ import io.minos.checker.check.SerializableTxn;
 import io.minos.checker.check.Sessions;
 import io.minos.checker.check.SetCheck;
 import io.minos.checker.check.WatchCheck;
+import io.minos.checker.check.WeakReads;
 import io.minos.checker.check.told.NamedChecks;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
@@ -62,25 +70,33 @@ public final class CheckRegistry {
 
     /** In the order in which reports show them. */
     private static final List<CheckDefinition> CHECKS = List.of(
-            of(new LinearizableRegister(), ONLINE, SIMULATED).judging(F.READ, F.WRITE).needing(LINEARIZABLE),
-            of(new LinearizableTxn(), ONLINE, SIMULATED).judging(F.TXN).needing(STRICT),
-            of(new SerializableTxn(), ONLINE, SIMULATED_IF_NAMED).judging(F.TXN).needing(STRICT),
-            of(new SetCheck(), ONLINE, SIMULATED).judging(F.ADD).needing(LINEARIZABLE),
-            of(CheckRegistry::watch, ONLINE, SIMULATED).judging(F.WATCH),
-            of(CheckRegistry::lease, SIMULATED).judging(F.LEASE_GRANT).needing(LINEARIZABLE),
-            of(CheckRegistry::lock, SIMULATED).judging(F.LOCK_TRY).needing(LINEARIZABLE),
-            of(new Durability(), SIMULATED).needing(LINEARIZABLE, DURABLE),
-            of(CheckRegistry::convergence, SIMULATED, NEEDS_TWO_NODES),
-            of(new RevisionMonotonic(), ONLINE, SIMULATED).needing(LINEARIZABLE),
-            of(new SerializableReads(), SIMULATED),
-            of(new Sessions(), SIMULATED).judging(F.READ_AT).needing(LINEARIZABLE),
-            of(new Compactions(), SIMULATED).judging(F.READ_AT).needing(LINEARIZABLE),
-            of(new KeyVersions(), SIMULATED),
+            of(new LinearizableRegister(), VIOLATED_BY_LOSS, ONLINE, SIMULATED)
+                    .judging(F.READ, F.WRITE).needing(LINEARIZABLE),
+            of(new LinearizableTxn(), VIOLATED_BY_LOSS, ONLINE, SIMULATED).judging(F.TXN).needing(STRICT),
+            of(new SerializableTxn(), VIOLATED_BY_LOSS, ONLINE, SIMULATED_IF_NAMED).judging(F.TXN).needing(STRICT),
+            of(new SetCheck(), VIOLATED_BY_LOSS, ONLINE, SIMULATED).judging(F.ADD).needing(LINEARIZABLE),
+            of(new DurableWrites(), EXCUSABLE, PER_KEY, SIMULATED, IMPLIED).needing(DURABLE),
+            of(new FreshReads(), EXCUSABLE, ONLINE, SIMULATED, IMPLIED).judging(F.READ),
+            of(new WeakReads(Reads.SEQUENTIAL), VIOLATED_BY_LOSS, ONLINE, SIMULATED, IMPLIED).judging(F.READ, F.ADD),
+            of(new WeakReads(Reads.READ_YOUR_WRITES), VIOLATED_BY_LOSS, ONLINE, SIMULATED, IMPLIED)
+                    .judging(F.READ, F.ADD),
+            of(new WeakReads(Reads.EVENTUAL), EXCUSABLE, PER_KEY, SIMULATED, IMPLIED).judging(F.READ, F.ADD),
+            of(new Isolation(), VIOLATED_BY_LOSS, ONLINE, SIMULATED, IMPLIED).judging(F.TXN),
+            of(CheckRegistry::watch, VIOLATED_BY_LOSS, ONLINE, SIMULATED).judging(F.WATCH),
+            of(CheckRegistry::lease, VIOLATED_BY_LOSS, SIMULATED).judging(F.LEASE_GRANT).needing(LINEARIZABLE),
+            of(CheckRegistry::lock, VIOLATED_BY_LOSS, SIMULATED).judging(F.LOCK_TRY).needing(LINEARIZABLE),
+            of(new Durability(), EXCUSABLE, PER_KEY, SIMULATED).needing(LINEARIZABLE, DURABLE),
+            of(CheckRegistry::convergence, EXCUSABLE, SIMULATED, NEEDS_TWO_NODES),
+            of(new RevisionMonotonic(), VIOLATED_BY_LOSS, ONLINE, SIMULATED).needing(LINEARIZABLE),
+            of(new SerializableReads(), VIOLATED_BY_LOSS, SIMULATED),
+            of(new Sessions(), VIOLATED_BY_LOSS, SIMULATED).judging(F.READ_AT).needing(LINEARIZABLE),
+            of(new Compactions(), VIOLATED_BY_LOSS, SIMULATED).judging(F.READ_AT).needing(LINEARIZABLE),
+            of(new KeyVersions(), VIOLATED_BY_LOSS, SIMULATED),
             of(new Responses(), SIMULATED, IMPLIED),
-            of(new Quota(), SIMULATED).judging(F.ALARMS),
-            of(new Members(), SIMULATED).judging(F.MEMBER_ADD),
+            of(new Quota(), EXCUSABLE, SIMULATED).judging(F.ALARMS),
+            of(new Members(), EXCUSABLE, SIMULATED).judging(F.MEMBER_ADD),
             of(new Backups()),
-            of(context -> new RaftLog(context.logs()), NEEDS_LOGS),
+            of(context -> new RaftLog(context.logs()), EXCUSABLE, NEEDS_LOGS),
             of(CheckRegistry::nodeLogs, NEEDS_LOGS),
             of(new InnerPromises(), SIMULATED),
             of(new RecoveryCheck(), IMPLIED),

@@ -3,6 +3,7 @@ package io.minos.checker.registry;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.check.Check;
 import io.minos.checker.check.Convergence;
+import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.check.FailedStart;
 import io.minos.checker.check.FaultsEffective;
 import io.minos.checker.check.Guarantees;
@@ -114,11 +115,18 @@ public record CheckSelection(List<Check> checks, List<SkippedCheck> skipped) {
                 .map(CheckDefinition::name).toList();
     }
 
-    /** Chooses for a part of a run that is still going on. */
-    public static CheckSelection online(History part) {
+    /**
+     * Chooses for a part of a run that is still going on.
+     *
+     * @param injected the kinds of fault so far. A check that one of them can excuse waits for the end of the run.
+     */
+    public static List<Check> online(History part, Collection<String> injected) {
+        Guarantees guarantees = Guarantees.of(part);
         return choose(part, CheckContext.NONE,
                 check -> check.has(Trait.ONLINE) && check.factory().apply(CheckContext.NONE).concerns(part),
-                texts(part.run().path(NOT_JUDGED)));
+                texts(part.run().path(NOT_JUDGED))).checks().stream()
+                .filter(check -> !(check instanceof ExcusingCheck excusing
+                        && injected.stream().anyMatch(kind -> excusing.isExcusedBy(kind, guarantees)))).toList();
     }
 
     /** Returns the names together with those of the checks that no pass can do without. */
@@ -147,7 +155,7 @@ public record CheckSelection(List<Check> checks, List<SkippedCheck> skipped) {
             if (!wanted.test(check)) continue;
             skipReason(check, guarantees, notJudged).ifPresentOrElse(
                     reason -> skipped.add(new SkippedCheck(check.name(), reason)),
-                    () -> checks.add(check.factory().apply(context)));
+                    () -> checks.add(check.create(context, guarantees)));
         }
         skipped.sort(Comparator.comparingInt(check -> notJudged.indexOf(check.check())));
         return new CheckSelection(checks, skipped);

@@ -423,7 +423,7 @@ class ChecksTest {
 
     @Test
     void every_check_has_a_name_of_its_own_and_is_found_by_it() {
-        assertThat(CheckRegistry.names()).doesNotHaveDuplicates().hasSize(25);
+        assertThat(CheckRegistry.names()).doesNotHaveDuplicates().hasSizeGreaterThan(30);
         assertThat(CheckRegistry.named(List.of("watch", "set"), Map.of())).extracting(Check::name).containsExactly("set", "watch");
         org.assertj.core.api.Assertions.assertThatThrownBy(() -> CheckRegistry.named(List.of("sett"), Map.of())).hasMessageContaining("sett").hasMessageContaining("linearizable-register");
     }

@@ -3,6 +3,7 @@ package io.minos.reports.gate;
 import static java.util.stream.Collectors.joining;
 
 import io.minos.checker.verdict.Distribution;
+import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Measure;
 import io.minos.checker.verdict.Verdict;
@@ -55,6 +56,7 @@ final class Demands {
         suspects();
         counted();
         undecided();
+        weakerPromises();
         findings.addAll(Campaigns.findings(evidence.campaigns(), runs.candidate()));
         policy.scenarios().forEach(this::scenario);
         policy.targets().forEach((target, least) -> {
@@ -117,6 +119,18 @@ final class Demands {
         findings.add(new Finding(Finding.RUNS, "", counted.isEmpty() ? Verdict.UNKNOWN : Verdict.VALID,
                 "The gate counts " + Units.count(counted.size()) + " of the candidate's "
                         + Units.count(runs.own().size(), "run") + ".", excluded));
+    }
+
+    /** Whoever reads a SHIP must see that it rests on less than linearizability. */
+    private void weakerPromises() {
+        List<Place> places = counted.stream().flatMap(run -> Stream.ofNullable(
+                run.run().judgement().run().get(Judge.WEAKER_PROMISES)).map(weaker -> run.place(weaker.toString())))
+                .toList();
+        if (!places.isEmpty()) {
+            findings.add(new Finding("promises", "", Verdict.VALID, "The store states weaker promises in "
+                    + Units.count(places.size(), "counted run") + ", and was judged by those. Name a check in the "
+                    + "policy to demand more.", places));
+        }
     }
 
     /** A run that cannot be read is the candidate's, unless its history says that it is of another build. */

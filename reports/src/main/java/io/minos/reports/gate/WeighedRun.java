@@ -1,5 +1,6 @@
 package io.minos.reports.gate;
 
+import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Experiment.Abort;
 import io.minos.checker.verdict.Fingerprint;
@@ -39,6 +40,9 @@ record WeighedRun(RecordedRun run, Verdict verdict, List<Violation> violations, 
         }
         if (judgement.verdict() == Verdict.UNKNOWN) {
             return Optional.of(judgement.reason());
+        }
+        if (judgement.run().get(Judge.EXCUSED_VIOLATIONS) instanceof List<?> excused && !excused.isEmpty()) {
+            return Optional.of("it has violations that the store's promises excuse; " + excused.get(0));
         }
         if (judgement.verdict() == Verdict.INVALID && new Provenance(run).hasOption("--fail-fast")) {
             return Optional.of("--fail-fast ends the load at a violation, also at one that is waived");

@@ -16,6 +16,8 @@ public final class Demand {
     private static final Map<String, String> DEMANDS = Map.ofEntries(
             Map.entry("stale-read", NOT_STALE),
             Map.entry("stale", NOT_STALE),
+            Map.entry("own-write", "A client must not read anything older than its own acknowledged write."),
+            Map.entry("non-monotonic-read", "A client must keep seeing what it has seen."),
             Map.entry("lost-write", "A change that was acknowledged must be there for every later read."),
             Map.entry("real-time", "What was acknowledged before a request was asked must be known to its answer."),
             Map.entry("event-before-start", "A watch must not tell what happened before the revision it starts from."),

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class ScenarioFileTest {
     private static final String TOP =
-            "name, description, cluster, workloads, faults, duration, rate, concurrency, timeout, compactEvery, checks, limits, hypothesis, abort, blastRadius, seed, simulation";
+            "name, description, cluster, workloads, faults, duration, rate, concurrency, timeout, compactEvery, checks, promises, limits, hypothesis, abort, blastRadius, seed, simulation";
     private static final String SMALL = "name: small\nworkloads: [{kind: register}]\n";
 
     @Test

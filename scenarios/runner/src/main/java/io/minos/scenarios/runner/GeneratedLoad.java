@@ -94,6 +94,7 @@ final class GeneratedLoad implements TimedLoad {
                 finals.awaitLeasesEnd(workload.prefix(), workload.leases());
             }
         }
+        Thread.sleep(scenario.promises().waitBeforeFinalReads().toMillis());
         finals.readFinalState(recovered);
         if (recovered) {
             finals.changeMembers();

@@ -3,6 +3,7 @@ package io.minos.scenarios.scenario;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.AvailabilityCheck;
 import io.minos.checker.check.EnoughEvidence;
+import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.LockCheck;
 import io.minos.checker.verdict.Measure;
 import io.minos.nemesis.fault.FaultKind;
@@ -36,6 +37,7 @@ import java.util.stream.Stream;
  * @param limits how long the service may be away, for the check availability; whole milliseconds; a measure without one is not judged
  * @param seed of all that is random; empty: a new one each run
  * @param experiment what is stated before anything breaks
+ * @param promises what the store guarantees
  */
 public record Scenario(
         String name,
@@ -51,7 +53,8 @@ public record Scenario(
         List<String> checks,
         Map<Measure, Duration> limits,
         OptionalLong seed,
-        Experiment experiment) {
+        Experiment experiment,
+        Guarantees promises) {
     public static final int NODES_MAX = 9;
     public static final int CONCURRENCY_MAX = 200;
     private static final int NAME_LENGTH_MAX = 200;
@@ -101,6 +104,12 @@ public record Scenario(
         require(!compactEvery.isNegative(), "compactEvery must not be negative");
         limits.forEach((measure, limit) -> require(limit.toMillis() > 0 && limit.equals(Duration.ofMillis(limit.toMillis())), "limits." + measure.text() + " must be whole milliseconds, at least 1ms"));
         require(limits.isEmpty() || checks.isEmpty() || checks.contains(AvailabilityCheck.NAME), "limits are judged by the check " + AvailabilityCheck.NAME + ", which checks does not name");
+    }
+
+    /** The store states no promises. */
+    public Scenario(String name, String description, Cluster cluster, List<Workload> workloads, List<FaultSpec> faults, Duration duration, double rate, int concurrency, Duration timeout,
+            Duration compactEvery, List<String> checks, Map<Measure, Duration> limits, OptionalLong seed, Experiment experiment) {
+        this(name, description, cluster, workloads, faults, duration, rate, concurrency, timeout, compactEvery, checks, limits, seed, experiment, Guarantees.UNSTATED);
     }
 
     /** Nothing is stated of it as an experiment. */
@@ -169,6 +178,7 @@ public record Scenario(
         }
         workloads(Workload.Writing.class).forEach(workload -> run.withObjectProperty(EnoughEvidence.WORKLOADS).put(workload.prefix(), workload.kind()));
         experiment.tell(run);
+        promises.writeTo(run);
         limits.forEach((measure, limit) -> run.withObjectProperty(AvailabilityCheck.LIMITS).put(measure.text(), limit.toMillis()));
     }
 

@@ -1,6 +1,7 @@
 package io.minos.scenarios.scenario;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.SavedText;
 import io.minos.checker.verdict.Measure;
 import io.minos.nemesis.fault.FaultKind;
@@ -40,7 +41,7 @@ public final class ScenarioFile {
     private static final String LIMITS = "limits";
 
     private static final List<String> TOP = Stream.of(List.of("name", "description", "cluster", "workloads", "faults", "duration",
-            "rate", "concurrency", "timeout", "compactEvery", "checks", LIMITS), Experiment.FIELDS, List.of("seed", SIMULATION)).flatMap(List::stream).toList();
+            "rate", "concurrency", "timeout", "compactEvery", "checks", Guarantees.FIELD, LIMITS), Experiment.FIELDS, List.of("seed", SIMULATION)).flatMap(List::stream).toList();
     private static final String ATTACH = "attach";
     private static final List<String> CLUSTER = Stream.of(List.of("target", "nodes", "flags", "disk", Hosts.FIELD), Programs.FIELDS, List.of(ATTACH)).flatMap(List::stream).toList();
     /** Parameters that may stand beside the kind: a fault of the user's own has nothing else. */
@@ -108,7 +109,8 @@ public final class ScenarioFile {
                 top.list("checks", Fields.Element::text),
                 limits(top.section(LIMITS, Measure.texts())),
                 top.whole("seed").map(OptionalLong::of).orElse(OptionalLong.empty()),
-                Experiment.read(top)));
+                Experiment.read(top),
+                PromisesSection.read(top)));
     }
 
     /** The store that a scenario file describes by commands. */

@@ -28,6 +28,7 @@ public final class ScenarioText {
         if (!s.checks().isEmpty()) {
             text.field("checks", s.checks());
         }
+        PromisesSection.write(s.promises(), text);
         Map<String, Object> limits = new LinkedHashMap<>();
         s.limits().forEach((measure, limit) -> limits.put(measure.text(), YamlText.duration(limit)));
         text.mapping("limits", limits);

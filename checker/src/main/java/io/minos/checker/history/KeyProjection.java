@@ -1,10 +1,5 @@
-package io.minos.checker.online;
+package io.minos.checker.history;
 
-import io.minos.checker.history.Action;
-import io.minos.checker.history.Kv;
-import io.minos.checker.history.LeaseAction;
-import io.minos.checker.history.LockAction;
-import io.minos.checker.history.Value;
 import io.minos.checker.history.WatchStream.Message;
 import java.util.List;
 import java.util.function.Consumer;
@@ -15,11 +10,11 @@ import org.jspecify.annotations.Nullable;
  * What is left of what was said when only some keys are looked at. A history of a linearizable store stays one: its order,
  * with the other keys struck out, explains what is left.
  */
-final class Projection {
-    private Projection() {}
+public final class KeyProjection {
+    private KeyProjection() {}
 
     /** Every key it speaks of, some perhaps more than once. */
-    static void keys(Value said, Consumer<String> consumer) {
+    public static void keys(Value said, Consumer<String> consumer) {
         if (said instanceof Action.OfKey one) consumer.accept(one.key());
         else if (said instanceof Action.Txn txn) txn.micros().forEach(micro -> consumer.accept(micro.key()));
         else if (said instanceof Action.Range range && range.kvs() != null) range.kvs().forEach(kv -> consumer.accept(kv.key()));
@@ -27,7 +22,7 @@ final class Projection {
     }
 
     /** The keys of leases and locks: what becomes of them depends on time, and is judged in the end. */
-    static void timedKeys(Value said, Consumer<String> consumer) {
+    public static void timedKeys(Value said, Consumer<String> consumer) {
         if (said instanceof LeaseAction.Put put) consumer.accept(put.key());
         else if (said instanceof LockAction.Try attempt) consumer.accept(attempt.key());
         else if (said instanceof LockAction.Release release) consumer.accept(release.key());
@@ -36,14 +31,14 @@ final class Projection {
     }
 
     /** How much memory it takes, in keys. */
-    static int weight(@Nullable Value said) {
+    public static int weight(@Nullable Value said) {
         if (said instanceof Action.Txn txn) return txn.micros().size();
         if (said instanceof Action.Range range && range.kvs() != null) return 1 + range.kvs().size();
         return said instanceof Message message ? 1 + message.events().size() : 1;
     }
 
     /** Null: nothing is left. Ranges, compactions and what is said of watches speak of no key in particular, and stay. */
-    static @Nullable Value onto(Predicate<String> keys, Value said) {
+    public static @Nullable Value onto(Predicate<String> keys, Value said) {
         if (said instanceof Action.OfKey one) return keys.test(one.key()) ? one : null;
         if (said instanceof Action.Txn txn) return txn(keys, txn);
         if (said instanceof Action.Range range) return range(keys, range);

@@ -1,0 +1,103 @@
+package io.minos.checker.check;
+
+import io.minos.checker.history.History;
+import io.minos.checker.history.Quantity;
+import io.minos.checker.linear.Budget;
+import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Verdict;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A check of a guarantee that the store does not make under some faults. If the whole history passes, nothing changes.
+ * If it does not, the violations that such a fault can have caused are reported in the fact {@link #EXCUSED} and do not
+ * count.
+ *
+ * @param violatedByLoss whether a lost write violates the check, so that every fault excuses if writes are not durable
+ */
+public record ExcusingCheck(Check check, Scope scope, boolean violatedByLoss) implements Check {
+    /** The fact with a sentence about the violations that were excused. */
+    public static final String EXCUSED = "excused";
+    /** The fact of a result that has judged nothing besides, and counts as skipped. */
+    public static final String WHOLLY_EXCUSED = "whollyExcused";
+
+    /** What the check can judge if it cannot have the whole history. */
+    public enum Scope {
+        /** Nothing; only the anomalies that it found can be sorted. */
+        WHOLE_HISTORY,
+        /** Any set of keys up to their final reads. */
+        ANY_KEYS,
+        /** Any prefix of any set of keys. */
+        ANY_PREFIX
+    }
+
+    /** Returns the check itself if no fault can excuse it. */
+    public static Check around(Check check, Scope scope, boolean violatedByLoss, Guarantees guarantees) {
+        boolean excuses = !guarantees.faults().equals(Guarantees.Coverage.ALL) || violatedByLoss && !guarantees.durable();
+        return excuses ? new ExcusingCheck(check, scope, violatedByLoss) : check;
+    }
+
+    @Override
+    public String name() {
+        return check.name();
+    }
+
+    @Override
+    public boolean concerns(History history) {
+        return check.concerns(history);
+    }
+
+    @Override
+    public Optional<String> skipReason(History history) {
+        return check.skipReason(history);
+    }
+
+    /** Returns whether a fault of this kind excuses violations of the check. */
+    public boolean isExcusedBy(String faultKind, Guarantees guarantees) {
+        return !guarantees.covers(faultKind) || violatedByLoss && !guarantees.durable();
+    }
+
+    @Override
+    public CheckResult check(History history, Budget budget) {
+        CheckResult whole = check.check(history, budget.share(2));
+        if (whole.verdict() != Verdict.INVALID) return whole;
+        Guarantees guarantees = Guarantees.of(history);
+        var periods = new ExcusePeriods(history, kind -> isExcusedBy(kind, guarantees));
+        if (periods.isEmpty()) return whole;
+        // A lost write does not come back, so it does not explain a read that missed what a later one observed.
+        var uncovered = new ExcusePeriods(history, kind -> !guarantees.covers(kind));
+        List<Anomaly> standing = whole.anomalies().stream().filter(anomaly -> anomaly.kind().equals("stale")
+                ? uncovered.excuse(anomaly).isEmpty()
+                : scope == Scope.WHOLE_HISTORY && periods.excuse(anomaly).isEmpty()).toList();
+        Ruling ruling = new Ruling(whole.check(), whole.promise(), history);
+        standing.forEach(ruling::anomaly);
+        if (!standing.isEmpty()) return ruling.result("");
+
+        int passed = 0;
+        for (History part : scope == Scope.WHOLE_HISTORY ? List.<History>of() : periods.unexcusedParts()) {
+            if (!check.concerns(part)) continue;
+            CheckResult result = check.check(part, budget);
+            if (result.verdict() == Verdict.INVALID) return result;
+            if (result.verdict() == Verdict.VALID) passed++;
+            else if (result.facts().containsKey(Ruling.UNFINISHED)) ruling.unfinished(result.reason());
+        }
+        String excused = excused(whole, periods, guarantees);
+        ruling.fact(EXCUSED, excused);
+        if (passed > 0) {
+            return ruling.result("held in " + Quantity.of(passed, "period") + " that no fault excuses; " + excused);
+        }
+        if (scope == Scope.ANY_PREFIX) ruling.doubt("nothing is left to judge outside the faults; " + excused);
+        else ruling.fact(WHOLLY_EXCUSED, true);
+        return ruling.result(excused);
+    }
+
+    private static String excused(CheckResult whole, ExcusePeriods periods, Guarantees guarantees) {
+        Anomaly first = whole.anomalies().get(0);
+        String cause = periods.excuse(first).map(fault -> "after fault " + fault.describe()
+                + (guarantees.covers(fault.kind()) ? ", since writes are not promised to be durable"
+                        : ", which the promises do not cover")).orElse("after faults that the promises do not cover");
+        return Quantity.of(whole.anomalyCount(), "violation") + " excused; the first came " + cause + ": "
+                + first.summary();
+    }
+}

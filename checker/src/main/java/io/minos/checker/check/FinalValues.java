@@ -1,0 +1,61 @@
+package io.minos.checker.check;
+
+import io.minos.checker.history.Action;
+import io.minos.checker.history.F;
+import io.minos.checker.history.History;
+import io.minos.checker.history.Operation;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** What each node showed of a key in its last final read. */
+final class FinalValues {
+    /** @param value null: the key was missing */
+    record Shown(Operation read, @Nullable String value) {}
+
+    private record Read(Operation operation, String prefix, Map<String, String> values) {}
+
+    private final List<Read> reads;
+    private final Guarantees guarantees;
+    private final long healedNanos;
+
+    static FinalValues of(History history) {
+        return history.derived(FinalValues.class, FinalValues::new);
+    }
+
+    private FinalValues(History history) {
+        guarantees = Guarantees.of(history);
+        healedNanos = WatchCheck.healedNanos(history);
+        Map<List<String>, Operation> last = new LinkedHashMap<>();
+        for (Operation operation : history.operations(Action.Range.class)) {
+            Action.Range range = (Action.Range) operation.action();
+            boolean mayLag = range.serializable() && guarantees.hasLinearizableReads();
+            if (operation.f().equals(F.FINAL_READ) && operation.ok() && range.kvs() != null && !mayLag) {
+                last.put(List.of(range.prefix(), String.valueOf(operation.node())), operation);
+            }
+        }
+        reads = last.values().stream().map(FinalValues::read).toList();
+    }
+
+    private static Read read(Operation operation) {
+        Action.Range range = (Action.Range) operation.action();
+        Map<String, String> values = new HashMap<>();
+        Objects.requireNonNull(range.kvs()).forEach(kv -> values.put(kv.key(), kv.value()));
+        return new Read(operation, range.prefix(), values);
+    }
+
+    List<Shown> of(String key) {
+        return reads.stream().filter(read -> key.startsWith(read.prefix()))
+                .map(read -> new Shown(read.operation(), read.values().get(key))).toList();
+    }
+
+    /** Returns whether the store had to show the write by the time of the read. */
+    boolean isDue(Operation write, Operation read) {
+        if (guarantees.hasLinearizableReads()) return write.completed() < read.index();
+        return healedNanos != Long.MAX_VALUE
+                && read.invokedNanos() - Math.max(healedNanos, write.completedNanos()) >= guarantees.settle().toNanos();
+    }
+}

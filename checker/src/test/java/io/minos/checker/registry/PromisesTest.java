@@ -1,0 +1,289 @@
+package io.minos.checker.registry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.check.Guarantees;
+import io.minos.checker.check.Guarantees.Coverage;
+import io.minos.checker.check.Guarantees.Reads;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
+import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.history.History;
+import io.minos.checker.history.Notation;
+import io.minos.checker.judge.Judge;
+import io.minos.checker.linear.Budget;
+import io.minos.checker.online.OnlineJudge;
+import io.minos.checker.txn.ConsistencyModel;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.SkippedCheck;
+import io.minos.checker.verdict.Verdict;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A store is judged by what it promises. The histories are in the notation of {@link Notation}. */
+class PromisesTest {
+    private static final String SETTLED = " | +11000 | 8:n1 final ";
+
+    private static Guarantees reads(String level) {
+        Reads reads = Reads.named(level);
+        return new Guarantees(reads, reads.defaultIsolation(), true, Coverage.ALL, Duration.ofSeconds(10), true);
+    }
+
+    private static Guarantees linearizable(boolean durable, String... except) {
+        return new Guarantees(Reads.LINEARIZABLE, ConsistencyModel.STRICT_SERIALIZABLE, durable,
+                new Coverage(List.of(except), true), Duration.ofSeconds(1), true);
+    }
+
+    private static List<Event> events(Guarantees promises, String line) {
+        List<Event> events = new ArrayList<>(Notation.events("nodes n1 n2 | " + line));
+        ObjectNode run = events.get(0).value().deepCopy();
+        promises.writeTo(run);
+        events.set(0, new Event(0, 0, Event.RUNNER, null, Event.Type.INFO, F.RUN, run, null, null));
+        return events;
+    }
+
+    private static Judgement judged(Guarantees promises, String line) {
+        return new Judge(Runnable::run, Duration.ofMinutes(5))
+                .judgeRun(History.of(events(promises, line)), CheckContext.NONE);
+    }
+
+    private static CheckResult result(Judgement judgement, String check) {
+        return judgement.checks().stream().filter(result -> result.check().equals(check)).findFirst().orElseThrow();
+    }
+
+    /** Returns the verdict, or for INVALID the kind of the first anomaly. */
+    private static String outcome(Guarantees promises, String check, String line) {
+        CheckResult result = result(judged(promises, line), check);
+        return result.verdict() == Verdict.INVALID ? result.anomalies().get(0).kind() : result.verdict().name();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            VALID;           VALID;          VALID;     0 w x 1 | 0 w x 2 | 0 r x 2 | 1 r x 2
+            nonlinearizable; VALID;          VALID;     0 w x 1 | 0 w x 2 | 0 r x 2 | 1 r x 1
+            nonlinearizable; VALID;          VALID;     0 w x 2 | 1 w x 1 | 1 r x 2
+            nonlinearizable; not-sequential; VALID;     0 w x 1 | 0 w x 2 | 0 r x 2 | 1 r x 2 | 1 r x 1
+            nonlinearizable; not-sequential; VALID;     0 w x 2 | 0 r x 2 | 0 r y - | 1 w y 1 | 1 r x -
+            nonlinearizable; not-sequential; VALID;     0 w x 1 | 0 cas x 1 2 | 1 cas x 1 3
+            nonlinearizable; not-sequential; own-write; 0 w x 1 | 0 w x 2 | 0 r x 1
+            nonlinearizable; not-sequential; own-write; 0 w x 2 | 0 r x -
+            nonlinearizable; not-sequential; own-write; 0 del x | 0 w x 2 | 0 r x -
+            nonlinearizable; not-sequential; own-write; 0 w x 2 | 0 del x 0
+            nonlinearizable; not-sequential; own-write; 1 w x 1 | 0 r x 1 | 0 w x 2 | 0 r x 1
+            nonlinearizable; not-sequential; own-write; 0 w x 1 | 1 w x 2 | 0 r x 2 | 1 r x 1
+            nonlinearizable; own-write;      own-write; 0 w x 1 | 0 r x - | 1 del x
+            VALID;           VALID;          VALID;     1? del x | 0 w x 1 | 0 r x - | 0 w x 2
+            VALID;           VALID;          VALID;     1? w x 1 | 0 w x 3 | 0 r x 1 | 0 w x 2
+            """)
+    void each_level_of_reads_accepts_more_than_the_next_stronger(String linearizable, String sequential,
+            String readYourWrites, String load) {
+        String history = load + SETTLED + "* x=2 | 9:n2 final * x=2";
+
+        assertThat(outcome(reads("linearizable"), "linearizable-register", history)).isEqualTo(linearizable);
+        assertThat(outcome(reads("sequential"), "sequential-reads", history)).isEqualTo(sequential);
+        assertThat(outcome(reads("read-your-writes"), "read-your-writes", history)).isEqualTo(readYourWrites);
+        assertThat(outcome(reads("eventual"), "eventual-reads", history)).isEqualTo("VALID");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            eventual;         unwritten;          0 w x 1 | 1 r x 7
+            eventual;         unwritten;          0! w x 1 | 1 r x 1
+            sequential;       unwritten;          1 r x 1 | 0 w x 1
+            eventual;         diverged;           0 w x 1 | 1 r x 1 | +11000 | 8:n1 final x x=1 | 9:n2 final x
+            eventual;         UNKNOWN;            0 w x 1 | 1 r x 1 | 8:n1 final x x=1 | 9:n2 final x
+            eventual;         UNKNOWN;            0 w x 1 | 1 r x 1
+            sequential;       UNKNOWN;            0 w x 1 | 1 w x 1 | 0 r x 1
+            read-your-writes; UNKNOWN;            0 w x 1 | 1 r x 1
+            sequential;       VALID;              0 add s/1 | 1 members s/ | 0 members s/ s/1
+            sequential;       non-monotonic-read; 0 add s/1 | 1 members s/ s/1 | 1 members s/
+            read-your-writes; VALID;              0 add s/1 | 1 members s/ s/1 | 1 members s/ | 0 members s/ s/1
+            read-your-writes; own-write;          0 add s/1 | 0 members s/
+            eventual;         VALID;              0 add s/1 | 0 members s/ | +11000 | 8 final s/ s/1
+            eventual;         unwritten;          0! add s/1 | 0 members s/ s/1
+            """)
+    void weak_reads_are_judged_as_what_they_are(String level, String expected, String history) {
+        String check = level.equals("read-your-writes") ? level : level + "-reads";
+
+        assertThat(outcome(reads(level), check, history)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            linearizable; lost;    0 w x 1 | 1 w x 2 | 8 final x x=1
+            linearizable; VALID;   (0 w x 1 | 1 w x 2 | 0) | 8 final x x=1
+            linearizable; VALID;   0? w x 1 | 1 w x 2 | 8 final x x=1
+            linearizable; lost;    0 w x 1 | 0 del x 1 | 8 final x x=1
+            linearizable; lost;    0 del x | 1 w x 1 | 8 final x
+            linearizable; VALID;   0? del x | 1 w x 1 | 8 final x
+            eventual;     VALID;   0 w x 1 | 1 w x 2 | +11000 | 8 final x x=1
+            eventual;     lost;    0 w x 1 | 1 r x 1 | 1 w x 2 | +11000 | 8 final x x=1
+            eventual;     lost;    0 w x 1 | 0 w x 2 | +11000 | 8 final x x=1
+            eventual;     lost;    0 add s/1 | +11000 | 8:n1 final s/ | 9:n2 final s/
+            eventual;     VALID;   0 add s/1 | +11000 | 8:n1 final s/ | 9:n2 final s/ s/1
+            eventual;     UNKNOWN; 0 add s/1 | 8:n1 final s/ | 9:n2 final s/
+            eventual;     UNKNOWN; 0 add s/1 | fault f1 kill n1 | +11000 | healed f1 true | 8 final s/
+            """)
+    void a_write_is_lost_only_if_no_node_has_it_in_the_end(String level, String expected, String history) {
+        assertThat(outcome(reads(level), "durable-writes", history)).isEqualTo(expected);
+    }
+
+    @Test
+    void a_lost_write_is_told_apart_from_a_stale_read() {
+        Judgement stale = judged(linearizable(true), "0 w x 1 | 0 w x 2 | 1 r x 1 | 8 final x x=2");
+        Judgement lost = judged(linearizable(true), "0 w x 1 | 0 w x 2 | 1 r x 1 | 8 final x x=1");
+
+        assertThat(result(stale, "fresh-reads").reason()).startsWith("A stale read: #5 observed x as 1");
+        assertThat(result(stale, "durable-writes").verdict()).isEqualTo(Verdict.VALID);
+        assertThat(result(lost, "fresh-reads").verdict()).isEqualTo(Verdict.VALID);
+        assertThat(result(lost, "durable-writes").reason()).startsWith("A lost write: write x=2 was acknowledged");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            serializable;       VALID;   0 txn w,x,1 | 1 txn r,x,- | 1 txn r,x,1
+            snapshot-isolation; VALID;   0 txn r,x,- r,y,- w,x,1 | 1 txn r,x,- r,y,- w,y,1
+            serializable;       G2-item; 0 txn r,x,- r,y,- w,x,1 | 1 txn r,x,- r,y,- w,y,1
+            read-committed;     VALID;   0 txn w,x,1 w,y,1 | 1 txn r,x,1 r,y,-
+            snapshot-isolation; G-single; 0 txn w,x,1 w,y,1 | 1 txn r,x,1 r,y,-
+            read-committed;     G1a;     0! txn w,x,1 | 1 txn r,x,1
+            """)
+    void transactions_are_judged_by_the_promised_isolation_level(String level, String expected, String history) {
+        var promises = new Guarantees(Reads.LINEARIZABLE, ConsistencyModel.named(level), true, Coverage.ALL,
+                Duration.ZERO, true);
+
+        assertThat(outcome(promises, "isolation", history)).isEqualTo(expected);
+        assertThat(outcome(Guarantees.UNSTATED, "linearizable-txn", history)).isEqualTo("nonlinearizable");
+    }
+
+    @Test
+    void checks_of_what_is_not_promised_are_skipped_and_the_run_says_why() {
+        Judgement judgement = judged(reads("eventual"), "0 w x 1 | 0 r x 1");
+
+        assertThat(judgement.skipped())
+                .contains(new SkippedCheck("linearizable-register", "the store does not promise linearizable reads"));
+        assertThat(judgement.run()).containsEntry(Judge.WEAKER_PROMISES, "reads are eventual, not linearizable");
+        assertThat(judged(linearizable(true), "0 w x 1 | 0 r x 1").run()).doesNotContainKey(Judge.WEAKER_PROMISES);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            # the fault can have done it, even if it shows much later
+            VALID;           0 w x 1 | 0 r x 1 | CUT | +5000 | 0 r x -
+            VALID;           0 w x 1 | 0 r x 1 | CUT | 0 w y 1 | 0 r y -
+            # before the fault, on a key that is younger than its effects, or under a fault that is covered
+            nonlinearizable; 0 w x 1 | 0 r x - | CUT
+            nonlinearizable; 0 w x 1 | CUT | 0 r x - | +1100 | 0 w y 1 | 0 r y -
+            nonlinearizable; 0 w x 1 | CUT | 0 r x - | +1100 | 0 w y 1 | 0 r y - | CUT
+            nonlinearizable; 0 w x 1 | fault f2 kill n1 | healed f2 true | 0 r x -
+            # a request that the fault interrupts is indeterminate before it
+            VALID;           0 w z 1 | (0 w x 1 | 1 r x 1 | CUT | 0) | 1 r x -
+            # nothing is left to judge
+            UNKNOWN;         CUT | 0 w x 1 | 0 r x -
+            """)
+    void an_uncovered_fault_excuses_only_what_it_can_have_caused(String expected, String history) {
+        String cut = history.replace("CUT", "fault f1 power-cut n1 | healed f1 true").replaceFirst("f1(.*?)f1", "f0$1f0");
+
+        assertThat(outcome(linearizable(true, "power-cut"), "linearizable-register", cut)).isEqualTo(expected);
+    }
+
+    @Test
+    void an_excused_violation_is_reported_and_a_garbage_value_is_never_excused() {
+        String cut = "0 w x 1 | 0 r x 1 | fault f1 power-cut n1 | healed f1 true | +2000 | ";
+        Judgement judgement = judged(linearizable(true, "power-cut"), cut + "8:n1 final x | 9:n2 final x");
+
+        assertThat(judgement.checks()).noneMatch(check -> check.verdict() == Verdict.INVALID);
+        assertThat(judgement.run().get(Judge.EXCUSED_VIOLATIONS).toString()).contains("durable-writes: 1 violation "
+                + "excused; the first came after fault f1 (power-cut of n1), which the promises do not cover: A lost write");
+        assertThat(judgement.skipped()).extracting(SkippedCheck::check).contains("durable-writes");
+        assertThat(outcome(linearizable(true, "power-cut"), "responses", cut + "0 r x 7")).isEqualTo("unwritten");
+    }
+
+    @Test
+    void divergence_is_excused_only_on_keys_that_the_fault_can_have_touched() {
+        String cut = "0 w x 1 | fault f1 power-cut n1 | healed f1 true | +2000 | 0 w y 1 | 8:n1 sfinal * x=1 y=1 | ";
+
+        assertThat(judged(linearizable(true, "power-cut"), cut + "9:n2 sfinal * y=1").skipped())
+                .extracting(SkippedCheck::check).contains("convergence");
+        assertThat(outcome(linearizable(true, "power-cut"), "convergence", cut + "9:n2 sfinal *")).isEqualTo("diverged");
+    }
+
+    @Test
+    void without_durability_a_fault_excuses_a_lost_write_but_no_stale_read() {
+        String fault = "0 add s/1 | 0 members s/ s/1 | 0 w x 1 | fault f1 kill n1 | healed f1 true | ";
+
+        assertThat(outcome(linearizable(false), "set", fault + "0 members s/")).isEqualTo("VALID");
+        assertThat(outcome(linearizable(false), "set", fault + "0 members s/ | 0 members s/ s/1")).isEqualTo("stale");
+        assertThat(outcome(linearizable(false), "fresh-reads", fault + "0 r x - | 0 r x 1")).isEqualTo("stale");
+        assertThat(outcome(linearizable(false), "set", "0 add s/1 | 0 members s/")).isEqualTo("lost");
+    }
+
+    @Test
+    void the_online_judge_goes_by_the_promises_too() {
+        String stale = "0 w x 1 | 1 r x -";
+
+        assertThat(online(linearizable(true, "power-cut"), stale)).contains("linearizable-register");
+        assertThat(online(linearizable(true, "power-cut"), "fault f1 power-cut n1 | " + stale)).isEmpty();
+        assertThat(online(reads("sequential"), stale)).isEmpty();
+        assertThat(online(reads("sequential"), stale + " | 0 r x -")).contains("sequential-reads");
+    }
+
+    private static Optional<String> online(Guarantees promises, String line) {
+        OnlineJudge judge = new OnlineJudge(1000, Budget::unlimited);
+        events(promises, line).forEach(judge::accept);
+        return judge.look().map(CheckResult::check);
+    }
+
+    @Test
+    void a_plan_learns_which_checks_will_be_skipped() {
+        var run = new CheckSelection.Prospect(List.of(), List.of(F.READ, F.WRITE, F.WATCH), f -> !f.equals(F.WATCH),
+                reads("sequential"), List.of("revision"), false, 1);
+
+        assertThat(CheckSelection.skippedIn(run)).map(check -> check.check() + ": " + check.reason()).contains(
+                "linearizable-register: the store does not promise linearizable reads",
+                "watch: the store does not support watch",
+                "convergence: there is one member, and no other to compare it with",
+                "revision: this store or cluster does not provide what the check needs",
+                "node-logs: the nodes' logs cannot be read").noneMatch(line -> line.startsWith("lease"));
+    }
+
+    @Test
+    void damaged_promises_in_a_history_are_refused_in_one_line() {
+        ObjectNode run = JsonNodeFactory.instance.objectNode();
+        linearizable(false, "kill").writeTo(run);
+        assertThat(Guarantees.of(run)).isEqualTo(linearizable(false, "kill"));
+
+        run.withObjectProperty(Guarantees.FIELD).put("reads", "causal");
+        assertThatThrownBy(() -> Guarantees.of(run)).isInstanceOf(HarnessFailure.class)
+                .hasMessage("The promises in the history's first line are damaged: there are no causal reads.");
+    }
+
+    @Test
+    void convergence_compares_only_nodes_that_answered_themselves() {
+        String reads = "0 w x 1 | 7:n1 sfinal x x=1 | 8:n2 sfinal x x=1 | 9:n3 sfinal x";
+
+        assertThat(redirected(reads, "n2", "n3").skipped()).contains(new SkippedCheck("convergence",
+                "one node answered all final reads, so there was nothing to compare it with"));
+        assertThat(result(redirected(reads + " x=1", "n3"), "convergence").reason())
+                .isEqualTo("2 members agree on 1 key; not compared, since other nodes answered for them: n3");
+        assertThat(result(redirected(reads, "n2"), "convergence").reason()).contains("n1 and n3 differ on x");
+    }
+
+    /** Judges a history in which n1 answered for these nodes. */
+    private static Judgement redirected(String line, String... followers) {
+        List<Event> events = events(Guarantees.UNSTATED, line);
+        events.replaceAll(event -> event.type() != Event.Type.OK || !List.of(followers).contains(event.node()) ? event
+                : new Event(event.index(), event.timeNanos(), event.process(), "n1", event.type(), event.f(),
+                        event.said(), null, null));
+        return new Judge(Runnable::run, Duration.ofMinutes(5)).judgeRun(History.of(events), CheckContext.NONE);
+    }
+}

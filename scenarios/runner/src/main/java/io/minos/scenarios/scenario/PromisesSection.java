@@ -1,0 +1,74 @@
+package io.minos.scenarios.scenario;
+
+import io.minos.checker.check.Guarantees;
+import io.minos.checker.check.Guarantees.Coverage;
+import io.minos.checker.check.Guarantees.Reads;
+import io.minos.checker.txn.ConsistencyModel;
+import io.minos.nemesis.fault.FaultKind;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Reads and writes the {@code promises} of a scenario file. */
+final class PromisesSection {
+    private static final String READS = "reads";
+    private static final String ISOLATION = "isolation";
+    private static final String DURABLE = "durable";
+    private static final String FAULTS = "faults";
+    private static final String EXCEPT = "except";
+    private static final String SETTLE = "settle";
+    private static final Duration SETTLE_MAX = Duration.ofHours(1);
+
+    private PromisesSection() {}
+
+    static Guarantees read(Fields top) {
+        if (!top.has(Guarantees.FIELD)) return Guarantees.UNSTATED;
+        Fields fields = top.mapping(Guarantees.FIELD, List.of(READS, ISOLATION, DURABLE, FAULTS, EXCEPT, SETTLE));
+        Reads reads = oneOf(fields, READS, Reads.values(), Reads.LINEARIZABLE);
+        ConsistencyModel isolation = oneOf(fields, ISOLATION, ConsistencyModel.values(), reads.defaultIsolation());
+        Duration settle = fields.duration(SETTLE, Guarantees.UNSTATED.settle());
+        if (settle.compareTo(SETTLE_MAX) > 0) throw fields.complaint(fields.pathOf(SETTLE), "must be at most 1h");
+        return new Guarantees(reads, isolation, fields.truth(DURABLE, true), coverage(fields), settle, true);
+    }
+
+    /** Returns the scenario's own promises or, if it has none, those of the file that describes its target. */
+    static Guarantees inherited(Scenario scenario, String target) {
+        if (scenario.promises().stated() || !target.startsWith(Programs.TARGET)) return scenario.promises();
+        String file = target.substring(Programs.TARGET.length());
+        String yaml = ScenarioFile.text(Path.of(file));
+        return ScenarioException.located(yaml, () -> read(ScenarioFile.fields(file, yaml)));
+    }
+
+    private static <T> T oneOf(Fields fields, String name, T[] values, T otherwise) {
+        String text = fields.text(name, otherwise.toString());
+        return Stream.of(values).filter(value -> value.toString().equals(text)).findFirst()
+                .orElseThrow(() -> fields.unknown(name, text, Stream.of(values).map(Object::toString).toList()));
+    }
+
+    private static Coverage coverage(Fields fields) {
+        if (fields.has(FAULTS) && fields.has(EXCEPT)) {
+            throw fields.complaint(fields.pathOf(EXCEPT), "and faults exclude each other; keep one of them");
+        }
+        String name = fields.has(FAULTS) ? FAULTS : EXCEPT;
+        List<String> known = Stream.of(FaultKind.values()).map(FaultKind::text).toList();
+        List<String> kinds = fields.list(name, Fields.Element::text);
+        for (int i = 0; i < kinds.size(); i++) {
+            if (!known.contains(kinds.get(i))) throw fields.unknown(name + "[" + i + "]", kinds.get(i), known);
+        }
+        return new Coverage(kinds, name.equals(EXCEPT));
+    }
+
+    static void write(Guarantees promises, YamlText text) {
+        if (!promises.stated()) return;
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put(READS, promises.reads());
+        fields.put(ISOLATION, promises.isolation());
+        fields.put(DURABLE, promises.durable());
+        if (!promises.faults().equals(Coverage.ALL)) fields.put(promises.faults().field(), promises.faults().kinds());
+        fields.put(SETTLE, YamlText.duration(promises.settle()));
+        text.mapping(Guarantees.FIELD, fields);
+    }
+}

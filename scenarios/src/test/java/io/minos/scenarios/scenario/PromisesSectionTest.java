@@ -1,0 +1,61 @@
+package io.minos.scenarios.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.minos.checker.check.Guarantees;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PromisesSectionTest {
+    private static final String HEAD = "name: weak\nworkloads: [{kind: register}]\n";
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {}                                               | true  | ''
+            {reads: eventual, settle: 2s}                    | true  | reads are eventual, not linearizable
+            {isolation: read-committed, except: [power-cut]} | true  | transactions are read-committed; nothing is promised under power-cut
+            {durable: false, faults: [pause]}                | false | acknowledged writes may be lost; nothing is promised under faults other than pause
+            {faults: []}                                     | false | nothing is promised under faults
+            """)
+    void promises_are_read_and_written_back(String promises, boolean coversKill, String weaknesses) {
+        Scenario scenario = ScenarioFile.parse("weak.yaml", HEAD + "promises: " + promises);
+
+        assertThat(String.join("; ", scenario.promises().weaknesses())).isEqualTo(weaknesses);
+        assertThat(scenario.promises().covers("kill")).isEqualTo(coversKill);
+        assertThat(ScenarioFile.parse("again.yaml", ScenarioText.of(scenario).toString())).isEqualTo(scenario);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {reads: sequental}                | promises.reads cannot be "sequental"
+            {isolation: snapshot}             | promises.isolation cannot be "snapshot"
+            {except: [kill, powercut]}        | promises.except[1] cannot be "powercut"
+            {faults: [kill], except: [pause]} | exclude each other
+            {settle: 2h}                      | promises.settle must be at most 1h
+            eventual                          | promises must be a mapping
+            """)
+    void a_mistake_is_named_with_its_field(String promises, String complaint) {
+        assertThatThrownBy(() -> ScenarioFile.parse("weak.yaml", HEAD + "promises: " + promises))
+                .isInstanceOf(ScenarioException.class).hasMessageContaining(complaint);
+    }
+
+    @Test
+    void a_scenario_takes_the_promises_of_the_file_that_describes_its_target(@TempDir Path directory)
+            throws IOException {
+        Path store = Files.writeString(directory.resolve("store.yaml"), HEAD + "promises: {reads: eventual}");
+        var target = new Overrides(Optional.of(Programs.TARGET + store), Optional.empty(), Optional.empty(),
+                Optional.empty(), Optional.empty());
+
+        assertThat(target.apply(ScenarioFile.parse("plain.yaml", HEAD)).promises().reads())
+                .isEqualTo(Guarantees.Reads.EVENTUAL);
+        assertThat(target.apply(ScenarioFile.parse("own.yaml", HEAD + "promises: {}")).promises().reads())
+                .isEqualTo(Guarantees.Reads.LINEARIZABLE);
+    }
+}
