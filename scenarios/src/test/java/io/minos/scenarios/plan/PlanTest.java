@@ -110,6 +110,16 @@ class PlanTest {
     }
 
     @Test
+    void checks_without_a_basis_are_known_before_the_run() {
+        String yaml = "name: s\nworkloads: [{kind: register}]\ncluster: {nodes: 1}\n";
+
+        assertThat(Plan.of(ScenarioFile.parse("f.yaml", yaml), REDIS).limitsOfVerdict())
+                .singleElement().asString().startsWith("Skipped checks: convergence (");
+        assertThatThrownBy(() -> Plan.of(ScenarioFile.parse("f.yaml", yaml + "checks: [convergence]"), REDIS))
+                .hasMessageStartingWith("s: none of its checks can judge this cluster: convergence (");
+    }
+
+    @Test
     void an_etcd_without_gofail_is_refused_for_failpoints() {
         Offer plain = StoreOffer.of(new EtcdBinary(Path.of("/bin/true")));
         String failpoint = "{kind: failpoint, parameters: {name: raftBeforeSave, term: panic}}";

@@ -40,6 +40,7 @@ final class TimeLine {
         experiment(out, scenario);
         List<String> checks = scenario.checks();
         out.println("  checks: " + (checks.isEmpty() ? "all that concern what was recorded" : String.join(", ", checks)));
+        plan.limitsOfVerdict().forEach(sentence -> out.println("  " + sentence));
         if (scenario.cluster().hosts().filter(hosts -> !hosts.areNamespaces()).isPresent()) {
             out.println("  the hosts were not contacted; the run asks them for what its faults need before it starts");
         }

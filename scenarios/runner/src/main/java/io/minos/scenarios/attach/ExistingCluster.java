@@ -31,6 +31,7 @@ import io.minos.nemesis.process.Host;
 import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
+import io.minos.scenarios.plan.Place;
 import io.minos.scenarios.process.Pause;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Hosts;
@@ -46,7 +47,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -67,10 +67,6 @@ public class ExistingCluster implements SystemUnderTest {
     private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss");
     /** A run grants far fewer leases than there are numbers below this. */
     private static final int LEASE_BITS = 24;
-
-    private static final Set<String> BEYOND_KEYS =
-            Set.of(F.COMPACT, F.DEFRAGMENT, F.ALARMS, F.DISARM, F.LEASES, F.MEMBER_LIST, F.MEMBER_ADD, F.MEMBER_REMOVE, F.MEMBER_PROMOTE);
-    private static final List<String> NOT_SEEN = List.of("compaction", "quota", "membership", "raft-log", "node-logs");
 
     private final Optional<Hosts> hosts;
     private final Endpoints endpoints;
@@ -150,12 +146,12 @@ public class ExistingCluster implements SystemUnderTest {
 
     @Override
     public boolean answers(String f) {
-        return !BEYOND_KEYS.contains(f);
+        return Place.ATTACHED.supports(f);
     }
 
     @Override
     public List<String> notJudged() {
-        return NOT_SEEN;
+        return Place.ATTACHED.notJudged();
     }
 
     @Override

@@ -3,8 +3,10 @@ package io.minos.scenarios.plan;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Moment;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** What a store, a place or a machine allows. Offers are stacked with {@link #and}; by default one allows all. */
 public interface Offer {
@@ -27,6 +29,11 @@ public interface Offer {
     /** Returns whether Minos can see the state that a fault's trigger waits for. */
     default boolean reveals(Moment trigger) {
         return true;
+    }
+
+    /** Returns the checks for which the store or the cluster provides no basis. */
+    default List<String> notJudged() {
+        return List.of();
     }
 
     /** Returns whether a run is worth its time even if none of its faults can be injected. */
@@ -56,6 +63,11 @@ public interface Offer {
             @Override
             public boolean reveals(Moment trigger) {
                 return first.reveals(trigger) && other.reveals(trigger);
+            }
+
+            @Override
+            public List<String> notJudged() {
+                return Stream.concat(first.notJudged().stream(), other.notJudged().stream()).toList();
             }
 
             @Override

@@ -1,16 +1,19 @@
 package io.minos.scenarios.plan;
 
+import io.minos.checker.history.F;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Scenario;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Where the nodes of a cluster run, and what that allows whatever the store is. */
 public enum Place implements Offer {
 
     /** All nodes share this machine's loopback address. */
-    LOCAL("local") {
+    LOCAL {
         @Override
         public Optional<Lack> lacks(Capability capability) {
             return capability == Capability.PACKETS || capability == Capability.NAMES
@@ -19,10 +22,10 @@ public enum Place implements Offer {
     },
 
     /** Each node has a network namespace on this machine. */
-    NAMESPACES("namespaces"),
+    NAMESPACES,
 
     /** Minos starts each node on a host that a command prefix reaches. */
-    HOSTS("hosts") {
+    HOSTS {
         @Override
         public Optional<Lack> lacks(Capability capability) {
             String remedy = ": leave out hosts, or use --hosts namespaces";
@@ -42,7 +45,7 @@ public enum Place implements Offer {
     },
 
     /** Somebody else has started the nodes, and their hosts are known. */
-    ATTACHED_WITH_HOSTS("attach+hosts") {
+    ATTACHED_WITH_HOSTS {
         @Override
         public Optional<Lack> lacks(Capability capability) {
             return switch (capability) {
@@ -57,7 +60,7 @@ public enum Place implements Offer {
     },
 
     /** Somebody else has started the nodes, and only their client URLs are known. */
-    ATTACHED("attach") {
+    ATTACHED {
         @Override
         public Optional<Lack> lacks(Capability capability) {
             return EnumSet.of(Capability.LINKS, Capability.PACKETS, Capability.NAMES).contains(capability)
@@ -66,11 +69,8 @@ public enum Place implements Offer {
         }
     };
 
-    private final String text;
-
-    Place(String text) {
-        this.text = text;
-    }
+    private static final Set<String> BEYOND_OWN_KEYS = Set.of(F.COMPACT, F.DEFRAGMENT, F.ALARMS, F.DISARM, F.LEASES,
+            F.MEMBER_LIST, F.MEMBER_ADD, F.MEMBER_REMOVE, F.MEMBER_PROMOTE);
 
     public static Place of(Scenario.Cluster cluster) {
         if (Endpoints.of(cluster.target()).isPresent()) {
@@ -79,14 +79,19 @@ public enum Place implements Offer {
         return cluster.hosts().map(hosts -> hosts.areNamespaces() ? NAMESPACES : HOSTS).orElse(LOCAL);
     }
 
-    /** Returns its name in tables. */
-    public String text() {
-        return text;
-    }
-
     /** Returns whether somebody else has started the nodes. */
     public boolean isAttached() {
         return this == ATTACHED || this == ATTACHED_WITH_HOSTS;
+    }
+
+    @Override
+    public boolean supports(String operation) {
+        return !isAttached() || !BEYOND_OWN_KEYS.contains(operation);
+    }
+
+    @Override
+    public List<String> notJudged() {
+        return isAttached() ? List.of("compaction", "quota", "membership", "raft-log", "node-logs") : List.of();
     }
 
     /** An existing cluster has faults of its own, so the load alone is a test of it. */

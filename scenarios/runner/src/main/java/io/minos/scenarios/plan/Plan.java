@@ -1,6 +1,7 @@
 package io.minos.scenarios.plan;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.registry.CheckSelection;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
@@ -27,22 +28,24 @@ import java.util.stream.Collectors;
  * <ul>
  *   <li>What the user can supply, such as a program, a privilege or an option, refuses the run.
  *   <li>What the store or the cluster lacks by nature is skipped by name, and the verdict says so.
- *   <li>A scenario is refused if none of its writing workloads is left, or none of its faults. Only an existing
- *       cluster is also tested without faults.
+ *   <li>A scenario is refused if none of its writing workloads, faults or named checks is left. Only an
+ *       existing cluster is also tested without faults.
  * </ul>
  *
  * @param asked the scenario with all its workloads and faults
  * @param scenario what will run
  * @param skippedWorkloads the reason for each, by kind
  * @param skippedFaults the reason for each, by kind
+ * @param skippedChecks the reason for each, by name; the judge reports them again with its verdict
  * @param retargeted whether faults for the leader or a follower hit any node, because the store names no leader
  */
 public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippedWorkloads,
-        Map<String, String> skippedFaults, boolean retargeted) {
+        Map<String, String> skippedFaults, Map<String, String> skippedChecks, boolean retargeted) {
 
     public Plan {
         skippedWorkloads = Collections.unmodifiableMap(new LinkedHashMap<>(skippedWorkloads));
         skippedFaults = Collections.unmodifiableMap(new LinkedHashMap<>(skippedFaults));
+        skippedChecks = Collections.unmodifiableMap(new LinkedHashMap<>(skippedChecks));
     }
 
     /**
@@ -78,7 +81,8 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         left.faults().forEach(fault -> requireInputs(asked.name(), fault, offer));
         boolean retargeted = offer.lacks(Capability.LEADER).isPresent()
                 && left.faults().stream().anyMatch(fault -> fault.target().needsLeader());
-        return new Plan(asked, retargeted ? left.withoutLeader() : left, workloads, faults, retargeted);
+        return new Plan(asked, retargeted ? left.withoutLeader() : left, workloads, faults,
+                unfoundedChecks(left, offer), retargeted);
     }
 
     private static Map<String, String> unsupportedWorkloads(Scenario asked, Offer offer) {
@@ -118,6 +122,34 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
                     + "; 'minos targets --matrix' lists those that can");
         }
         return skipped;
+    }
+
+    private static Map<String, String> unfoundedChecks(Scenario scenario, Offer offer) {
+        List<String> operations = scenario.workloads().stream().flatMap(workload -> workload.asks().stream()).toList();
+        boolean hasLogs = offer.lacks(Capability.PROCESSES).isEmpty();
+        Map<String, String> skipped = new LinkedHashMap<>();
+        CheckSelection.skippedIn(new CheckSelection.Prospect(scenario.checks(), operations, offer::supports,
+                scenario.promises(), offer.notJudged(), hasLogs, scenario.cluster().nodes()))
+                .forEach(check -> skipped.put(check.check(), check.reason()));
+        if (!scenario.checks().isEmpty() && skipped.keySet().containsAll(scenario.checks())) {
+            throw new ScenarioException(scenario.name() + ": none of its checks can judge this cluster: "
+                    + grouped(skipped) + "; name others, or leave out checks");
+        }
+        return skipped;
+    }
+
+    /** Returns a sentence for each thing that the verdict will leave open: skipped checks, and uncovered faults. */
+    public List<String> limitsOfVerdict() {
+        List<String> sentences = new ArrayList<>();
+        if (!skippedChecks.isEmpty()) {
+            sentences.add("Skipped checks: " + grouped(skippedChecks) + ".");
+        }
+        List<String> uncovered = scenario.faultKinds().stream().map(FaultKind::text)
+                .filter(kind -> !scenario.promises().covers(kind)).toList();
+        if (!uncovered.isEmpty()) {
+            sentences.add("The store's promises do not cover " + String.join(", ", uncovered) + ".");
+        }
+        return sentences;
     }
 
     /** Refuses a fault whose trigger or commands need what this cluster cannot tell. */

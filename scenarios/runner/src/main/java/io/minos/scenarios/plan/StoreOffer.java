@@ -4,6 +4,7 @@ import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Moment;
 import io.minos.scenarios.store.StoreKind;
 import io.minos.scenarios.store.StoreProgram;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -57,5 +58,10 @@ public final class StoreOffer implements Offer {
     @Override
     public boolean reveals(Moment trigger) {
         return installed.map(program -> program.tells(trigger)).orElse(true);
+    }
+
+    @Override
+    public List<String> notJudged() {
+        return installed.map(StoreProgram::notJudged).orElse(List.of());
     }
 }
