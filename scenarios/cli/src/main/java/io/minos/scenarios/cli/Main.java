@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
 @Command(name = "minos",
         mixinStandardHelpOptions = true,
         versionProvider = Main.MinosVersion.class,
-        subcommands = {RunCommand.class, CampaignCommand.class, SimCommand.class, ScenariosCommand.class, FaultsCommand.class, TargetsCommand.class, MergeCommand.class, RecheckCommand.class, CheckCommand.class, MaelstromCommand.class, CompareCommand.class, GateCommand.class, ServeCommand.class, BenchCommand.class, CommandLine.HelpCommand.class},
+        subcommands = {RunCommand.class, CampaignCommand.class, SimCommand.class, ScenariosCommand.class, FaultsCommand.class, TargetsCommand.class, InitCommand.class, DoctorCommand.class, MergeCommand.class, RecheckCommand.class, CheckCommand.class, MaelstromCommand.class, CompareCommand.class, GateCommand.class, ServeCommand.class, BenchCommand.class, CommandLine.HelpCommand.class},
         synopsisSubcommandLabel = "COMMAND",
         description = "Drives a cluster, breaks things, and decides from the recorded history whether the store kept its promises.",
         footerHeading = "%nExamples:%n",
@@ -30,6 +30,7 @@ import picocli.CommandLine.Spec;
             "  minos scenarios                  what there is to run",
             "  minos faults                     what can be broken",
             "  minos targets                    and on which stores",
+            "  minos init mystore               a scenario and an adapter for a store of yours",
             "  minos check history.edn --model cas-register",
             "",
             "Exit codes: 0 valid, 1 invalid, 2 unknown, 254 usage, 255 the harness failed."

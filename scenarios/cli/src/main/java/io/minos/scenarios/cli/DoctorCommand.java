@@ -1,0 +1,81 @@
+package io.minos.scenarios.cli;
+
+import io.minos.checker.verdict.Verdict;
+import io.minos.scenarios.catalogue.Catalogue;
+import io.minos.scenarios.doctor.Diagnosis;
+import io.minos.scenarios.doctor.Doctor;
+import io.minos.scenarios.scenario.Hosts;
+import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.Passwords;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.store.StoreProgram;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "doctor",
+        description = "Starts a scenario's store and tries each thing once: the start, each message, the leader, a kill"
+                + " and a partition. Says in a line each what works and what to change.",
+        footer = {
+            "  minos doctor mystore/mystore.yaml",
+            "  minos doctor mystore/mystore.yaml --hosts namespaces",
+            "",
+            "Exit codes: 0 everything works, 2 something does not, 254 usage, 255 the harness failed."
+        })
+final class DoctorCommand extends Subcommand {
+    @Parameters(paramLabel = "FILE", description = "The scenario file that describes the store.")
+    private String file = "";
+
+    @Option(names = "--hosts", paramLabel = "HOSTS", description = "Where the nodes run, as for 'minos run'.")
+    private @Nullable String hosts;
+
+    @Option(names = "--classpath", paramLabel = "JAR[:JAR...]", description = "Jars with stores of your own.")
+    private String classpath = "";
+
+    @Option(names = "--out", paramLabel = "DIR",
+            description = "The directory for the logs; new or empty (default: runs/<time>-doctor-<scenario>).")
+    private @Nullable Path out;
+
+    @Override
+    public Integer call() throws IOException {
+        try (var stores = new ClassPath(classpath)) {
+            Scenario scenario = Catalogue.find(file,
+                    Overrides.none().on(Optional.ofNullable(hosts).map(text -> Hosts.parse("--hosts", text))));
+            StoreProgram program = RunCommand.program(scenario.cluster().target());
+            String name = LocalDateTime.now().format(RunCommand.STAMP) + "-doctor-" + scenario.name();
+            Path directory = out != null ? Destination.empty(out) : Destination.fresh(Path.of("runs"), name);
+            boolean healthy = examine(new Doctor(scenario, program, this::print), directory);
+            terminal().println();
+            terminal().println((healthy ? "Everything that was tried works." : "Something does not work.")
+                    + " The logs are in " + directory + ".");
+            // 1 means INVALID, and the doctor judges nothing. A store that fails here gets no verdict.
+            return healthy ? 0 : Verdict.UNKNOWN.exitCode();
+        }
+    }
+
+    private boolean examine(Doctor doctor, Path directory) {
+        RunLog.in(directory);
+        try (var interruption = new Interruption(terminal(), () -> "the nodes are stopped; see " + directory)) {
+            return doctor.examine(directory);
+        } catch (ScenarioException e) {
+            throw e;
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            throw FailureLog.written(e, directory);
+        }
+    }
+
+    private void print(Diagnosis diagnosis) {
+        String status = diagnosis.status().name();
+        terminal().printf(Locale.ROOT, "  %-8s %-12s %s%n",
+                diagnosis.status() == Diagnosis.Status.FAILED ? status : status.toLowerCase(Locale.ROOT),
+                diagnosis.subject(), PlainText.line(Passwords.masked(diagnosis.text())));
+        terminal().flush();
+    }
+}

@@ -1,0 +1,3 @@
+module minos-adapter
+
+go 1.19

@@ -1,0 +1,17 @@
+# Every field is explained in Minos's docs/adapters.md.
+name: "NAME"
+cluster:
+  nodes: 3
+  ports: [peer] # Minos chooses the numbers: {port} for clients, and {peer-port}
+  lists:
+    primary: {of: first, each: "{host}:{peer-port}"} # also of: others, all or self
+COMMANDS
+  leader: echo n1 # prints the leader's name or address
+  version: echo 0.1.0
+  # hosts: namespaces # for nodes that tell each other their addresses
+workloads: [{kind: register}]
+rate: 50
+duration: 20s
+faults:
+  - {kind: partition, target: leader, at: 3s, for: 4s}
+  - {kind: kill, target: random, at: 11s, for: 2s}

@@ -1,0 +1,158 @@
+package io.minos.scenarios.doctor;
+
+import io.minos.checker.history.Action;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
+import io.minos.checker.history.WatchStream;
+import io.minos.client.Outcome;
+import io.minos.client.WatchEnd;
+import io.minos.client.operation.Answer;
+import io.minos.client.operation.Operation;
+import io.minos.client.operation.WatchSink;
+import io.minos.client.operation.WatchSpec;
+import io.minos.client.operation.WatchedStream;
+import io.minos.scenarios.cluster.SystemUnderTest;
+import io.minos.scenarios.generator.Generator;
+import io.minos.scenarios.scenario.Workload;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** Sends each kind of request through the proxies, while nothing is broken. */
+final class MessageTrials {
+    /** A store may be eventually consistent, and that is for a run to judge. */
+    private static final Duration VISIBLE_WITHIN = Duration.ofSeconds(5);
+    /** So many requests make a workload's generator send each of its kinds. */
+    private static final int REQUESTS = 60;
+    private static final int ERRORS_MAX = 5;
+    private static final String SEE_LOGS = "Check how the adapter sends this request; its log is in nodes/adapters.";
+
+    private final SystemUnderTest cluster;
+    private final Clients clients;
+    private final String first;
+
+    MessageTrials(SystemUnderTest cluster, Clients clients) {
+        this.cluster = cluster;
+        this.clients = clients;
+        first = cluster.nodes().get(0);
+    }
+
+    Diagnosis write() throws InterruptedException {
+        for (String node : cluster.nodes()) {
+            var failure = clients.awaitWrite(node, VISIBLE_WITHIN);
+            if (failure.isPresent()) {
+                return Diagnosis.failed("write", failure.get() + ", although it worked without the proxy",
+                        "The store must accept clients that dial another address than its own.");
+            }
+        }
+        return Diagnosis.ok("write", "every node's client can write through its proxy");
+    }
+
+    Diagnosis read() throws InterruptedException {
+        Outcome<Answer> missing = clients.send(first, new Operation.Read(Clients.key("never-written")));
+        if (!Clients.saw(missing, null)) {
+            return Diagnosis.failed("read", "a read of a key that was never written " + Clients.describe(missing),
+                    "Answer error 20 for a missing key.");
+        }
+        Operation.Write write = clients.write("read");
+        clients.send(first, write);
+        for (String node : cluster.nodes()) {
+            Outcome<Answer> read = awaitValue(node, write.key(), write.value());
+            if (!Clients.saw(read, write.value())) {
+                return Diagnosis.failed("read", "after a write of " + write.value() + " at " + first + ", a read at "
+                        + node + " " + Clients.describe(read), node.equals(first)
+                        ? "Return the value as it was written."
+                        : "Check that the nodes form one cluster: they need each other's addresses, or a setup.");
+            }
+        }
+        return Diagnosis.ok("read", "every node returns what was written, and a missing key is reported as missing");
+    }
+
+    private Outcome<Answer> awaitValue(String node, String key, String value) throws InterruptedException {
+        return Clients.retry(VISIBLE_WITHIN, () -> clients.send(node, new Operation.Read(key)),
+                outcome -> Clients.saw(outcome, value));
+    }
+
+    Diagnosis cas() throws InterruptedException {
+        Operation.Write write = clients.write("cas");
+        var right = new Operation.Cas(write.key(), write.value(), clients.nextValue());
+        if (!cluster.answers(right)) {
+            return Diagnosis.skipped("cas", "the store does not support it, so registers are only read and written");
+        }
+        clients.send(first, write);
+        awaitValue(first, write.key(), write.value());
+        Outcome<Answer> wrong = clients.send(first,
+                new Operation.Cas(write.key(), clients.nextValue(), clients.nextValue()));
+        if (!hasCompared(wrong, false)) {
+            return Diagnosis.failed("cas", "a compare with another value " + Clients.describe(wrong),
+                    "Answer error 22 and write nothing if the key does not hold \"from\", or error 10 to every cas.");
+        }
+        Outcome<Answer> swapped = clients.send(first, right);
+        if (!hasCompared(swapped, true)) {
+            return Diagnosis.failed("cas", "a compare with the key's value " + Clients.describe(swapped),
+                    "Compare values of one type: \"from\" is a number, and the store may return a string.");
+        }
+        Outcome<Answer> read = awaitValue(first, right.key(), right.value());
+        return Clients.saw(read, right.value())
+                ? Diagnosis.ok("cas", "it writes in place of the expected value, and of no other")
+                : Diagnosis.failed("cas", "after a cas to " + right.value() + ", a read " + Clients.describe(read),
+                        "Write \"to\" when the compare succeeds.");
+    }
+
+    private static boolean hasCompared(Outcome<Answer> outcome, boolean equal) {
+        return outcome.success().filter(answer -> answer.told() instanceof Action.Cas cas
+                && Boolean.valueOf(equal).equals(cas.succeeded())).isPresent();
+    }
+
+    /** Sends what the workload's generator asks for; each kind of request must be answered at least once. */
+    Diagnosis workload(Workload.Operating workload) {
+        Map<String, Outcome<Answer>> best = new LinkedHashMap<>();
+        Generator generator = workload.generator();
+        var random = new SplittableRandom(1);
+        int errors = 0;
+        for (int i = 0; i < REQUESTS && errors < ERRORS_MAX; i++) {
+            Generator.Step step = generator.next(random);
+            generator = step.next();
+            if (cluster.answers(step.operation())) {
+                Outcome<Answer> outcome = clients.send(first, step.operation());
+                generator = generator.observe(step.operation(), outcome);
+                best.merge(step.operation().f(), outcome, (old, next) -> old.success().isPresent() ? old : next);
+                errors += best.get(step.operation().f()).success().isPresent() ? 0 : 1;
+            }
+        }
+        List<String> failures = best.entrySet().stream().filter(kind -> kind.getValue().success().isEmpty())
+                .map(kind -> kind.getKey() + " " + Clients.describe(kind.getValue())).toList();
+        return failures.isEmpty() ? Diagnosis.ok(workload.kind(), "answered: " + String.join(", ", best.keySet()))
+                : Diagnosis.failed(workload.kind(), String.join("; ", failures), SEE_LOGS);
+    }
+
+    /** Opens a watch and writes below it, until an event arrives. */
+    Diagnosis watch() throws InterruptedException {
+        var heard = new CompletableFuture<Diagnosis>();
+        WatchSink sink = new WatchSink() {
+            @Override
+            public void response(WatchStream.Message response, Event.Facts facts) {
+                if (!response.events().isEmpty()) {
+                    heard.complete(Diagnosis.ok(F.WATCH, "a write arrives as an event"));
+                }
+            }
+
+            @Override
+            public void end(WatchEnd end) {
+                String why = end instanceof WatchEnd.Broken broken ? " with " + broken.error() : "";
+                heard.complete(Diagnosis.failed(F.WATCH, "the watch ended" + why, SEE_LOGS));
+            }
+        };
+        var spec = new WatchSpec(Clients.key("watched"), 0, false);
+        WatchedStream stream = clients.at(first).watch(clients.nextProcess(), "w1", spec, sink);
+        try (stream) {
+            Clients.retry(VISIBLE_WITHIN, () -> clients.send(first, clients.write("watched")), any -> heard.isDone());
+            return heard.completeOnTimeout(Diagnosis.failed(F.WATCH, "no write arrived as an event", SEE_LOGS),
+                    1, TimeUnit.SECONDS).join();
+        }
+    }
+}
