@@ -52,6 +52,17 @@ class ExamplesTest {
         assertThat(commands).isNotEmpty().allSatisfy(command -> assertThat(new CommandLine(new Main()).parseArgs(command.split(" ")).hasSubcommand()).isTrue());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"consul", "mongodb"})
+    void a_real_store_takes_a_scenario_and_an_adapter_of_at_most_60_lines_together(String store) throws Exception {
+        Path scenario = EXAMPLES.resolve(store).resolve(store + ".yaml");
+
+        assertThat(ScenarioFile.read(scenario).faults()).isNotEmpty();
+        assertThat(scenario.getParent().toFile().list()).containsExactlyInAnyOrder(store + ".yaml", "adapter.py");
+        assertThat(Files.readAllLines(scenario).size() + Files.readAllLines(scenario.resolveSibling("adapter.py")).size())
+                .isLessThanOrEqualTo(60);
+    }
+
     @Test
     void the_job_tells_its_pods_how_many_they_are() throws Exception {
         JsonNode job = yaml("kubernetes-job.yaml").path("spec");

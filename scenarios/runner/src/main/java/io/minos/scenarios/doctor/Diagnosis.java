@@ -15,7 +15,7 @@ public record Diagnosis(Status status, String subject, String text) {
     }
 
     static Diagnosis failed(String subject, String seen, String remedy) {
-        return new Diagnosis(Status.FAILED, subject, seen.replaceFirst("\\.$", "") + ". " + remedy);
+        return new Diagnosis(Status.FAILED, subject, (seen.replaceFirst("\\.$", "") + ". " + remedy).strip());
     }
 
     static Diagnosis skipped(String subject, String reason) {

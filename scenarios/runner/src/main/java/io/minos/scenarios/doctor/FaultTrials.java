@@ -61,11 +61,12 @@ final class FaultTrials {
         } finally {
             nemesis.healAll();
         }
-        if (!cut.effective()) {
-            return Diagnosis.failed("partition", objection(cut), NAMESPACES);
-        } else if (crossed.isPresent()) {
+        boolean bypassed = cut.evidence().stream().anyMatch(seen -> seen.what().equals("bypass"));
+        if (crossed.isPresent() && !bypassed) {
             return Diagnosis.failed("partition", crossed.get(), "The adapter must ask only the node at {host} and"
                     + " {port}, and the nodes must share no files; if they use UDP, set hosts: namespaces.");
+        } else if (!cut.effective()) {
+            return Diagnosis.failed("partition", objection(cut), bypassed ? "" : NAMESPACES);
         }
         for (String node : cluster.nodes()) {
             Optional<String> failure = clients.awaitWrite(node, RECOVERS_WITHIN);

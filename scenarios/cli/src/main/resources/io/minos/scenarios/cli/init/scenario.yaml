@@ -6,8 +6,8 @@ cluster:
   lists:
     primary: {of: first, each: "{host}:{peer-port}"} # also of: others, all or self
 COMMANDS
-  leader: echo n1 # prints the leader's name or address
-  version: echo 0.1.0
+  leader: echo n1 # replace it with a command that prints the leader's name or address
+  version: echo 0.1.0 # replace it with a command that prints the version
   # hosts: namespaces # for nodes that tell each other their addresses
 workloads: [{kind: register}]
 rate: 50
