@@ -2,6 +2,7 @@ package io.minos.reports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.judge.Judge;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Experiment;
@@ -40,6 +41,23 @@ class SkippedCheckReportTest {
         List<CheckResult> checks = List.of(check("node-logs", Verdict.INVALID, "n1 panicked."), check("recovery", Verdict.INVALID, "n1 stayed down."));
 
         assertThat(Headline.of(judgement(Verdict.INVALID, checks, List.of())).sentence()).endsWith("node-logs, recovery. n1 stayed down.");
+    }
+
+    @Test
+    void the_headline_says_whether_a_write_was_lost_or_a_read_was_stale() {
+        List<CheckResult> checks = List.of(check("linearizable-register", Verdict.INVALID, "No order."), check("fresh-reads", Verdict.INVALID, "A stale read."));
+
+        assertThat(Headline.of(judgement(Verdict.INVALID, checks, List.of())).sentence()).endsWith("fresh-reads. A stale read.");
+    }
+
+    @Test
+    void the_headline_and_the_summary_name_weaker_promises_and_excused_violations() {
+        var weaker = new Judgement(1, Verdict.VALID, "a reason", Map.of(Judge.WEAKER_PROMISES, "reads are eventual", Judge.EXCUSED_VIOLATIONS, List.of("set: one is lost")),
+                SKIPPED.checks(), List.of(), SKIPPED.availability(), SKIPPED.counts());
+
+        assertThat(Headline.of(weaker).sentence())
+                .endsWith("judged by the weaker promises that it states: reads are eventual. 1 check found violations that these promises excuse.");
+        assertThat(Summary.markdown(weaker)).contains("set: one is lost");
     }
 
     private static CheckResult check(String name, Verdict verdict, String reason) {

@@ -76,6 +76,8 @@ public final class F {
     public static final String FAULT_ACTIVE = "fault-active";
     public static final String FAULT_HEAL = "fault-heal";
     public static final String FAULT_HEALED = "fault-healed";
+    /** {@code {"id","node","restored","revision","count","keys":[[key,state]…]}}: some keys of a node that was backed up, or of its restored copy. */
+    public static final String BACKUP_CONTENTS = "backup-contents";
     public static final String RUN = "run";
     public static final String PHASE = "phase";
     public static final String LEADER = "leader";

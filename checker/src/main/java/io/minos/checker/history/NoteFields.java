@@ -32,21 +32,23 @@ final class NoteFields {
     private static final Field ID = required("id", Type.STRING);
     private static final Field NODE = required("node", Type.STRING);
     private static final Field EVIDENCE = optional("evidence", Type.LIST);
-    private static final Map<String, List<Field>> FIELDS = Map.of(
-            F.RUN, List.of(optional(HistoryFormat.VERSION_FIELD, Type.INTEGER), optional("nodes", Type.LIST),
+    private static final Map<String, List<Field>> FIELDS = Map.ofEntries(
+            Map.entry(F.RUN, List.of(optional(HistoryFormat.VERSION_FIELD, Type.INTEGER), optional("nodes", Type.LIST),
                     optional("checks", Type.LIST), optional("notJudged", Type.LIST),
                     optional("plannedFaults", Type.LIST), optional("limitsMillis", Type.OBJECT),
-                    optional("strictLocks", Type.BOOLEAN), optional("sharedWithOthers", Type.BOOLEAN_FACT)),
-            F.FAULT_INJECT, List.of(ID, required("kind", Type.STRING), optional("target", Type.LIST),
-                    optional("parameters", Type.OBJECT)),
-            F.FAULT_ACTIVE, List.of(ID, EVIDENCE),
-            F.FAULT_HEAL, List.of(ID),
-            F.FAULT_HEALED, List.of(ID, EVIDENCE, optional("effective", Type.BOOLEAN)),
-            F.PHASE, List.of(required("name", Type.STRING)),
-            F.LEADER, List.of(NODE, optional("term", Type.INTEGER)),
-            F.NODE_STATE, List.of(NODE, required("state", Type.STRING)),
-            F.PROBE, List.of(required("ok", Type.BOOLEAN)),
-            F.BROKEN_PROMISE, List.of(required("promise", Type.STRING), optional("last", Type.LIST)));
+                    optional("strictLocks", Type.BOOLEAN), optional("sharedWithOthers", Type.BOOLEAN_FACT))),
+            Map.entry(F.FAULT_INJECT, List.of(ID, required("kind", Type.STRING), optional("target", Type.LIST),
+                    optional("parameters", Type.OBJECT))),
+            Map.entry(F.FAULT_ACTIVE, List.of(ID, EVIDENCE)),
+            Map.entry(F.FAULT_HEAL, List.of(ID)),
+            Map.entry(F.FAULT_HEALED, List.of(ID, EVIDENCE, optional("effective", Type.BOOLEAN))),
+            Map.entry(F.BACKUP_CONTENTS, List.of(ID, NODE, required("restored", Type.BOOLEAN), required("revision", Type.INTEGER),
+                    required("count", Type.INTEGER), required("keys", Type.LIST))),
+            Map.entry(F.PHASE, List.of(required("name", Type.STRING))),
+            Map.entry(F.LEADER, List.of(NODE, optional("term", Type.INTEGER))),
+            Map.entry(F.NODE_STATE, List.of(NODE, required("state", Type.STRING))),
+            Map.entry(F.PROBE, List.of(required("ok", Type.BOOLEAN))),
+            Map.entry(F.BROKEN_PROMISE, List.of(required("promise", Type.STRING), optional("last", Type.LIST))));
 
     private NoteFields() {}
 

@@ -1,14 +1,40 @@
 package io.minos.nemesis.fault;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * One observation of a fault.
  *
  * @param what in a word or two: {@code process-state}, {@code bytes-swallowed}, {@code exception} …
  * @param detail what was seen, with figures
+ * @param data what the fault has read from the store, for a check to judge
  */
-public record Evidence(String what, String detail, Weight weight) {
+public record Evidence(String what, String detail, Weight weight, List<Data> data) {
+    /** An event for the history, from which a check makes its verdict. It gets the fault's {@code id}. */
+    public record Data(String f, ObjectNode value) {}
+
+    public Evidence {
+        data = List.copyOf(data);
+    }
+
+    public Evidence(String what, String detail, Weight weight) {
+        this(what, detail, weight, List.of());
+    }
+
+    /** Returns the same with events of this name, which are recorded before it. */
+    public Evidence with(String f, List<ObjectNode> values) {
+        return new Evidence(what, detail, weight, Stream.concat(data.stream(), values.stream().map(value -> new Data(f, value))).toList());
+    }
+
+    /** Leaves out the data, which may be all keys of a store. */
+    @Override
+    public String toString() {
+        return "Evidence[what=" + what + ", detail=" + detail + ", weight=" + weight + "]";
+    }
+
     /** A fault is effective when something speaks for it and nothing against. */
     public enum Weight {
         /** Proves that the fault is at work. */

@@ -48,7 +48,8 @@ public record FaultJournal(Recorder recorder) {
         return JsonNodeFactory.instance.objectNode().put("id", id);
     }
 
-    private static ObjectNode withEvidence(String id, Collection<Evidence> seen) {
+    private ObjectNode withEvidence(String id, Collection<Evidence> seen) {
+        seen.forEach(one -> one.data().forEach(data -> record(data.f(), head(id).setAll(data.value()))));
         ObjectNode value = head(id);
         ArrayNode array = value.putArray("evidence");
         for (Evidence one : seen) {

@@ -12,8 +12,11 @@ import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,6 +61,29 @@ class RestoreTest {
 
         assertThat(result.verdict()).isEqualTo(Verdict.INVALID);
         assertThat(result.reason()).isEqualTo("The backup of n1 ends at revision 8, and revision 9 was read before it began.");
+    }
+
+    @Test
+    void a_backup_that_takes_several_events_is_compared_as_a_whole() throws IOException {
+        Map<String, String> keys = new HashMap<>();
+        IntStream.range(0, 12_000).forEach(i -> keys.put("k" + i, "1"));
+        var original = new Contents(9, keys);
+        keys.remove("k9999");
+
+        assertThat(judged(original, new Contents(9, keys)).reason()).isEqualTo("The backup of n1 differs at revision 9: k9999 was 1 and is missing.");
+    }
+
+    @Test
+    void an_older_history_with_differences_as_evidence_gets_the_same_verdict() throws IOException {
+        Path file = directory.resolve("older.jsonl");
+        try (HistoryWriter history = HistoryWriter.create(file, JsonNodeFactory.instance.objectNode())) {
+            var journal = new FaultJournal(history);
+            journal.injecting("f1", FaultSpec.of(FaultKind.RESTORE, new Target.Leader()), List.of("n1"));
+            journal.active("f1", List.of(Evidence.proof("restored", "n1"), Evidence.note("backup-differs", "The backup of n1 differs.")));
+        }
+
+        assertThat(new Backups().check(HistoryReader.read(file), Budget.unlimited()).anomalies()).extracting(Anomaly::summary)
+                .containsExactly("The backup of n1 differs.");
     }
 
     @Test

@@ -8,7 +8,9 @@ import static io.minos.reports.gate.GatedRuns.unknown;
 import static io.minos.reports.gate.GatedRuns.writing;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Measure;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.gate.Policy.Bugs;
@@ -22,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -62,6 +65,25 @@ class GateTest {
 
         assertThat(decide(policy, withRaftLogs(3)).verdict()).isEqualTo(Verdict.VALID);
         assertThat(decide(policy, withRaftLogs(0)).verdict()).isEqualTo(Verdict.UNKNOWN);
+    }
+
+    @Test
+    void a_run_under_weaker_promises_is_listed_and_does_not_count_as_linearizable() {
+        RecordedRun weaker = sequentialRun(Judge.WEAKER_PROMISES, "reads are sequential, not linearizable");
+        Decision accepted = decide(covering(Map.of(), Map.of(), Map.of("sequential-reads", 1)), weaker);
+
+        assertThat(accepted.verdict()).isEqualTo(Verdict.VALID);
+        assertThat(accepted.findings()).extracting(Finding::rule).contains("promises");
+        assertThat(decide(covering(Map.of(), Map.of(), Map.of("linearizable-register", 1)), weaker).verdict()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(decide(NONE, sequentialRun(Judge.EXCUSED_VIOLATIONS, List.of("set: one is lost"))).verdict()).isEqualTo(Verdict.UNKNOWN);
+    }
+
+    private static RecordedRun sequentialRun(String fact, Object value) {
+        Judgement clean = GatedRuns.clean("weak").judgement();
+        Map<String, Object> run = new HashMap<>(clean.run());
+        run.put(fact, value);
+        return new RecordedRun(Path.of("weak"), new Judgement(1, Verdict.VALID, "a reason", run, List.of(GatedRuns.check("sequential-reads", Verdict.VALID)),
+                clean.faults(), clean.availability(), clean.counts()));
     }
 
     private static RecordedRun withRaftLogs(int logs) {
