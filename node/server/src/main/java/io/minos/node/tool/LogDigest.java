@@ -80,7 +80,11 @@ public final class LogDigest {
         }
         entries.put(entry.index(), new Item(entry.term(), (int) checksum.getValue()));
         if (entry.kind() == Entry.Kind.MEMBERSHIP) {
-            memberships.put(entry.index(), entry.membership());
+            try {
+                memberships.put(entry.index(), entry.membership());
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException("entry " + entry.index() + ": " + e.getMessage(), e);
+            }
         }
     }
 

@@ -34,6 +34,9 @@ final class LogDirectory {
         } catch (IOException e) {
             err.println("cannot read the WAL in " + directory + ": " + e);
             return FAILED;
+        } catch (IllegalArgumentException unparsable) {
+            err.println("the WAL in " + directory + " is damaged: " + unparsable.getMessage());
+            return FAILED;
         }
     }
 }

@@ -30,7 +30,7 @@ public final class WalDump {
 
     private final Function<Entry, String> describe;
 
-    /** @param describe what an entry's data says, in one line */
+    /** @param describe what an entry's data says, in one line; throws {@link IllegalArgumentException} for bad data */
     public WalDump(Function<Entry, String> describe) {
         this.describe = describe;
     }
@@ -90,7 +90,7 @@ public final class WalDump {
             WalRecord record = located.record();
             String text = text(record);
             if (record instanceof WalRecord.EntryAppended appended) {
-                text += replaced(appended.entry());
+                text += contents(appended.entry()) + replaced(appended.entry());
             }
             line(located.offset(), "seq " + located.seq() + "  " + text);
             if (end.isEmpty() && record instanceof WalRecord.SegmentHead head) {
@@ -101,6 +101,15 @@ public final class WalDump {
             } catch (IllegalArgumentException cannotFollow) {
                 damage(cannotFollow.getMessage());
                 end = Optional.empty();
+            }
+        }
+
+        private String contents(Entry entry) {
+            try {
+                return entry.data().isEmpty() ? "" : ": " + describe.apply(entry);
+            } catch (IllegalArgumentException unparsable) {
+                isDamaged = true;
+                return ": DAMAGED: " + unparsable.getMessage();
             }
         }
 
@@ -132,11 +141,11 @@ public final class WalDump {
         }
     }
 
-    private String text(WalRecord record) {
+    private static String text(WalRecord record) {
         if (record instanceof WalRecord.EntryAppended appended) {
             Entry entry = appended.entry();
             return "entry " + entry.index() + " term " + entry.term() + " " + entry.kind().name().toLowerCase(Locale.ROOT)
-                    + " " + entry.data().size() + " bytes" + (entry.data().isEmpty() ? "" : ": " + describe.apply(entry));
+                    + " " + entry.data().size() + " bytes";
         } else if (record instanceof WalRecord.HardStateSaved saved) {
             return text(saved.state());
         } else if (record instanceof WalRecord.SnapshotInstalled installed) {

@@ -6,6 +6,8 @@ import static io.minos.node.wal.Batches.installed;
 import static io.minos.node.wal.Batches.mark;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
+import io.minos.node.raft.Entry;
 import io.minos.node.raft.HardState;
 import io.minos.node.wal.SegmentScan;
 import io.minos.node.wal.chronicle.ChronicleWal;
@@ -13,6 +15,7 @@ import io.minos.node.wal.chronicle.SegmentDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -118,6 +121,20 @@ final class WalDumpTest {
         bytes[located.offset() + 40] ^= 1;
         Files.write(segment(), bytes);
         return located;
+    }
+
+    @Test
+    void a_membership_entry_that_cannot_be_parsed_is_damage_and_the_dump_goes_on() throws IOException {
+        try (ChronicleWal wal = open()) {
+            wal.append(batch(List.of(new Entry(1, 1, Entry.Kind.MEMBERSHIP, ByteString.copyFromUtf8("junk")))));
+            wal.append(batch(entries(1, 2, 2, 0)));
+        }
+
+        assertThat(console.run(new WalDump(entry -> entry.membership().toString())::run, dir.toString())).isEqualTo(1);
+        assertThat(console.out()).contains("entry 1 term 1 membership 4 bytes: DAMAGED: no change of membership")
+                .contains("entry 2 term 1");
+        assertThat(console.run(new WalDigest()::run, dir.toString())).isEqualTo(255);
+        assertThat(console.err()).hasLineCount(1).contains("entry 1: no change of membership");
     }
 
     @Test
