@@ -4,7 +4,7 @@ import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.cluster.DataFiles;
 import io.minos.nemesis.fault.Particulars.Part;
-import io.minos.nemesis.process.LastWill;
+import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.Placeholders;
 import io.minos.nemesis.process.Shell;
 import java.io.IOException;
@@ -22,16 +22,18 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A fault of the user's own: one command line breaks a node, one mends it, and a third may say whether it is broken; without that, the node itself must show it.
- * They are run for each target by the shell of this machine. What was broken is mended when this JVM ends, too, however it does.
+ * They are run for each target by the shell of this machine or of the target's host. What was broken is mended when this JVM ends, too, however it does;
+ * and a host also runs the heal command by itself when the heartbeat stops.
  */
 final class ByCommand implements Fault {
     private static final Parameter<String> INJECT = required("inject", "the command that breaks a node", "kill -STOP {pid}");
     private static final Parameter<String> HEAL = required("heal", "the command that mends it", "kill -CONT {pid}");
     private static final Parameter<String> EVIDENCE = new Parameter<>("evidence", "", "be a command that succeeds when the fault can be seen", given -> line("evidence", given));
     private static final Parameter<Duration> TIMEOUT = Parameter.duration("timeout", "30s");
+    static final Parameter<String> WHERE = Parameter.oneOf("where", "here", "here", "host");
     static final Particulars PARTICULARS =
             Particulars.breaking(Part.COMMANDS, it -> new ByCommand(it.id(), it.spec(), it.targets(), it.cluster(), it.overlapped()),
-                    INJECT, HEAL, EVIDENCE, TIMEOUT)
+                    INJECT, HEAL, EVIDENCE, TIMEOUT, WHERE)
             .needs(Capability.COMMANDS).says("Commands of yours break the targets and mend them.");
 
     private static final Logger log = LoggerFactory.getLogger(ByCommand.class);
@@ -50,7 +52,7 @@ final class ByCommand implements Fault {
     private final Capabilities cluster;
     private final BooleanSupplier overlapped;
     /** By node that may be broken, what mends it. Held while a command breaks or mends, so that one that mends comes after. */
-    private final Map<String, LastWill> mending = new LinkedHashMap<>();
+    private final Map<String, PendingHeal> mending = new LinkedHashMap<>();
     /** The nodes that have to show the fault themselves, and have not yet. */
     private final Map<String, NodeSymptoms> unproved = new LinkedHashMap<>();
     /** How their commands ended. It is reported after the symptom, because the console shows the first evidence. */
@@ -99,14 +101,14 @@ final class ByCommand implements Fault {
         String breaks = filled(INJECT, node);
         String mends = filled(HEAL, node);
         String sees = filled(EVIDENCE, node);
-        boolean seenBefore = !sees.isEmpty() && Shell.run(sees, output(node), SEEN_BEFORE_WITHIN).succeeded();
+        boolean seenBefore = !sees.isEmpty() && Shell.run(host(node), sees, output(node), SEEN_BEFORE_WITHIN).succeeded();
         Optional<NodeSymptoms> symptoms = sees.isEmpty() || seenBefore ? Optional.of(new NodeSymptoms(cluster, node)) : Optional.empty();
         Shell.Ended broken;
         synchronized (mending) {
             if (ending) {
                 throw new IOException("Minos ends, and breaks nothing more");
             }
-            var will = new LastWill(mends, output(node), TIMEOUT.in(parameters));
+            var will = new PendingHeal(host(node), mends, output(node), TIMEOUT.in(parameters));
             mending.put(node, will);
             broken = run(node, breaks);
             will.settle();
@@ -173,7 +175,11 @@ final class ByCommand implements Fault {
     }
 
     private Shell.Ended run(String node, String line) throws IOException {
-        return Shell.run(line, output(node), TIMEOUT.in(parameters));
+        return Shell.run(host(node), line, output(node), TIMEOUT.in(parameters));
+    }
+
+    private Host host(String node) {
+        return WHERE.in(parameters).equals("host") ? cluster.nodes().machine(node) : Host.HERE;
     }
 
     private Path output(String node) {
@@ -196,10 +202,12 @@ final class ByCommand implements Fault {
     private void mendAll(Consumer<Evidence> seen) throws IOException {
         Attempts attempts = new Attempts();
         synchronized (mending) {
-            for (Map.Entry<String, LastWill> node : List.copyOf(mending.entrySet())) {
+            for (Map.Entry<String, PendingHeal> node : List.copyOf(mending.entrySet())) {
                 if (attempts.attempt(() -> seen.accept(mend(node.getKey(), node.getValue().line())))) {
                     mending.remove(node.getKey()).revoke();
                 }
+                node.getValue().lapse().ifPresent(why ->
+                        seen.accept(Evidence.against("heartbeat", "the fault on " + node.getKey() + " " + why)));
             }
         }
         attempts.finish();

@@ -63,6 +63,11 @@ public record FaultSpec(FaultKind kind, Target target, Map<String, String> param
         return kind == FaultKind.DISK_FULL && DiskFull.QUOTA.in(parameters);
     }
 
+    /** Returns whether it is a command that is run on the target's host, and not on this machine. */
+    public boolean runsOnHost() {
+        return kind == FaultKind.COMMAND && ByCommand.WHERE.in(parameters).equals("host");
+    }
+
     /** Whether the parameters alone say which nodes are meant. */
     public boolean namesItsNodes() {
         return !NamedWays.of(parameters).isEmpty();

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The machine that a node is on, or what stands for one: this machine, or whatever a prefix leads commands to, such as
@@ -80,6 +81,11 @@ public record Host(List<String> prefix, boolean parsesAgain, Duration heartbeatT
 
     private static String quoted(String word) {
         return "'" + word.replace("'", "'\\''") + "'";
+    }
+
+    /** Returns the line for this machine's shell that runs a command line there. */
+    public String commandLine(String line) {
+        return prefix.isEmpty() ? line : script(line).stream().map(Host::quoted).collect(Collectors.joining(" "));
     }
 
     /** Returns the words that run a shell script there, with {@code $1}, {@code $2} and so on. */

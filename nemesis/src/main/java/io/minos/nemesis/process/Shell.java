@@ -9,10 +9,16 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** Command lines of the user's, for the shell of this machine. */
+/** Command lines of the user's, for the shell of this machine or of a host. */
 public final class Shell {
     /** What it starts in the background stays, and a Ctrl-C that is meant for Minos reaches neither: they have a session of their own, where there are sessions. */
     private static final String IN_ITS_SESSION = "command -v setsid >/dev/null && exec setsid sh -c \"$1\"; exec sh -c \"$1\"";
+    /** A file takes the output, since ssh would wait for whatever the line leaves in the background. */
+    private static final String ON_HOST = """
+            file=$(mktemp) && exec 3>"$file" 4<"$file" && rm "$file" || exit 1
+            sh -c "$1" >&3 2>&3 3>&- 4<&-; status=$?
+            cat <&4; exit $status
+            """;
     private static final int WORDS_BYTES_MAX = 400;
 
     /**
@@ -44,6 +50,24 @@ public final class Shell {
         int status = inTime ? shell.exitValue() : 0;
         String end = !inTime ? "did not end within " + within.toMillis() + " ms" : status != 0 || printed.isEmpty() ? "exit status " + status : "";
         return new Ended(inTime && status == 0, end + (end.isEmpty() || printed.isEmpty() ? "" : ": ") + printed);
+    }
+
+    /** The same on a host. A host that cannot be reached counts as a command that has failed. */
+    public static Ended run(Host host, String line, Path output, Duration within) throws IOException {
+        if (host.prefix().isEmpty()) {
+            return run(line, output, within);
+        }
+        Files.createDirectories(output.toAbsolutePath().getParent());
+        Files.writeString(output, "$ " + line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        long printedFrom = Files.size(output);
+        try {
+            Files.writeString(output, host.run(within, ON_HOST, line) + "\n", StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            Files.writeString(output, e.getMessage() + "\n", StandardOpenOption.APPEND);
+            return new Ended(false, String.valueOf(e.getMessage()));
+        }
+        String printed = last(output, printedFrom);
+        return new Ended(true, printed.isEmpty() ? "exit status 0" : printed);
     }
 
     private static boolean endedWithin(Process shell, Duration within) throws IOException {

@@ -9,6 +9,7 @@ import io.minos.nemesis.cluster.DataFiles;
 import io.minos.nemesis.disk.StoppedFiles;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.testkit.ListRecorder;
+import io.minos.nemesis.testkit.Vpn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -255,5 +256,38 @@ final class ByCommandTest {
             System.out.println("broken");
             Thread.sleep(60_000);
         }
+    }
+
+    @Test
+    void on_a_host_each_command_runs_once_there_and_its_own_output_is_the_evidence() {
+        cluster.machine = new Host(List.of("sh", "-c", "echo Welcome; cd \"$0\" && exec \"$@\"", directory.toString()),
+                false, Duration.ofSeconds(30));
+        ActiveFault fault = nemesis.inject(spec("n1", Map.of("where", "host", "inject", "echo stopped >state",
+                "heal", "echo healed >>state", "evidence", "cat state")));
+
+        nemesis.heal(fault);
+
+        assertThat(directory.resolve("state")).hasContent("stopped\nhealed");
+        assertThat(seen(fault)).contains("FOR evidence n1: stopped");
+        assertThat(fault.effective()).isTrue();
+    }
+
+    @Test
+    void a_host_heals_itself_when_the_vpn_drops_and_the_fault_does_not_count() throws Exception {
+        Vpn vpn = new Vpn(directory.resolve("down"));
+        cluster.machine = vpn.to(Host.HERE);
+        ActiveFault fault = nemesis.inject(breaking("n1", "where", "host"));
+        try {
+            vpn.drop();
+            while (Files.exists(directory.resolve("n1.broken"))) {
+                Thread.sleep(20);
+            }
+        } finally {
+            vpn.restore();
+            nemesis.heal(fault);
+        }
+
+        assertThat(seen(fault)).anyMatch(one -> one.startsWith("AGAINST heartbeat the fault on n1 expired early"));
+        assertThat(fault.effective()).isFalse();
     }
 }

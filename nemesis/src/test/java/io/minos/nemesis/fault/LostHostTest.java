@@ -71,7 +71,7 @@ class LostHostTest {
 
     @Test
     void rules_and_queues_go_when_the_vpn_drops_and_the_faults_do_not_count() throws Exception {
-        connect(host -> vpn.to(host, Duration.ofSeconds(2)));
+        connect(vpn::to);
         Nemesis nemesis = new Nemesis(network, new PaperCluster(), new ListRecorder(), new SplittableRandom(1));
         nemesis.inject(FaultSpec.of(FaultKind.PARTITION_ONE_WAY, new Target.Any()).with("links", "n1-n2"));
         PacketFilter reordering = network.interference("slow", List.of(new Way("n2", "n3")));
@@ -88,7 +88,7 @@ class LostHostTest {
         ActiveFault cut = nemesis.faults().get(0);
         assertThat(cut.effective()).isFalse();
         assertThat(cut.evidence()).anyMatch(seen -> seen.weight() == Evidence.Weight.AGAINST
-                && seen.detail().matches("the rules on n2 \\w+ early.*"));
+                && seen.detail().startsWith("the rules on n2 expired early"));
         assertThat(reordering.lapses()).anyMatch(lapse -> lapse.startsWith("the queue on n2 expired early"));
         assertThat(network.traffic(FIRST_TO_SECOND)).as("later faults are metered again").hasSize(1);
     }
@@ -116,7 +116,7 @@ class LostHostTest {
 
     @Test
     void a_partition_with_a_heartbeat_holds_until_it_is_healed() throws Exception {
-        connect(host -> vpn.to(host, Duration.ofSeconds(30)));
+        connect(vpn::to);
         PacketFilter cut = network.interference("cut", FIRST_TO_SECOND);
 
         cut.blackhole();

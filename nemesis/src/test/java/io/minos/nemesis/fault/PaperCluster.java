@@ -1,5 +1,6 @@
 package io.minos.nemesis.fault;
 
+import io.minos.nemesis.process.Host;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -20,10 +21,16 @@ final class PaperCluster implements ClusterControl {
     Set<String> alarms = Set.of();
     Optional<String> leader = Optional.of("n1");
     Path outputs = Path.of("target", "commands");
+    Host machine = Host.HERE;
 
     @Override
     public List<String> nodes() {
         return List.of("n1", "n2", "n3");
+    }
+
+    @Override
+    public Host machine(String node) {
+        return machine;
     }
 
     @Override

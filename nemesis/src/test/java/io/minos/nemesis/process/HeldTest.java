@@ -31,7 +31,7 @@ class HeldTest {
     @Test
     void it_is_removed_when_the_connection_goes_silent_and_stays_open() throws Exception {
         Vpn vpn = new Vpn(directory.resolve("down"));
-        Held held = file(vpn.to(Host.HERE, Duration.ofSeconds(1)), "rule");
+        Held held = file(vpn.to(Host.HERE), "rule");
         try {
             vpn.drop();
             awaitEnd(held);
@@ -41,16 +41,17 @@ class HeldTest {
         }
 
         assertThat(directory.resolve("rule")).doesNotExist();
-        assertThat(held.lapse()).hasValue("expired early, because the host received no heartbeat for 1 s");
+        assertThat(held.lapse()).hasValue("expired early, because the host received no heartbeat for 30 s");
     }
 
     @Test
     void it_outlasts_the_timeout_while_heartbeats_arrive_and_while_the_host_stands_still() throws Exception {
-        Host host = new Host(REMOTE.prefix(), false, Duration.ofSeconds(3));
+        Host host = new Host(REMOTE.prefix(), false, Duration.ofSeconds(4));
         Held running = file(host, "running");
         Held stalled = file(host, "stalled");
         try {
-            Host.HERE.run("kill -s STOP -- \"-$1\"; sleep 4; kill -s CONT -- \"-$1\"", stalled.said().get(0));
+            Host.HERE.run(Duration.ofSeconds(50), "kill -s STOP -- \"-$1\"; sleep 5; kill -s CONT -- \"-$1\"",
+                    stalled.said().get(0));
 
             assertThat(directory.resolve("running")).exists();
             assertThat(directory.resolve("stalled")).exists();

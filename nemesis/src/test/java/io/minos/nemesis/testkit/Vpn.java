@@ -2,8 +2,10 @@ package io.minos.nemesis.testkit;
 
 import io.minos.nemesis.process.Host;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,13 +24,27 @@ public record Vpn(Path down) {
             { while read -r line <&5; do up; echo "$line"; done; up; } >"$0.$$" 2>/dev/null &
             exec <"$0.$$" 5<&-
             rm "$0.$$"
-            exec "$@"
+            PATH=$0.bin:$PATH exec "$@"
+            """;
+    /** The host's seconds stand still while the way is up, so that nothing expires early, and race while it is down. */
+    private static final String SLEEP = """
+            #!/bin/sh
+            [ "$1" = 1 ] || exec /bin/sleep "$@"
+            until /bin/sleep 0.02; [ -e "${0%.bin/sleep}" ] || [ ! -e "$0" ]; do /bin/sleep 0.1; done
             """;
 
-    public Host to(Host host, Duration heartbeatTimeout) {
+    /** Returns the host behind this way, with a heartbeat timeout of 30 of its seconds. */
+    public Host to(Host host) {
+        try {
+            Path sleep = Files.createDirectories(Path.of(down + ".bin")).resolve("sleep");
+            Files.writeString(sleep, SLEEP);
+            Files.setPosixFilePermissions(sleep, PosixFilePermissions.fromString("rwx------"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
         List<String> prefix = new ArrayList<>(List.of("sh", "-c", PREFIX, down.toString()));
         prefix.addAll(host.prefix());
-        return new Host(prefix, false, heartbeatTimeout);
+        return new Host(prefix, false, Duration.ofSeconds(30));
     }
 
     public void drop() throws IOException {

@@ -12,6 +12,8 @@ import io.minos.nemesis.fault.Target;
 import io.minos.reports.Caveats;
 import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.scenario.Endpoints;
+import io.minos.scenarios.scenario.Hosts;
+import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.Workload;
@@ -126,5 +128,14 @@ class PlanTest {
 
         assertThatThrownBy(() -> Plan.of(withFaults(failpoint), plain))
                 .hasMessageContaining("needs an etcd that was built with gofail");
+    }
+
+    @Test
+    void a_command_for_the_hosts_of_an_existing_cluster_is_never_run_on_this_machine_instead() {
+        Scenario asked = withFaults("{kind: command, inject: a, heal: b, parameters: {where: host}}");
+
+        assertThatThrownBy(() -> Plan.of(asked, EXISTING, false)).hasMessageEndingWith("add --hosts");
+        Scenario hosted = Overrides.none().on(Optional.of(Hosts.parse("--hosts", "{n1: env, n2: env}"))).apply(asked);
+        assertThat(Plan.of(hosted, EXISTING, false).scenario().cluster().hosts()).isPresent();
     }
 }

@@ -1,5 +1,6 @@
 package io.minos.scenarios.cli;
 
+import io.minos.nemesis.fault.FaultKind;
 import io.minos.scenarios.attach.Access;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Hosts;
@@ -85,7 +86,11 @@ final class AttachOptions {
             terminal.println(run.name() + " breaks the cluster at " + Endpoints.of(run.cluster().target()).orElseThrow() + ", which Minos has not started:");
             TimeLine.faults(terminal, run);
             run.cluster().hosts().ifPresent(hosts ->
-                    terminal.println("  packet filters are changed through: " + String.join(", ", hosts.places().stream().map(Hosts.Place::run).map(Passwords::masked).toList())));
+                    terminal.println("  its hosts are reached through: " + String.join(", ", hosts.places().stream().map(Hosts.Place::run).map(Passwords::masked).toList())));
+            if (run.faults().stream().anyMatch(fault -> fault.kind() == FaultKind.COMMAND && !fault.runsOnHost())) {
+                terminal.println("  heal runs on this machine: if it loses the network, the fault stays;"
+                        + " with parameters: {where: host} and --hosts, the host heals itself");
+            }
             terminal.println("  a fault lasts longer by the time that it takes to inject and prove it");
             TimeLine.experiment(terminal, run);
         }

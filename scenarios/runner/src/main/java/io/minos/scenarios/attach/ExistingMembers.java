@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -141,7 +142,7 @@ final class ExistingMembers {
 
             @Override
             public Host machine(String node) {
-                return machines.getOrDefault(node, Host.HERE);
+                return Objects.requireNonNull(machines.get(node), "the scenario names no host for " + node);
             }
 
             @Override

@@ -79,6 +79,10 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
                 .with(asked.workloads().stream().filter(workload -> !workloads.containsKey(workload.kind())).toList())
                 .withFaults(asked.faults().stream().filter(fault -> !faults.containsKey(fault.kind().text())).toList());
         left.faults().forEach(fault -> requireInputs(asked.name(), fault, offer));
+        if (Place.of(asked.cluster()) == Place.ATTACHED && left.faults().stream().anyMatch(FaultSpec::runsOnHost)) {
+            throw new ScenarioException(asked.name() + ": a command with where: host needs the members' hosts:"
+                    + " add --hosts");
+        }
         boolean retargeted = offer.lacks(Capability.LEADER).isPresent()
                 && left.faults().stream().anyMatch(fault -> fault.target().needsLeader());
         return new Plan(asked, retargeted ? left.withoutLeader() : left, workloads, faults,

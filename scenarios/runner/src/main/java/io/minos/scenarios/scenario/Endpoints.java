@@ -1,6 +1,7 @@
 package io.minos.scenarios.scenario;
 
 import io.minos.nemesis.cluster.Capability;
+import io.minos.nemesis.fault.FaultSpec;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,7 +71,8 @@ public record Endpoints(List<URI> urls) {
     public Scenario adapt(Scenario scenario) {
         boolean filters = scenario.faultKinds().stream().anyMatch(kind ->
                 kind.needs().contains(Capability.LINKS) || kind.needs().contains(Capability.PACKETS));
-        Optional<Hosts> hosts = scenario.cluster().hosts().filter(any -> filters);
+        Optional<Hosts> hosts = scenario.cluster().hosts()
+                .filter(any -> filters || scenario.faults().stream().anyMatch(FaultSpec::runsOnHost));
         if (hosts.filter(all -> all.places().size() != urls.size()).isPresent()) {
             throw new ScenarioException(scenario.name() + ": hosts must lead to each of the " + urls.size()
                     + " members of the existing cluster, such as {n1: ssh a, n2: ssh b, n3: ssh c}");
