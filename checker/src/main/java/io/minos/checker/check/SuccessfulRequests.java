@@ -1,6 +1,7 @@
 package io.minos.checker.check;
 
-import io.minos.checker.availability.Faults;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.interop.Recorded;
@@ -11,6 +12,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -58,30 +60,44 @@ public record SuccessfulRequests(Recording recording, double required) implement
                 ruling.doubt("no " + operation.f() + " succeeded; the first ended with " + operation.error());
             }
         }
-        findOutageAtTheEnd(history, ruling);
+        findFailedRecovery(history, ruling);
+        findOutageAtTheEnd(ruling);
         return ruling.result(figure + (required == 0 ? "" : ", and " + percent(required) + " had to"));
     }
 
     /** A store that stops serving for good has few requests against it, since each of them waits for its timeout. */
-    private void findOutageAtTheEnd(History history, Ruling ruling) {
+    private void findOutageAtTheEnd(Ruling ruling) {
         List<Recorded> all = recording.operations();
         long lastSuccess = all.stream().filter(SuccessfulRequests::succeeded).mapToLong(Recorded::returnedNanos).max()
                 .orElse(Long.MAX_VALUE);
         List<Recorded> after = all.stream().filter(request -> request.returnedNanos() > lastSuccess).toList();
         long unserved = after.stream().mapToLong(Recorded::returnedNanos).max().orElse(Long.MIN_VALUE);
-        long lastInvoked = after.stream().mapToLong(Recorded::invokedNanos).max().orElse(Long.MIN_VALUE);
         // One request that was lost near the end is no outage. Every node must have left one unserved.
         if (after.stream().map(Recorded::node).distinct().count() < all.stream().map(Recorded::node).distinct().count()
                 || after.size() < 2 || unserved - lastSuccess < OUTAGE_NANOS_MIN) {
             return;
         }
-        boolean excused = Faults.of(history).stream().anyMatch(fault -> fault.injectedNanos() <= lastSuccess
-                + OUTAGE_NANOS_MIN && (fault.healedNanos() == null || fault.healedNanos() >= lastInvoked)
-                && fault.injectedNanos() <= lastInvoked);
-        if (!excused) {
-            ruling.doubt("the store stopped serving: no request succeeded after " + lastSuccess / 1_000_000 + " ms, of "
-                    + after.size() + "; the first ended with " + after.get(0).error());
+        ruling.doubt("the store stopped serving: no request succeeded after " + lastSuccess / 1_000_000 + " ms, of "
+                + after.size() + "; the first ended with " + after.get(0).error());
+    }
+
+    /** After the heal, some request must succeed and each node must respond. */
+    private void findFailedRecovery(History history, Ruling ruling) {
+        long healed = history.notes(F.PHASE).stream()
+                .filter(phase -> phase.value() != null && phase.value().path("name").asText().equals("recovery"))
+                .mapToLong(Event::index).findFirst().orElse(Long.MAX_VALUE);
+        List<Recorded> after = recording.operations().stream().filter(request -> request.index() > healed).toList();
+        if (after.isEmpty() || history.notes(F.FAULT_INJECT).isEmpty()) {
+            return;
         }
+        if (after.stream().noneMatch(SuccessfulRequests::succeeded)) {
+            ruling.doubt("the store did not recover: no request succeeded after the heal, of " + after.size());
+            return;
+        }
+        Set<String> silent = after.stream().map(Recorded::node).collect(Collectors.toCollection(TreeSet::new));
+        after.stream().filter(request -> request.outcome() != Event.Type.INFO).map(Recorded::node)
+                .forEach(silent::remove);
+        silent.forEach(node -> ruling.doubt(node + " did not recover: all its requests after the heal are indeterminate"));
     }
 
     private static boolean succeeded(Recorded operation) {

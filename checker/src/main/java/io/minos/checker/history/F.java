@@ -92,6 +92,8 @@ public final class F {
      * {@code "waiting"}, {@code "resting"}, {@code "processors"}, {@code "ofProcessors"}, {@code "machine"}.
      */
     public static final String RATE = "rate";
+    /** How many messages the nodes of a Maelstrom run sent to each other. */
+    public static final String MESSAGES = "messages";
     public static final String RAFT_LOG = "raft-log";
     public static final String BROKEN_PROMISE = "broken-promise";
 

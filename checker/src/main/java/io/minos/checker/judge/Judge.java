@@ -172,6 +172,8 @@ public final class Judge {
         List<String> weaknesses = Guarantees.of(history).weaknesses();
         if (!weaknesses.isEmpty()) run.put(WEAKER_PROMISES, String.join("; ", weaknesses));
         if (!excused.isEmpty()) run.put(EXCUSED_VIOLATIONS, excused);
+        history.notes(F.MESSAGES).stream().map(Event::value).filter(counts -> counts != null && counts.isObject())
+                .forEach(counts -> run.putAll(JSON.convertValue(counts, new TypeReference<Map<String, Object>>() {})));
         return run;
     }
 

@@ -1,6 +1,7 @@
 package io.minos.nemesis.fault;
 
 import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.Messages;
 import io.minos.nemesis.cluster.Packets;
 import io.minos.nemesis.disk.NodeDisks;
 import io.minos.nemesis.network.Fabric;
@@ -21,6 +22,9 @@ record Injection(String id, FaultSpec spec, List<String> targets, Capabilities c
         BooleanSupplier overlapped) {
     /** Creates the fault. */
     Fault fault() {
+        if (cluster.find(Messages.class).isPresent() && MessageFault.covers(spec.kind())) {
+            return new MessageFault(this);
+        }
         Fault fault = spec.kind().particulars().making().fault(this);
         return spec.kind().isBetweenNodes() ? new BypassCheck(fault, this) : fault;
     }

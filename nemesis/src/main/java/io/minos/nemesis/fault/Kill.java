@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -24,13 +25,13 @@ final class Kill implements Fault {
     /** A process that writes to a slow disk, or gives much memory back, dies when that is done. */
     private static final Duration GONE_WITHIN = Duration.ofSeconds(60);
 
-    private final Network network;
+    private final Optional<Network> network;
     private final Capabilities cluster;
     private final List<String> targets;
     private final Set<String> killed = new LinkedHashSet<>();
 
     Kill(Capabilities cluster, List<String> targets) {
-        this.network = cluster.get(Network.class);
+        this.network = cluster.find(Network.class);
         this.cluster = cluster;
         this.targets = List.copyOf(targets);
     }
@@ -42,7 +43,7 @@ final class Kill implements Fault {
             attempts.attempt(() -> seen.accept(kill(node)));
         }
         for (String node : killed) {
-            attempts.attempt(() -> network.refuseClients(node));
+            network.ifPresent(proxies -> attempts.attempt(() -> proxies.refuseClients(node)));
             if (cluster.nodes().answers(node, ANSWERS_WITHIN)) {
                 seen.accept(Evidence.against("answer", node + " still answers, so the process that Minos started is not the node; start the store itself, in the foreground"));
             }
@@ -81,7 +82,7 @@ final class Kill implements Fault {
     public void heal(Consumer<Evidence> seen) throws IOException {
         Attempts attempts = new Attempts();
         for (String node : List.copyOf(killed)) {
-            attempts.attempt(() -> acceptClients(network, node));
+            network.ifPresent(proxies -> attempts.attempt(() -> acceptClients(proxies, node)));
             if (attempts.attempt(() -> seen.accept(start(node)))) {
                 killed.remove(node);
             }

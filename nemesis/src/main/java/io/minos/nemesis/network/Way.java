@@ -2,7 +2,9 @@ package io.minos.nemesis.network;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * One direction between two parties: all bytes that {@code from} sends to {@code to}, whichever of them dialed. etcd's peers
@@ -40,9 +42,9 @@ public record Way(String from, String to) {
 
     /** Both directions between each of these and each of those. */
     public static List<Way> between(Collection<String> some, Collection<String> others) {
-        List<Way> ways = new ArrayList<>(fromTo(some, others));
-        fromTo(others, some).stream().filter(way -> !ways.contains(way)).forEach(ways::add);
-        return ways;
+        Set<Way> ways = new LinkedHashSet<>(fromTo(some, others));
+        ways.addAll(fromTo(others, some));
+        return new ArrayList<>(ways);
     }
 
     @Override

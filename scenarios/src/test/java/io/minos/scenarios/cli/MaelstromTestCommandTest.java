@@ -7,9 +7,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.verdict.Judgement;
+import io.minos.scenarios.maelstrom.cluster.RandomPartitions;
 import io.minos.scenarios.maelstrom.network.LatencyDistribution;
 import io.minos.scenarios.maelstrom.network.Weather;
-import io.minos.scenarios.maelstrom.run.Plan;
 import io.minos.scenarios.maelstrom.workload.Workload;
 import io.minos.scenarios.scenario.Template;
 import java.io.IOException;
@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -58,47 +59,49 @@ class MaelstromTestCommandTest {
         return Main.execute(words.toArray(String[]::new), new PrintWriter(out), new PrintWriter(out));
     }
 
-    private static MaelstromSession session(String options) {
+    private static MaelstromFront session(String options) {
         var command = new MaelstromTestCommand();
         new CommandLine(command).setCaseInsensitiveEnumValuesAllowed(true)
                 .parseArgs(("--bin /bin/sh " + options).strip().split(" "));
-        return command.session(1);
+        return command.front();
     }
 
     @Test
     void the_defaults_are_maelstroms() {
-        MaelstromSession session = session("");
+        MaelstromFront session = session("");
 
-        assertThat(session.name()).isEqualTo("lin-kv");
-        assertThat(session.plan())
-                .extracting(Plan::names, Plan::concurrency, Plan::rate, Plan::load, Plan::timeout, Plan::partitions)
-                .containsExactly(List.of("n1", "n2", "n3", "n4", "n5"), 5, 5.0, Duration.ofSeconds(60),
-                Duration.ofSeconds(1), Duration.ZERO);
+        assertThat(session.program().test().name()).isEqualTo("lin-kv");
+        assertThat(session.program().names()).containsExactly("n1", "n2", "n3", "n4", "n5");
+        assertThat(session)
+                .extracting(MaelstromFront::concurrency, MaelstromFront::rate, MaelstromFront::load,
+                        MaelstromFront::timeout, MaelstromFront::partitions)
+                .containsExactly(5, 5.0, Duration.ofSeconds(60), Duration.ofSeconds(1), Optional.empty());
     }
 
     @Test
     void options_have_maelstroms_units() {
-        MaelstromSession session =
+        MaelstromFront session =
                 session("-w txn-rw-register --node-count 3 --concurrency 2n --time-limit 5 --time-limit 20 --rate 1000"
                 + " --latency 100 --latency-dist exponential --consistency-models read-committed,serializable --availability total"
                 + " --nemesis partition --nemesis-interval 2.5 --topology tree --no-ssh --username me argument");
 
-        assertThat(session.plan()).extracting(Plan::names, Plan::concurrency, Plan::load, Plan::partitions,
-                Plan::command).containsExactly(
-                List.of("n0", "n1", "n2"), 6, Duration.ofSeconds(20), Duration.ofMillis(2500),
-                        List.of("/bin/sh", "argument"));
-        assertThat(session.plan().weather())
+        assertThat(session).extracting(MaelstromFront::concurrency, MaelstromFront::load, MaelstromFront::partitions)
+                .containsExactly(6, Duration.ofSeconds(20),
+                        Optional.of(new RandomPartitions(Duration.ofMillis(2500), true)));
+        assertThat(session.program().names()).containsExactly("n0", "n1", "n2");
+        assertThat(session.program().command()).containsExactly("/bin/sh", "argument");
+        assertThat(session.program().network())
                 .isEqualTo(new Weather(Duration.ofMillis(100), 0, 0, LatencyDistribution.EXPONENTIAL, true));
-        assertThat(session.consistency())
+        assertThat(session.program().test().consistency())
                 .containsExactly(ConsistencyModel.READ_COMMITTED, ConsistencyModel.SERIALIZABLE);
-        assertThat(session.availability()).isEqualTo(1);
-        assertThat(session("--nodes a,b -n c").plan().names()).containsExactly("a", "b", "c");
+        assertThat(session.program().test().availability()).isEqualTo(1);
+        assertThat(session("--nodes a,b -n c").program().names()).containsExactly("a", "b", "c");
     }
 
     @Test
     void the_options_of_transactions_shape_them() {
         Workload.Talk talk = session("-w txn-list-append --key-count 1 --max-txn-length 1 --max-writes-per-key 2")
-                .workload()
+                .program().test().workload().get()
                 .talk(new SplittableRandom(1));
         List<JsonNode> txns = Stream.generate(() -> talk.next().body().get("txn")).limit(30).toList();
 

@@ -1,12 +1,8 @@
 package io.minos.scenarios.cli;
 
 import io.minos.checker.verdict.Judgement;
-import io.minos.scenarios.catalogue.Catalogue;
-import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.Overrides;
-import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.YamlText;
-import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.suite.CampaignDirectory;
 import io.minos.scenarios.suite.CampaignState;
 import io.minos.scenarios.suite.Shard;
@@ -16,9 +12,7 @@ import io.minos.scenarios.suite.SuiteRun;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -51,8 +45,7 @@ final class CampaignCommand extends Subcommand {
     @Option(names = "--classpath", paramLabel = "JAR[:JAR...]", description = "Jars with stores of your own, for the suite's targets.")
     private String classpath = "";
 
-    /** All seeds of a scenario share its plan, so that hosts are asked once. */
-    private final Map<Scenario, Plan> plans = new HashMap<>();
+    private final RunPlanner planner = new RunPlanner();
 
     @Override
     public Integer call() throws Exception {
@@ -67,10 +60,7 @@ final class CampaignCommand extends Subcommand {
     private RunSeries.Part planned(SuiteRun run) {
         String again = new RunLine("run", run.source()).with("--target", run.target()).with("--classpath", classpath.isEmpty() ? null : classpath)
                 .with("--time-limit", YamlText.duration(run.scenario().duration())).with("--rate", YamlText.number(run.scenario().rate())).with("--seed", run.seed()).toString();
-        StoreProgram program = RunCommand.program(run.target());
-        Plan plan = plans.computeIfAbsent(run.scenario(), scenario -> Plan.of(scenario, program, true));
-        return new PlannedRun(plan, run.seed(), again, program, Optional.empty(), false, false,
-                Catalogue.find(run.source()));
+        return planner.plan(run.source(), run.scenario()).run().with(run.seed(), again);
     }
 
     /**

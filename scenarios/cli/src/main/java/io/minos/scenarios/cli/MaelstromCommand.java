@@ -1,9 +1,9 @@
 package io.minos.scenarios.cli;
 
+import io.minos.scenarios.maelstrom.cluster.MaelstromProgram;
+import io.minos.scenarios.maelstrom.cluster.RandomPartitions;
 import io.minos.scenarios.maelstrom.network.Weather;
-import io.minos.scenarios.maelstrom.run.Plan;
 import io.minos.scenarios.maelstrom.workload.Topology;
-import io.minos.scenarios.maelstrom.workload.Workload;
 import io.minos.scenarios.maelstrom.workload.WorkloadOptions;
 import io.minos.scenarios.maelstrom.workload.Workloads;
 import io.minos.scenarios.scenario.Overrides;
@@ -11,6 +11,8 @@ import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.Template;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -29,9 +31,6 @@ import picocli.CommandLine.Parameters;
             "Exit codes: 0 valid, 1 invalid, 2 unknown, 254 usage, 255 the harness failed."
         })
 final class MaelstromCommand extends Subcommand {
-    /** What {@code run --target} begins with for the same. */
-    static final String TARGET = "maelstrom:";
-
     @Parameters(index = "0", arity = "0..1", paramLabel = "WORKLOAD", description = "echo, unique-ids, broadcast, g-set, g-counter, pn-counter, lin-kv, txn-list-append, txn-rw-register or kafka.")
     private @Nullable String name;
 
@@ -86,27 +85,29 @@ final class MaelstromCommand extends Subcommand {
             throw new ScenarioException("serve".equals(name) ? "minos serve shows the runs in a browser"
                     : "give a WORKLOAD and the COMMAND that starts a node, or Maelstrom's own command line: minos maelstrom test -w WORKLOAD --bin FILE");
         }
-        Workload workload = MaelstromSession.workload(name, topology == null ? WorkloadOptions.DEFAULT : WorkloadOptions.DEFAULT.with(topology));
+        MaelstromProgram.Test test = MaelstromFront.test(name, topology == null ? WorkloadOptions.DEFAULT : WorkloadOptions.DEFAULT.with(topology),
+                SubjectOptions.consistencyModels("--consistency-model", consistency), 0);
         if (topology != null && !name.equals(Workloads.BROADCAST)) {
             throw new ScenarioException("--topology is for " + Workloads.BROADCAST + ", not for " + name);
         }
         if (consistency != null && !name.startsWith("txn-")) {
             throw new ScenarioException("--consistency-model is for txn-list-append and txn-rw-register, not for " + name);
         }
-        var session = new MaelstromSession(name, workload, command, plan(command), SubjectOptions.consistencyModels("--consistency-model", consistency), 0, MaelstromSession.Logging.NONE);
+        MaelstromSession session = front(command, test).session(spec.commandLine(), seed == null ? RunCommand.freshSeed() : seed);
         printAssumedUnits();
-        return session.perform(spec.commandLine(), out);
+        return RunSeries.run(List.of(session), out, Optional.empty(), false, terminal());
     }
 
-    private Plan plan(String program) {
+    private MaelstromFront front(String line, MaelstromProgram.Test test) {
         try {
-            if (rate == 0) {
+            if (rate == 0 || nodes < 1) {
                 throw new ScenarioException("nodes, concurrency and rate must be positive");
             }
             var weather = new Weather(latency == null ? Duration.ZERO : Overrides.duration(latency), loss, duplication);
-            return new Plan(Template.words(program), nodes, concurrency == null ? 2 * nodes : concurrency, rate, Overrides.duration(timeLimit), Overrides.duration(timeout),
-                    partitions == null ? Duration.ZERO : Overrides.duration(partitions), weather, seed == null ? RunCommand.freshSeed() : seed, Path.of(""),
-                    Plan.numbered(nodes), false, Overrides.duration(recovery));
+            var program = new MaelstromProgram(line, Template.words(line), Path.of("").toAbsolutePath(), MaelstromProgram.numbered(0, nodes), weather,
+                    Overrides.duration(recovery), test);
+            return new MaelstromFront(program, concurrency == null ? 2 * nodes : concurrency, rate, Overrides.duration(timeLimit), Overrides.duration(timeout),
+                    Optional.ofNullable(partitions).map(time -> new RandomPartitions(Overrides.duration(time), false)), MaelstromSession.Logging.NONE);
         } catch (IllegalArgumentException e) {
             throw new ScenarioException(e.getMessage());
         }

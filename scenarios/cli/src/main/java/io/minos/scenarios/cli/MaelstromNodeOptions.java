@@ -1,6 +1,6 @@
 package io.minos.scenarios.cli;
 
-import io.minos.scenarios.maelstrom.run.Plan;
+import io.minos.scenarios.maelstrom.cluster.MaelstromProgram;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -41,7 +41,7 @@ final class MaelstromNodeOptions {
     List<String> names() {
         if (count != null) {
             if (count < 1) throw new ScenarioException("--node-count must be positive, not " + count);
-            return Plan.numbered(count);
+            return MaelstromProgram.numbered(0, count);
         } else if (list != null && list.matches("\\d+")) {
             throw new ScenarioException("--nodes takes names here, as in Maelstrom; for " + list
                     + " nodes write --node-count " + list);

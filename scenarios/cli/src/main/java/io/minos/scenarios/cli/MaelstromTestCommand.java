@@ -1,11 +1,11 @@
 package io.minos.scenarios.cli;
 
 import io.minos.checker.txn.ConsistencyModel;
+import io.minos.scenarios.maelstrom.cluster.MaelstromProgram;
+import io.minos.scenarios.maelstrom.cluster.RandomPartitions;
 import io.minos.scenarios.maelstrom.network.LatencyDistribution;
 import io.minos.scenarios.maelstrom.network.Weather;
-import io.minos.scenarios.maelstrom.run.Plan;
 import io.minos.scenarios.maelstrom.workload.Topology;
-import io.minos.scenarios.maelstrom.workload.Workload;
 import io.minos.scenarios.maelstrom.workload.WorkloadOptions;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.nio.file.Files;
@@ -13,7 +13,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -139,30 +142,33 @@ final class MaelstromTestCommand extends Subcommand {
     @Override
     public Integer call() throws Exception {
         long first = seed == null ? RunCommand.freshSeed() : seed;
-        int code = 0;
-        for (int test = 0; test < count("--test-count", testCount) && code == 0; test++) {
-            Path directory = out == null || testCount == 1 ? out : out.resolve("test-" + (test + 1));
-            code = session(first + test).perform(spec.commandLine(), directory);
+        MaelstromFront front = front();
+        List<MaelstromSession> tests = LongStream.range(0, count("--test-count", testCount))
+                .mapToObj(test -> front.session(spec.commandLine(), first + test)).toList();
+        if (tests.size() == 1) {
+            return RunSeries.run(tests, out, Optional.empty(), false, terminal());
         }
-        return code;
+        AtomicInteger begun = new AtomicInteger();
+        return new RunSeries(tests, run -> out == null ? RunSeries.directory(run, null)
+                : Destination.empty(out.resolve("test-" + begun.incrementAndGet())), Optional.empty(), terminal())
+                .untilOneIsNotValid().perform().conclude().exitCode();
     }
 
     /** @throws ScenarioException if an option is wrong */
-    MaelstromSession session(long used) {
+    MaelstromFront front() {
         if (writesPerKeyMax < 1) {
             throw new ScenarioException("--max-writes-per-key must be positive, not " + writesPerKeyMax);
         }
         var options = new WorkloadOptions(topology(), keyCount == null ? null
                 : (Integer) count("--key-count", keyCount),
                 writesPerKeyMax, count("--max-txn-length", txnLengthMax));
-        Workload workload = MaelstromSession.workload(name, options);
-        String program = Stream.concat(Stream.of(bin.toString()), arguments.stream()).collect(Collectors.joining(" "));
         List<ConsistencyModel> models = SubjectOptions.consistencyModels("--consistency-models", consistency);
-        return new MaelstromSession(name, workload, program, plan(used), name.startsWith("txn-") ? models : List.of(),
-                requiredAvailability(), new MaelstromSession.Logging(logSent, logReceived, logStderr));
+        return front(MaelstromFront.test(name, options, name.startsWith("txn-") ? models : List.of(),
+                requiredAvailability()));
     }
 
-    private Plan plan(long used) {
+    private MaelstromFront front(MaelstromProgram.Test test) {
+        String title = Stream.concat(Stream.of(bin.toString()), arguments.stream()).collect(Collectors.joining(" "));
         List<String> names = nodes.names();
         if (!(latency >= 0 && latency <= TIME_MAX)) {
             throw new ScenarioException("--latency must be 0 or more milliseconds, not " + latency);
@@ -173,10 +179,10 @@ final class MaelstromTestCommand extends Subcommand {
         Duration timeout = name.equals("lin-kv")
                 ? Collections.max(List.of(mean.multipliedBy(10), Duration.ofSeconds(1))) : TIMEOUT;
         try {
-            return new Plan(command(), names.size(), clients(names.size()), rate, seconds("--time-limit", timeLimit),
-                    timeout,
-                    partitions(), new Weather(mean, 0, 0, distribution, true), used, Path.of(""), names, true,
-                    seconds("--recovery-time", recovery));
+            var program = new MaelstromProgram(title, command(), Path.of("").toAbsolutePath(), names,
+                    new Weather(mean, 0, 0, distribution, true), seconds("--recovery-time", recovery), test);
+            return new MaelstromFront(program, clients(names.size()), rate, seconds("--time-limit", timeLimit), timeout,
+                    partitions(), new MaelstromSession.Logging(logSent, logReceived, logStderr));
         } catch (IllegalArgumentException e) {
             throw new ScenarioException(e.getMessage());
         }
@@ -199,12 +205,12 @@ final class MaelstromTestCommand extends Subcommand {
         return Integer.parseInt(concurrency.replace("n", "")) * (concurrency.endsWith("n") ? nodeCount : 1);
     }
 
-    private Duration partitions() {
-        if (nemesis == null) return Duration.ZERO;
+    private Optional<RandomPartitions> partitions() {
+        if (nemesis == null) return Optional.empty();
         if (!nemesis.matches("\\s*partition\\s*(,\\s*partition\\s*)?")) {
             throw new ScenarioException("--nemesis cannot be \"" + nemesis + "\"; the only fault is partition");
         }
-        return seconds("--nemesis-interval", nemesisInterval);
+        return Optional.of(new RandomPartitions(seconds("--nemesis-interval", nemesisInterval), true));
     }
 
     private double requiredAvailability() {

@@ -1,8 +1,8 @@
 package io.minos.scenarios.cli;
 
-import io.minos.scenarios.attach.Access;
 import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.installation.Launcher;
+import io.minos.scenarios.maelstrom.workload.Workloads;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Hosts;
@@ -23,14 +23,12 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -72,7 +70,7 @@ final class RunCommand extends Subcommand {
     @Option(names = "--dry-run", description = "Run nothing: print what would happen when, and how long it would take.")
     private boolean dryRun;
 
-    @Option(names = "--target", paramLabel = "TARGET", description = "reference, etcd (found on the PATH), etcd:PATH, or program:FILE for what a scenario file starts.")
+    @Option(names = "--target", paramLabel = "TARGET", description = "reference, etcd (found on the PATH), etcd:PATH, or program:FILE or maelstrom:FILE for what a scenario file starts.")
     private @Nullable String target;
 
     @Option(names = "--classpath", paramLabel = "JAR[:JAR...]", description = "Jars with stores of your own, for --target.")
@@ -122,29 +120,23 @@ final class RunCommand extends Subcommand {
     }
 
     private int run() throws Exception {
-        if (target != null && target.startsWith(MaelstromCommand.TARGET)) {
-            return maelstrom(target.substring(MaelstromCommand.TARGET.length()));
+        if (target != null && target.startsWith(Scenario.Cluster.MAELSTROM) && Workloads.names().containsAll(scenarios)) {
+            return maelstrom(target.substring(Scenario.Cluster.MAELSTROM.length()));
         }
         PrintWriter terminal = terminal();
         if (dryRun) {
-            scenarios.forEach(name -> TimeLine.print(terminal, plan(name, chosen(name))));
+            scenarios.forEach(name -> TimeLine.print(terminal, plan(name, chosen(name)).plan()));
             return 0;
         }
         List<RunSeries.Part> runs = planned();
         attach.confirm(runs.stream().filter(AttachedRun.class::isInstance).map(run -> ((AttachedRun) run).plan().scenario()).distinct().toList(), terminal);
-        if (runs.size() == 1) {
-            String name = LocalDateTime.now().format(STAMP) + "-" + runs.get(0).name();
-            Path directory = out != null ? Destination.empty(out) : Destination.fresh(Path.of("runs"), name);
-            return runs.get(0).perform(directory, terminal).verdict().exitCode();
-        }
-        Path parent = out != null ? out : Path.of("runs", LocalDateTime.now().format(STAMP));
-        return new RunSeries(runs, name -> Destination.fresh(parent, name), Optional.ofNullable(budget).map(Overrides::duration), terminal).failFast(failFast).perform().conclude().exitCode();
+        return RunSeries.run(runs, out, Optional.ofNullable(budget).map(Overrides::duration), failFast, terminal);
     }
 
     /** Its workloads stand in place of scenarios; another command runs them. */
     private int maelstrom(String program) {
         if (seeds != null || budget != null || dryRun || keep || failFast || toxiproxy != null || !workloads.isEmpty() || !upgrades.isEmpty() || attach.endpoints().isPresent()) {
-            throw new ScenarioException("--target " + MaelstromCommand.TARGET + " takes --nodes, --time-limit, --rate, --concurrency, --seed and --out; 'maelstrom --help' has more");
+            throw new ScenarioException("--target maelstrom:COMMAND takes --nodes, --time-limit, --rate, --concurrency, --seed and --out; 'maelstrom --help' has more, and a scenario file with cluster.maelstrom has all");
         }
         List<String> words = new ArrayList<>(scenarios);
         words.add(program);
@@ -172,34 +164,27 @@ final class RunCommand extends Subcommand {
         for (String name : scenarios) {
             Scenario chosen = chosen(name);
             List<Long> all = seeds(chosen);
-            LongFunction<RunSeries.Part> run = run(name, chosen);
-            all.forEach(used -> runs.add(run.apply(used)));
+            RunPlanner.RunFactory run = plan(name, chosen).run();
+            all.forEach(used -> runs.add(run.with(used, again(name, used))));
         }
         return runs;
     }
 
     /** A dry run logs in to no host. */
-    private Plan plan(String name, Scenario chosen) {
-        String store = chosen.cluster().target();
-        return ScenarioException.located(name, Catalogue.text(name), () -> Endpoints.of(store)
-                .map(existing -> Plan.of(chosen, existing, !dryRun))
-                .orElseGet(() -> Plan.of(chosen, program(store), !dryRun)));
-    }
-
-    /** Returns a factory that creates the run for a given seed. */
-    private LongFunction<RunSeries.Part> run(String name, Scenario chosen) {
-        Scenario written = Catalogue.find(name);
-        Plan plan = plan(name, chosen);
+    private RunPlanner.Planned plan(String name, Scenario chosen) {
+        if (chosen.cluster().isMaelstrom() && !(workloads.isEmpty() && upgrades.isEmpty())) {
+            throw new ScenarioException("--workload and --upgrade-to do not apply to a Maelstrom program, whose file names its workload");
+        }
         Optional<Endpoints> existing = Endpoints.of(chosen.cluster().target());
         if (existing.isEmpty()) {
-            StoreProgram program = program(chosen.cluster().target());
-            return used -> new PlannedRun(plan, used, again(name, used), program, Optional.ofNullable(toxiproxy), keep, failFast, written);
+            return new RunPlanner(Optional.ofNullable(toxiproxy), keep, failFast, !dryRun).plan(name, chosen);
         }
+        Plan plan = RunPlanner.located(name, () -> Plan.of(chosen, existing.get(), !dryRun));
         if (toxiproxy != null || keep || nodes != null || !upgrades.isEmpty()) {
             throw new ScenarioException("--toxiproxy, --keep, --nodes and --upgrade-to are for nodes that Minos starts, and those of " + chosen.name() + " run already");
         }
-        Access access = attach.access(System.getenv());
-        return used -> new AttachedRun(plan, existing.get(), used, again(name, used), access, failFast, written);
+        return new RunPlanner.Planned(plan, (used, again) ->
+                new AttachedRun(plan, existing.get(), used, again, attach.access(System.getenv()), failFast, Catalogue.find(name)));
     }
 
     /** @throws ScenarioException it is not here, or has not the bug that is planted */
@@ -258,7 +243,7 @@ final class RunCommand extends Subcommand {
         if (there.isPresent() && (target != null || nodes != null)) {
             throw new ScenarioException("--attach excludes --target and --nodes: the cluster is there, as it is");
         }
-        if (target != null && !Stores.isTarget(target)) {
+        if (target != null && !ScenarioFile.isTarget(target)) {
             throw new ScenarioException("--target cannot be \"" + target + "\"; allowed are " + String.join(", ", Stores.targets()) + Spelling.hint(target, Stores.targets()));
         }
         return new Overrides(there.map(Endpoints::target).or(() -> Optional.ofNullable(target)), there.map(all -> all.urls().size()).or(() -> Optional.ofNullable(nodes)),

@@ -9,6 +9,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -17,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -44,8 +46,9 @@ final class RunSeries {
     private final List<? extends Part> runs;
     private final Function<String, Path> place;
     private final Optional<Duration> budget;
-    private boolean failFast;
-    /** How many runs were not begun because an earlier one was INVALID. */
+    private Predicate<Ended> endsSeries = run -> false;
+    private String endedBy = "";
+    /** How many runs were not begun because of how an earlier one ended. */
     private int skipped;
     private final PrintWriter terminal;
     private final List<Ended> ended = new ArrayList<>();
@@ -62,15 +65,45 @@ final class RunSeries {
 
     /** @param yes whether the first INVALID ends the series */
     RunSeries failFast(boolean yes) {
-        failFast = yes;
+        endsSeries = run -> yes && run.verdict() == Verdict.INVALID;
+        endedBy = "by --fail-fast";
         return this;
+    }
+
+    /** Ends the series as Maelstrom's {@code --test-count} does. */
+    RunSeries untilOneIsNotValid() {
+        endsSeries = run -> run.verdict() != Verdict.VALID;
+        endedBy = "after a run that was not valid";
+        return this;
+    }
+
+    /**
+     * Performs what a command line asks for, and returns the exit code. A single run has the directory to itself.
+     *
+     * @param out null: a new directory in {@code runs}
+     */
+    static int run(List<? extends Part> runs, @Nullable Path out, Optional<Duration> budget, boolean failFast, PrintWriter terminal) {
+        if (runs.size() == 1) {
+            return runs.get(0).perform(directory(runs.get(0).name(), out), terminal).verdict().exitCode();
+        }
+        Path parent = out != null ? out : Path.of("runs", stamp());
+        return new RunSeries(runs, name -> Destination.fresh(parent, name), budget, terminal).failFast(failFast).perform().conclude().exitCode();
+    }
+
+    /** @param out null: a new directory in {@code runs}, called after the time and the run */
+    static Path directory(String name, @Nullable Path out) {
+        return out != null ? Destination.empty(out) : Destination.fresh(Path.of("runs"), stamp() + "-" + name);
+    }
+
+    private static String stamp() {
+        return LocalDateTime.now(ZoneId.systemDefault()).format(RunCommand.STAMP);
     }
 
     /** Performs those that fit into the budget. */
     RunSeries perform() {
         for (int i = 0; i < runs.size(); i++) {
             Part run = runs.get(i);
-            if (failFast && ended.stream().anyMatch(before -> before.verdict() == Verdict.INVALID)) {
+            if (!ended.isEmpty() && endsSeries.test(ended.get(ended.size() - 1))) {
                 skipped++;
             } else if (fits(run)) {
                 terminal.printf(Locale.ROOT, "%nrun %d of %d: %s; the last ends at about %s%n", i + 1, runs.size(), run.name(), CLOCK.format(LocalDateTime.now().plus(left(i))));
@@ -133,7 +166,7 @@ final class RunSeries {
         long failed = ended.stream().filter(run -> run.verdict() == null).count();
         int late = runs.size() - ended.size() - skipped;
         terminal.println((failed == 0 ? "" : ", " + failed + " failed") + (late == 0 ? "" : "; " + late + " did not fit into the budget")
-                + (skipped == 0 ? "" : "; " + skipped + " skipped by --fail-fast"));
+                + (skipped == 0 ? "" : "; " + skipped + " skipped " + endedBy));
         return this;
     }
 }

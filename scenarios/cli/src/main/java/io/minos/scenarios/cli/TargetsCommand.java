@@ -1,6 +1,7 @@
 package io.minos.scenarios.cli;
 
 import io.minos.nemesis.fault.FaultKind;
+import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.store.StoreKind;
@@ -47,7 +48,7 @@ final class TargetsCommand implements Callable<Integer> {
             TextTable table = TextTable.forColumns(Help.defaultColorScheme(Help.Ansi.OFF),
                     new Column(NAME_WIDTH, 0, Column.Overflow.WRAP), new Column(WIDTH - NAME_WIDTH, 0, Column.Overflow.WRAP));
             Stores.all().forEach(kind -> add(table, kind));
-            table.addRowValues(MaelstromCommand.TARGET + "PROGRAM", "small programs that are a cluster by themselves (minos maelstrom --help)");
+            table.addRowValues(Scenario.Cluster.MAELSTROM + "FILE", "the Maelstrom program that a scenario file names (see also minos maelstrom --help)");
             spec.commandLine().getOut().print(table);
             spec.commandLine().getOut().flush();
             return 0;

@@ -3,6 +3,7 @@ package io.minos.scenarios.cli;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
+import io.minos.scenarios.maelstrom.cluster.MaelstromFile;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.Abort;
 import io.minos.scenarios.scenario.BlastRadius;
@@ -28,7 +29,8 @@ final class TimeLine {
 
     static void print(PrintWriter out, Plan plan) {
         Scenario scenario = plan.scenario();
-        String workloads = scenario.workloads().stream().map(Workload::kind).collect(Collectors.joining(", "));
+        String workloads = scenario.cluster().isMaelstrom() ? "Maelstrom's " + MaelstromFile.of(scenario.cluster()).test().name()
+                : scenario.workloads().stream().map(Workload::kind).collect(Collectors.joining(", "));
         String nodes = Endpoints.of(scenario.cluster().target()).map(urls -> "the nodes at " + urls)
                 .orElseGet(() -> scenario.cluster().nodes() + " " + scenario.cluster().target() + " nodes");
         out.printf(Locale.ROOT, "%s: %s; %d clients ask for %s operations a second: %s%n",

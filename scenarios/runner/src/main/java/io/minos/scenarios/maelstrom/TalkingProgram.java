@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -45,9 +46,21 @@ public final class TalkingProgram implements Closeable {
 
     /** @param log gets what it prints on its standard error, after what is there */
     public static TalkingProgram start(List<String> command, Path log) throws IOException {
+        return start(command, log, Path.of("").toAbsolutePath(), Map.of());
+    }
+
+    /** The same in another directory, and with more environment variables. */
+    public static TalkingProgram start(List<String> command, Path log, Path directory, Map<String, String> variables) throws IOException {
         List<String> tied = new ArrayList<>(Tether.words());
         tied.addAll(command);
-        return new TalkingProgram(TiedProcess.startWithInput(new ProcessBuilder(tied).redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))));
+        ProcessBuilder builder = new ProcessBuilder(tied).directory(directory.toFile()).redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
+        builder.environment().putAll(variables);
+        return new TalkingProgram(TiedProcess.startWithInput(builder));
+    }
+
+    /** Returns the process that was started. */
+    public Process process() {
+        return process.root();
     }
 
     /**

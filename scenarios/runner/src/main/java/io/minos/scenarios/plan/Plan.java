@@ -101,7 +101,8 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
             asked.workloads(Workload.Readers.class)
                     .forEach(readers -> skipped.putIfAbsent(readers.kind(), "needs the workload register"));
         }
-        if (asked.workloads(Workload.Operating.class).allMatch(workload -> skipped.containsKey(workload.kind()))) {
+        if (!skipped.isEmpty()
+                && asked.workloads(Workload.Operating.class).allMatch(workload -> skipped.containsKey(workload.kind()))) {
             throw new ScenarioException(asked.name() + ": none of its workloads can run: " + grouped(skipped)
                     + "; name others with --workload");
         }

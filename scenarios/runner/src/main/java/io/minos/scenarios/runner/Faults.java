@@ -31,6 +31,11 @@ public interface Faults {
         return inject(spec);
     }
 
+    /** Returns, of the faults that never had their turn, those that count against the run. */
+    default List<FaultSpec> missed(List<FaultSpec> neverInjected) {
+        return neverInjected;
+    }
+
     /** To be called about once a second while a fault is in force. */
     void observe();
 

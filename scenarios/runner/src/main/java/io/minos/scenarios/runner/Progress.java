@@ -1,5 +1,6 @@
 package io.minos.scenarios.runner;
 
+import io.minos.checker.history.Event;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.scenarios.load.AbortWatch;
@@ -26,17 +27,22 @@ public final class Progress {
     private long rateAtOk;
     private long rate;
 
-    void invoked(int operations) {
+    public void invoked(int operations) {
         invoked.addAndGet(operations);
     }
 
-    long invocations() {
+    public long invocations() {
         return invoked.get();
     }
 
     void completed(Outcome<Answer> outcome) {
-        (outcome instanceof Outcome.Ok ? ok : outcome instanceof Outcome.Fail ? fail : info).incrementAndGet();
-        errors.addAndGet(AbortWatch.isError(outcome) ? 1 : 0);
+        completed(outcome instanceof Outcome.Ok ? Event.Type.OK : outcome instanceof Outcome.Fail ? Event.Type.FAIL : Event.Type.INFO, AbortWatch.isError(outcome));
+    }
+
+    /** @param error whether it counts towards an abort condition */
+    public void completed(Event.Type outcome, boolean error) {
+        (outcome == Event.Type.OK ? ok : outcome == Event.Type.FAIL ? fail : info).incrementAndGet();
+        errors.addAndGet(error ? 1 : 0);
     }
 
     /** What has gone too far by now. */

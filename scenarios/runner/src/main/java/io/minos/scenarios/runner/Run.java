@@ -246,7 +246,7 @@ public final class Run {
             vigil.ifPresent(ended -> note(recorder, ended));
             return !stopped.get();
         } finally {
-            runner.heal(() -> schedule.end().forEach(new FaultJournal(recorder)::missed));
+            runner.heal(() -> injected.missed(schedule.end()).forEach(new FaultJournal(recorder)::missed));
         }
     }
 

@@ -57,6 +57,7 @@ public record Scenario(
         Guarantees promises) {
     public static final int NODES_MAX = 9;
     public static final int CONCURRENCY_MAX = 200;
+    private static final int MAELSTROM_CONCURRENCY_MAX = 10_000;
     private static final int NAME_LENGTH_MAX = 200;
     private static final Duration AROUND_LOAD = Duration.ofSeconds(15);
 
@@ -67,9 +68,14 @@ public record Scenario(
      * @param hosts empty: all nodes are on this machine
      */
     public record Cluster(String target, int nodes, Map<String, String> flags, long diskBytes, Optional<Hosts> hosts) {
+        /** What a target begins with if the nodes are Maelstrom programs; the name of a scenario file follows. */
+        public static final String MAELSTROM = "maelstrom:";
+        public static final int MAELSTROM_NODES_MAX = 1_000;
+
         public Cluster {
+            int nodesMax = target.startsWith(MAELSTROM) ? MAELSTROM_NODES_MAX : NODES_MAX;
             flags = Collections.unmodifiableMap(new TreeMap<>(flags));
-            require(nodes >= 1 && nodes <= NODES_MAX, "nodes must be 1 to " + NODES_MAX + ", not " + nodes);
+            require(nodes >= 1 && nodes <= nodesMax, "nodes must be 1 to " + nodesMax + ", not " + nodes);
             require(diskBytes > 0, "disk must be positive");
             hosts.filter(all -> !all.areNamespaces() && all.places().size() != nodes).ifPresent(all -> require(false, "there must be a host for each of the " + nodes + " nodes, not " + all.places().size()));
         }
@@ -77,6 +83,11 @@ public record Scenario(
         /** On this machine. */
         public Cluster(String target, int nodes, Map<String, String> flags, long diskBytes) {
             this(target, nodes, flags, diskBytes, Optional.empty());
+        }
+
+        /** Whether the nodes are Maelstrom programs, which have a workload of Maelstrom's in place of the scenario's. */
+        public boolean isMaelstrom() {
+            return target.startsWith(MAELSTROM);
         }
 
         /** Whether the nodes compact of their own accord. */
@@ -92,14 +103,15 @@ public record Scenario(
         checks = List.copyOf(checks);
         require(name.matches("[A-Za-z0-9-]+"), "name must consist of letters, digits and dashes, not \"" + name + "\"");
         require(name.length() <= NAME_LENGTH_MAX, "name must have at most " + NAME_LENGTH_MAX + " characters, since it is part of a directory's name");
-        require(!workloads.isEmpty(), "workloads must name at least one");
-        require(workloads.stream().anyMatch(Workload.Operating.class::isInstance), "workloads must name at least one that writes: register, set, txn, lease or lock");
+        require(cluster.isMaelstrom() || !workloads.isEmpty(), "workloads must name at least one");
+        require(cluster.isMaelstrom() || workloads.stream().anyMatch(Workload.Operating.class::isInstance), "workloads must name at least one that writes: register, set, txn, lease or lock");
         require(workloads.stream().noneMatch(Workload.Readers.class::isInstance) || workloads.stream().anyMatch(Workload.Register.class::isInstance), "readers read registers: workloads must name register as well");
         require(workloads.stream().map(Workload::kind).distinct().count() == workloads.size(), "workloads must not name a kind twice");
         require(!duration.isNegative() && !duration.isZero(), "duration must be positive");
-        require(rate > 0, "rate must be positive, not " + rate);
+        require(rate > 0 || (cluster.isMaelstrom() && rate == 0), "rate must be positive, not " + rate);
         require(Double.isFinite(rate), "rate must be finite");
-        require(concurrency >= 1 && concurrency <= CONCURRENCY_MAX, "concurrency must be 1 to " + CONCURRENCY_MAX + ", not " + concurrency);
+        int clientsMax = cluster.isMaelstrom() ? MAELSTROM_CONCURRENCY_MAX : CONCURRENCY_MAX;
+        require(concurrency >= 1 && concurrency <= clientsMax, "concurrency must be 1 to " + clientsMax + ", not " + concurrency);
         require(!timeout.isNegative() && !timeout.isZero(), "timeout must be positive");
         require(!compactEvery.isNegative(), "compactEvery must not be negative");
         limits.forEach((measure, limit) -> require(limit.toMillis() > 0 && limit.equals(Duration.ofMillis(limit.toMillis())), "limits." + measure.text() + " must be whole milliseconds, at least 1ms"));

@@ -22,11 +22,13 @@ public final class ScenarioContent {
     public static String of(Scenario written, Scenario performed) {
         Scenario.Cluster cluster = written.cluster();
         int nodes = Math.min(cluster.nodes(), performed.cluster().nodes());
+        // Only a Maelstrom program can do without workloads, or have very many nodes and clients.
+        String target = cluster.isMaelstrom() ? Scenario.Cluster.MAELSTROM : "any";
         return ScenarioText.of(written.with(Map.of(
                 "name", "scenario",
                 "description", "",
                 "seed", OptionalLong.empty(),
-                "cluster", new Scenario.Cluster("any", nodes, cluster.flags(), cluster.diskBytes(), Optional.empty()),
+                "cluster", new Scenario.Cluster(target, nodes, cluster.flags(), cluster.diskBytes(), Optional.empty()),
                 "workloads", performed.workloads(),
                 "faults", written.faults().stream().filter(fault -> performed.faultKinds().contains(fault.kind()))
                         .toList()))).toString();

@@ -43,7 +43,8 @@ public final class ScenarioFile {
     private static final List<String> TOP = Stream.of(List.of("name", "description", "cluster", "workloads", "faults", "duration",
             "rate", "concurrency", "timeout", "compactEvery", "checks", Guarantees.FIELD, LIMITS), Experiment.FIELDS, List.of("seed", SIMULATION)).flatMap(List::stream).toList();
     private static final String ATTACH = "attach";
-    private static final List<String> CLUSTER = Stream.of(List.of("target", "nodes", "flags", "disk", Hosts.FIELD), Programs.FIELDS, List.of(ATTACH)).flatMap(List::stream).toList();
+    private static final String MAELSTROM = "maelstrom";
+    private static final List<String> CLUSTER = Stream.of(List.of("target", "nodes", "flags", "disk", Hosts.FIELD), Programs.FIELDS, List.of(ATTACH, MAELSTROM)).flatMap(List::stream).toList();
     /** Parameters that may stand beside the kind: a fault of the user's own has nothing else. */
     private static final List<String> COMMANDS = List.of("inject", "heal", "evidence");
     private static final List<String> MOMENTS = List.of("leaderElected", "followerLags", "leaseEnds", "snapshotOnItsWay");
@@ -125,6 +126,9 @@ public final class ScenarioFile {
     private static Scenario.Cluster cluster(Fields fields) {
         if (fields.has(ATTACH)) {
             return attached(fields);
+        } else if (fields.has(MAELSTROM)) {
+            refuseOthers(fields, List.of(MAELSTROM, "nodes"), "does not apply to a Maelstrom program");
+            return new Scenario.Cluster(Scenario.Cluster.MAELSTROM + fields.file(), fields.integer("nodes", 3), Map.of(), DISK_BYTES);
         }
         String target = Programs.areIn(fields) ? described(fields) : fields.text("target", "reference");
         if (!isTarget(target)) {
@@ -135,14 +139,23 @@ public final class ScenarioFile {
         return new Scenario.Cluster(target, nodes, fields.texts("flags"), fields.size("disk", DISK_BYTES), hosts);
     }
 
+    /** Returns the section {@code cluster.maelstrom} of a file, which must be there. */
+    public static Fields maelstromSection(Fields top, List<String> allowed) {
+        return top.section("cluster", CLUSTER).mapping(MAELSTROM, allowed);
+    }
+
+    private static void refuseOthers(Fields cluster, List<String> allowed, String why) {
+        CLUSTER.stream().filter(field -> !allowed.contains(field) && cluster.has(field)).findFirst().ifPresent(field -> {
+            throw cluster.complaint(cluster.pathOf(field), why);
+        });
+    }
+
     private static Optional<Hosts> hosts(Fields cluster) {
         return cluster.has(Hosts.FIELD) ? Optional.of(Hosts.read(cluster)) : Optional.empty();
     }
 
     private static Scenario.Cluster attached(Fields cluster) {
-        CLUSTER.stream().filter(field -> !field.equals(ATTACH) && !field.equals(Hosts.FIELD) && cluster.has(field)).findFirst().ifPresent(field -> {
-            throw cluster.complaint(cluster.pathOf(field), "is for a cluster that Minos starts, and " + ATTACH + " names one that runs");
-        });
+        refuseOthers(cluster, List.of(ATTACH, Hosts.FIELD), "is for a cluster that Minos starts, and " + ATTACH + " names one that runs");
         Optional<Hosts> hosts = hosts(cluster);
         try {
             Endpoints endpoints = Endpoints.parse(cluster.isList(ATTACH) ? String.join(",", cluster.list(ATTACH, Fields.Element::text)) : cluster.text(ATTACH));
@@ -170,7 +183,7 @@ public final class ScenarioFile {
     }
 
     public static boolean isTarget(String target) {
-        return Stores.isTarget(target);
+        return Stores.isTarget(target) || target.matches(Scenario.Cluster.MAELSTROM + ".+");
     }
 
     /** Every kind of workload, with its defaults. */

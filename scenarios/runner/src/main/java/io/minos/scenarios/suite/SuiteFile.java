@@ -97,7 +97,7 @@ public final class SuiteFile {
 
     private static String target(Fields.Element element) {
         String text = element.text();
-        if (!Stores.isTarget(text)) {
+        if (!ScenarioFile.isTarget(text)) {
             throw element.complaint("cannot be \"" + text + "\"; allowed are " + String.join(", ", Stores.targets()) + Spelling.hint(text, Stores.targets()));
         }
         return text;

@@ -8,12 +8,15 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
+import io.minos.checker.history.Recorder;
+import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.maelstrom.ErrorCode;
 import io.minos.scenarios.maelstrom.Message;
 import io.minos.scenarios.maelstrom.workload.FinalReader;
 import io.minos.scenarios.maelstrom.workload.Request;
 import io.minos.scenarios.maelstrom.workload.Workload;
 import io.minos.scenarios.maelstrom.workload.Workloads;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +45,10 @@ final class CorrectNode {
     static List<Event> history(String name, boolean timeouts, ObjectNode facts) {
         facts.put(MaelstromHistory.WORKLOAD, name);
         NODES.forEach(facts.putArray("nodes")::add);
-        Journal journal = new Journal(facts);
+        List<Event> events = new ArrayList<>();
+        Recorder recorder = recorder(events);
+        recorder.record(Event.RUNNER, null, Event.Type.INFO, F.RUN, facts, null, null);
+        Journal journal = new Journal(recorder);
         Workload workload = Workloads.named(name).orElseThrow();
         CorrectNode node = new CorrectNode(name);
         SplittableRandom random = new SplittableRandom(3);
@@ -62,10 +68,17 @@ final class CorrectNode {
                 talk.completed(request, request.completion(response));
             }
         }
-        ObjectNode phase = JSON.objectNode().put("name", MaelstromHistory.FINAL_PHASE);
-        journal.record(Event.RUNNER, null, Event.Type.INFO, F.PHASE, phase, null, null);
+        Phase.FINAL.record(recorder);
         for (String each : NODES) workload.finalReader().ifPresent(reader -> node.read(reader, each, journal));
-        return journal.events();
+        return List.copyOf(events);
+    }
+
+    /** Appends to the list, one event each microsecond. */
+    static Recorder recorder(List<Event> events) {
+        return (process, node, type, f, value, error, facts) -> {
+            events.add(new Event(events.size(), events.size() * 1_000L, process, node, type, f, value, error, facts));
+            return events.get(events.size() - 1);
+        };
     }
 
     private void read(FinalReader reader, String node, Journal journal) {

@@ -9,10 +9,17 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.minos.checker.history.Event;
+import io.minos.checker.history.Recorder;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;
+import io.minos.nemesis.fault.Evidence;
+import io.minos.nemesis.fault.FaultJournal;
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.fault.Target;
+import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.maelstrom.ErrorCode;
 import io.minos.scenarios.maelstrom.workload.Workloads;
 import java.time.Duration;
@@ -34,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** True histories of each workload, and copies of them in which one response is changed. */
 class MaelstromJudgeTest {
     private static final Judge JUDGE = new Judge(Runnable::run, Duration.ofSeconds(60));
+    private static final int REQUESTS_AFTER_HEAL = 6;
     private static final int CHANGES_PER_RESPONSE_MAX = 8;
 
     static Stream<Arguments> workloads() {
@@ -184,6 +192,57 @@ class MaelstromJudgeTest {
 
         assertThat(judgement.verdict()).as(judgement.reason()).isEqualTo(verdict);
         assertThat(judgement.reason().contains("the store stopped serving")).isEqualTo(verdict == Verdict.UNKNOWN);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "nobody, , VALID, ''",
+        "n, TEMPORARILY_UNAVAILABLE, UNKNOWN, the store did not recover",
+        "n1, TEMPORARILY_UNAVAILABLE, VALID, ''",
+        "n1, TIMEOUT, UNKNOWN, n1 did not recover",
+    })
+    void after_the_heal_a_request_must_succeed_and_each_node_must_respond(String failingNodes, ErrorCode error,
+            Verdict verdict, String reason) {
+        List<Event> events = underPartition(true);
+        long heal = events.size() - REQUESTS_AFTER_HEAL * 2 - 1;
+
+        Judgement judgement = MaelstromJudge.judge(
+                failing(events, error, event -> event.index() >= heal && event.node().startsWith(failingNodes)), JUDGE);
+
+        assertThat(judgement.verdict()).as(judgement.reason()).isEqualTo(verdict);
+        assertThat(judgement.reason()).contains(reason);
+    }
+
+    @Test
+    void a_partition_over_the_last_requests_does_not_excuse_an_outage_at_the_end() {
+        List<Event> events = underPartition(false);
+        long first = events.size() - 40;
+        List<Event> late = failing(events, ErrorCode.TEMPORARILY_UNAVAILABLE, event -> event.index() >= first).stream()
+                .map(event -> new Event(event.index(), event.timeNanos() + (event.index() < first ? 0 : 5_000_000_000L),
+                        event.process(), event.node(), event.type(), event.f(), event.value(), null, null))
+                .toList();
+
+        assertThat(MaelstromJudge.judge(late, JUDGE).reason()).contains("the store stopped serving");
+    }
+
+    /** Returns a true history with one partition, which is healed before the last requests or after them. */
+    private static List<Event> underPartition(boolean withRecovery) {
+        List<Event> plain = history("unique-ids", false);
+        List<Event> events = new ArrayList<>();
+        Recorder recorder = CorrectNode.recorder(events);
+        FaultJournal journal = new FaultJournal(recorder);
+        for (Event event : plain) {
+            if (event.index() == plain.size() - 1 - (withRecovery ? REQUESTS_AFTER_HEAL * 2 : 0)) {
+                journal.healing("f1");
+                journal.healed("f1", List.of(Evidence.proof("messages", "1 message dropped")), true);
+                (withRecovery ? Phase.RECOVERY : Phase.HEAL).record(recorder);
+            }
+            recorder.record(event.process(), event.node(), event.type(), event.f(), event.value(), null, null);
+            if (event.index() == 0) {
+                journal.injecting("f1", FaultSpec.of(FaultKind.PARTITION, new Target.Any()), List.of("n0"));
+            }
+        }
+        return events;
     }
 
     @Test

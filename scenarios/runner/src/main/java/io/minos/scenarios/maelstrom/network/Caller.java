@@ -63,6 +63,12 @@ public final class Caller implements Party {
         return Outcome.ok(answer.get().body());
     }
 
+    /** As {@link #ask}, for Minos's own requests: from now on no fault hits this caller's messages. */
+    public Outcome<ObjectNode> askPastFaults(String node, ObjectNode body, Duration within) throws InterruptedException {
+        network.exempt(name);
+        return ask(node, body, within);
+    }
+
     /** The response, whatever it says; empty: none came in time. */
     public Optional<Message> call(String node, ObjectNode body, Duration within) throws InterruptedException {
         var waiting = new Pending(++asked, new CompletableFuture<>());

@@ -1,15 +1,17 @@
 package io.minos.scenarios.maelstrom.network;
 
+import io.minos.nemesis.cluster.Messages;
 import io.minos.nemesis.network.Way;
 import io.minos.scenarios.maelstrom.Message;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -18,7 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Carries messages. Between nodes they are subject to the weather, and vanish where a way is cut; clients and services are always reached.
+ * Carries messages. Between nodes they are subject to the weather, and to the faults in force; services are always reached.
  * Thread-safe.
  */
 public final class Network implements Closeable {
@@ -33,11 +35,13 @@ public final class Network implements Closeable {
         return thread;
     });
     private final LongAdder betweenNodes = new LongAdder();
-    private final LongAdder cutOff = new LongAdder();
     private final LongAdder toOtherNodes = new LongAdder();
     private final AtomicLong ids = new AtomicLong();
-    private volatile Set<Way> cuts = Set.of();
-    private volatile CountDownLatch firstDrop = new CountDownLatch(1);
+    private final LinkRules rules = new LinkRules(this::chance);
+    private final Set<Way> used = ConcurrentHashMap.newKeySet();
+    private final Set<String> pastFaults = ConcurrentHashMap.newKeySet();
+    /** Those of {@link #cut}. */
+    private final List<Messages.Rule> cuts = new CopyOnWriteArrayList<>();
 
     /**
      * @param seed decides which messages are lost, late and doubled, as far as their order is the same
@@ -62,38 +66,48 @@ public final class Network implements Closeable {
     public void send(String from, Message unnumbered) {
         Message message = unnumbered.numbered(ids.getAndIncrement());
         Traffic.Letter letter = traffic.sends(from, message);
-        if (!nodes.contains(from) || !nodes.contains(message.dest())) {
-            boolean ofService = Services.NAMES.contains(from) || Services.NAMES.contains(message.dest());
-            if (ofService && weather.delaysServices()) {
-                carry(message, letter);
-            } else {
-                deliver(message, letter);
-            }
+        String to = message.dest();
+        if (Services.NAMES.contains(from) || Services.NAMES.contains(to)) {
+            carry(message, letter, weather.delaysServices() ? latencyNanos() : 0);
             return;
         }
-        betweenNodes.increment();
-        if (!from.equals(message.dest())) {
-            toOtherNodes.increment();
+        boolean amongNodes = nodes.contains(from) && nodes.contains(to);
+        LinkRules.Fate fate = fate(from, to, amongNodes);
+        int copies = fate.copies();
+        if (amongNodes) {
+            betweenNodes.increment();
+            copies = copies == 0 || happens(weather.loss()) ? 0 : copies + (happens(weather.duplication()) ? 1 : 0);
         }
-        Set<Way> now = cuts;
-        if (!now.isEmpty() && !from.equals(message.dest()) && now.contains(new Way(from, message.dest()))) {
-            cutOff.increment();
-            firstDrop.countDown();
-        } else if (!happens(weather.loss())) {
-            carry(message, letter);
-            if (happens(weather.duplication())) {
-                carry(message, letter);
-            }
+        for (int copy = 0; copy < copies; copy++) {
+            carry(message, letter, fate.delayNanos() + (amongNodes ? latencyNanos() : 0));
         }
     }
 
-    private void carry(Message message, Traffic.Letter letter) {
-        if (weather.latency().isZero()) {
+    private LinkRules.Fate fate(String from, String to, boolean amongNodes) {
+        String sender = nodes.contains(from) ? from : Way.CLIENTS;
+        String receiver = nodes.contains(to) ? to : Way.CLIENTS;
+        if (sender.equals(receiver) || pastFaults.contains(from) || pastFaults.contains(to)) {
+            return LinkRules.Fate.UNTOUCHED;
+        }
+        Way way = new Way(sender, receiver);
+        if (amongNodes) {
+            toOtherNodes.increment();
+            used.add(way);
+        }
+        return rules.fateOn(way);
+    }
+
+    private long latencyNanos() {
+        return (long) (weather.distribution().draw(chance()) * weather.latency().toNanos());
+    }
+
+    private void carry(Message message, Traffic.Letter letter, long delayNanos) {
+        if (delayNanos <= 0) {
             deliver(message, letter);
             return;
         }
         try {
-            later.schedule(() -> deliver(message, letter), (long) (weather.distribution().draw(chance()) * weather.latency().toNanos()), TimeUnit.NANOSECONDS);
+            later.schedule(() -> deliver(message, letter), delayNanos, TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException e) {
             // the network is closed: nobody listens any more
         }
@@ -117,15 +131,37 @@ public final class Network implements Closeable {
         }
     }
 
-    /** From now on, nothing goes these ways; all others are open. */
-    public void cut(Collection<Way> ways) {
-        firstDrop = new CountDownLatch(1);
-        cuts = Set.copyOf(ways);
+    /** Returns what the nemesis breaks the links with. */
+    public Messages faults() {
+        return rules;
     }
 
-    /** Waits until the present cut has swallowed a message, and returns whether it has. */
-    public boolean awaitDrop(Duration within) throws InterruptedException {
-        return firstDrop.await(within.toNanos(), TimeUnit.NANOSECONDS);
+    /** Lets this client's messages pass every fault from now on. */
+    void exempt(String client) {
+        pastFaults.add(client);
+    }
+
+    /** Takes a party off the network: what is sent to it is lost. */
+    void leave(String name, Party party) {
+        parties.remove(name, party);
+    }
+
+    /** Returns the links between nodes that a message was sent on since the last call. */
+    public Set<Way> takeUsedLinks() {
+        Set<Way> taken = Set.copyOf(used);
+        used.removeAll(taken);
+        return taken;
+    }
+
+    /**
+     * From now on, nothing goes these ways; all others are open.
+     *
+     * @deprecated use {@link #faults}
+     */
+    @Deprecated
+    public void cut(Collection<Way> ways) {
+        cuts.forEach(Messages.Rule::lift);
+        cuts.add(rules.apply(new Messages.Effect(1, 0, Duration.ZERO, Duration.ZERO), ways));
     }
 
     /** Messages that nodes have sent to other nodes: those that a cut can swallow. */
@@ -138,9 +174,10 @@ public final class Network implements Closeable {
         return betweenNodes.sum();
     }
 
-    /** Of them, those that a cut has swallowed. */
+    /** @deprecated counts only what {@link #cut} has dropped; use {@link Messages.Rule#hits} */
+    @Deprecated
     public long cutOff() {
-        return cutOff.sum();
+        return cuts.stream().mapToLong(Messages.Rule::hits).sum();
     }
 
     /** How long a message can be on its way; with exponential latencies, how long most are. */

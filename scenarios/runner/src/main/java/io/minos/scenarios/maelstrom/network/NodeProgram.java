@@ -9,6 +9,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -26,6 +27,8 @@ public final class NodeProgram implements Party, Closeable {
     /** A node that reads slowly must not hold up those who write to it: two of them could wait for each other. */
     private final BlockingQueue<Message> inbox = new LinkedBlockingQueue<>();
     private final List<Thread> threads;
+    private final List<Message> beforeInit = new ArrayList<>();
+    private boolean awaitsInit;
     private volatile boolean closed;
 
     /**
@@ -34,11 +37,21 @@ public final class NodeProgram implements Party, Closeable {
      * @param onFailure told once, if it ends or does not speak the protocol
      */
     public NodeProgram(String name, List<String> command, Path log, Network network, Consumer<HarnessFailure> onFailure) throws IOException {
+        this(name, TalkingProgram.start(command, log), log, network, onFailure, false);
+    }
+
+    /** Joins a program to the network. It receives its {@code init} first, and then what others sent it earlier. */
+    public static NodeProgram awaitingInit(String name, TalkingProgram program, Path log, Network network, Consumer<HarnessFailure> onFailure) {
+        return new NodeProgram(name, program, log, network, onFailure, true);
+    }
+
+    private NodeProgram(String name, TalkingProgram program, Path log, Network network, Consumer<HarnessFailure> onFailure, boolean awaitsInit) {
+        this.awaitsInit = awaitsInit;
         this.name = name;
         this.log = log;
         this.network = network;
         this.onFailure = onFailure;
-        program = TalkingProgram.start(command, log);
+        this.program = program;
         threads = List.of(new Thread(this::speak, name + "-output"), new Thread(this::hear, name + "-input"));
         threads.forEach(thread -> {
             thread.setDaemon(true);
@@ -48,8 +61,21 @@ public final class NodeProgram implements Party, Closeable {
     }
 
     @Override
-    public void take(Message message) {
-        inbox.add(message);
+    public synchronized void take(Message message) {
+        if (!awaitsInit) {
+            inbox.add(message);
+        } else if (message.type().equals("init")) {
+            awaitsInit = false;
+            inbox.add(message);
+            inbox.addAll(beforeInit);
+            beforeInit.clear();
+        } else {
+            beforeInit.add(message);
+        }
+    }
+
+    public Process process() {
+        return program.process();
     }
 
     private void hear() {
@@ -67,7 +93,7 @@ public final class NodeProgram implements Party, Closeable {
             while (!closed) {
                 program.next(SILENCE).ifPresent(message -> network.send(name, message));
                 if (HeapLimit.isReached()) {
-                    onFailure.accept(new HarnessFailure("the messages and the history of this run take " + HeapLimit.advice()));
+                    onFailure.accept(new HarnessFailure("the messages of this run take " + HeapLimit.advice()));
                     return;
                 }
             }
@@ -81,6 +107,7 @@ public final class NodeProgram implements Party, Closeable {
     @Override
     public void close() throws IOException {
         closed = true;
+        network.leave(name, this);
         threads.forEach(Thread::interrupt);
         program.close();
     }

@@ -1,17 +1,21 @@
-package io.minos.scenarios.maelstrom.run;
+package io.minos.scenarios.maelstrom.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Event;
 import io.minos.checker.model.named.Datum;
+import io.minos.scenarios.cluster.ProcessIds;
+import io.minos.scenarios.maelstrom.ErrorCode;
 import io.minos.scenarios.maelstrom.Message;
 import io.minos.scenarios.maelstrom.network.Caller;
+import io.minos.scenarios.maelstrom.run.Journal;
 import io.minos.scenarios.maelstrom.workload.FinalReader;
 import io.minos.scenarios.maelstrom.workload.Request;
 import io.minos.scenarios.maelstrom.workload.Workload;
+import io.minos.scenarios.runner.Progress;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.function.Supplier;
 
 /** Asks one node, one thing after the other. A process whose request had no answer never comes back: the client goes on as another. */
 final class Client {
@@ -19,25 +23,33 @@ final class Client {
     /** For the final reads of a node that always has a little more to say. */
     private static final Duration FINAL_READS_WITHIN = Duration.ofMinutes(5);
 
+    private static final Set<String> ANSWERS = Set.of(ErrorCode.PRECONDITION_FAILED.text(), ErrorCode.KEY_DOES_NOT_EXIST.text());
+
     private final String node;
+    private final MaelstromCluster cluster;
     private final Caller caller;
     private final Workload workload;
     private final Duration timeout;
     private final Journal journal;
-    private final Supplier<String> processes;
+    private final ProcessIds processes;
     private final SplittableRandom random;
+    private final Progress progress;
     private String process;
     private Workload.Talk talk;
+    /** Of the last request. */
+    private Event.Type outcome = Event.Type.OK;
 
-    Client(String node, Caller caller, Workload workload, Duration timeout, Journal journal, Supplier<String> processes, SplittableRandom random) {
+    Client(String node, MaelstromCluster cluster, Workload workload, Duration timeout, Journal journal, ProcessIds processes, SplittableRandom random, Progress progress) {
         this.node = node;
-        this.caller = caller;
+        this.cluster = cluster;
+        this.caller = cluster.caller();
         this.workload = workload;
         this.timeout = timeout;
         this.journal = journal;
         this.processes = processes;
         this.random = random;
-        process = processes.get();
+        this.progress = progress;
+        process = processes.next();
         talk = workload.talk(random);
     }
 
@@ -47,9 +59,22 @@ final class Client {
 
     void converse(RequestPace pace) throws InterruptedException {
         while (pace.awaitTurn()) {
-            Request request = talk.next();
-            ask(request).ifPresent(value -> talk.completed(request, value));
+            askNext();
         }
+    }
+
+    /** Sends the workload's next request, and rests unless it succeeds. */
+    Event.Type probe() throws InterruptedException {
+        askNext();
+        if (outcome != Event.Type.OK) {
+            Thread.sleep(REST_MILLIS);
+        }
+        return outcome;
+    }
+
+    private void askNext() throws InterruptedException {
+        Request request = talk.next();
+        ask(request).ifPresent(value -> talk.completed(request, value));
     }
 
     /** Until the node has been read, or nothing has brought that closer for as long as {@code patience}. */
@@ -71,10 +96,14 @@ final class Client {
     /** The value of the completion; empty: the request did not succeed, or its response is malformed. */
     private Optional<Datum> ask(Request request) throws InterruptedException {
         Event asked = journal.asks(process, node, request);
-        Optional<ObjectNode> response = caller.call(node, request.body(), timeout).map(Message::body);
-        Event.Type outcome = journal.told(asked, request, response.orElse(null));
+        progress.invoked(1);
+        boolean serving = cluster.isServing(node);
+        Optional<ObjectNode> response = serving ? caller.call(node, request.body(), timeout).map(Message::body) : Optional.empty();
+        outcome = serving ? journal.told(asked, request, response.orElse(null)) : journal.refused(asked);
+        // An error such as a failed compare is the store's answer, and does not count towards an abort.
+        progress.completed(outcome, outcome != Event.Type.OK && !response.filter(Client::isAnswer).isPresent());
         if (outcome == Event.Type.INFO) {
-            process = processes.get();
+            process = processes.next();
             talk = workload.talk(random);
         }
         try {
@@ -82,5 +111,9 @@ final class Client {
         } catch (IllegalArgumentException malformed) {
             return Optional.empty(); // the judge reports it
         }
+    }
+
+    private static boolean isAnswer(ObjectNode error) {
+        return ANSWERS.contains(ErrorCode.of(error).name());
     }
 }

@@ -1,0 +1,85 @@
+package io.minos.scenarios.cli;
+
+import io.minos.scenarios.catalogue.Catalogue;
+import io.minos.scenarios.installation.Launcher;
+import io.minos.scenarios.maelstrom.cluster.MaelstromFile;
+import io.minos.scenarios.maelstrom.cluster.MaelstromProgram;
+import io.minos.scenarios.maelstrom.cluster.MaelstromScenario;
+import io.minos.scenarios.plan.Plan;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.store.StoreProgram;
+import java.net.URI;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Turns a scenario into runs on nodes that Minos starts, for {@code run}, {@code campaign} and {@code compare}. Whatever
+ * is wrong with a run is found here, before a {@link RunSeries} starts any.
+ */
+final class RunPlanner {
+    /** Creates the run for a seed and for the command line that repeats it. */
+    interface RunFactory {
+        RunSeries.Part with(long seed, String again);
+    }
+
+    record Planned(Plan plan, RunFactory run) {}
+
+    private record Key(String source, Scenario scenario) {}
+
+    private final Optional<URI> toxiproxy;
+    private final boolean keep;
+    private final boolean failFast;
+    private final boolean askHosts;
+    /** All seeds of a scenario share its plan, so that hosts are asked once. */
+    private final Map<Key, Planned> planned = new HashMap<>();
+
+    /** Plans runs with the defaults of {@code run}. */
+    RunPlanner() {
+        this(Optional.empty(), false, false, true);
+    }
+
+    /** @param askHosts whether other hosts are asked what they have, which a dry run does not do */
+    RunPlanner(Optional<URI> toxiproxy, boolean keep, boolean failFast, boolean askHosts) {
+        this.toxiproxy = toxiproxy;
+        this.keep = keep;
+        this.failFast = failFast;
+        this.askHosts = askHosts;
+    }
+
+    /**
+     * @param source the scenario's file or built-in name
+     * @param chosen the scenario after the options of the command line
+     * @throws ScenarioException if the run is refused
+     */
+    Planned plan(String source, Scenario chosen) {
+        return planned.computeIfAbsent(new Key(source, chosen),
+                key -> chosen.cluster().isMaelstrom() ? ofMaelstrom(source, chosen) : ofStore(source, chosen));
+    }
+
+    private Planned ofStore(String source, Scenario chosen) {
+        Scenario written = Catalogue.find(source);
+        StoreProgram program = RunCommand.program(chosen.cluster().target());
+        Plan plan = located(source, () -> Plan.of(chosen, program, askHosts));
+        return new Planned(plan,
+                (seed, again) -> new PlannedRun(plan, seed, again, program, toxiproxy, keep, failFast, written));
+    }
+
+    private Planned ofMaelstrom(String source, Scenario chosen) {
+        if (toxiproxy.isPresent() || Launcher.mutant().isPresent()) {
+            throw new ScenarioException("--toxiproxy and --mutant do not apply to a Maelstrom program");
+        }
+        Scenario written = Catalogue.find(source);
+        MaelstromProgram program = MaelstromFile.of(chosen.cluster());
+        MaelstromScenario scenario = located(source, () -> MaelstromScenario.of(chosen, program, Optional.empty()));
+        return new Planned(scenario.plan(), (seed, again) ->
+                new MaelstromSession(scenario, seed, again, keep, written, MaelstromSession.Logging.NONE));
+    }
+
+    /** Lets a refusal name the line of the scenario's file. */
+    static <T> T located(String source, Supplier<T> step) {
+        return ScenarioException.located(source, Catalogue.text(source), step);
+    }
+}

@@ -1,0 +1,158 @@
+package io.minos.scenarios.maelstrom.cluster;
+
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.fault.Target;
+import io.minos.nemesis.fault.Trigger;
+import io.minos.nemesis.network.Way;
+import io.minos.scenarios.maelstrom.network.Network;
+import io.minos.scenarios.runner.Faults;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The partitions of {@code minos maelstrom}, whose command line says only how long they last. They come on the ordinary
+ * schedule from the ordinary nemesis; this draws the sides of each, among those that cut a link which is in use.
+ *
+ * @param interval how long a partition lasts, and the time between two
+ * @param asInMaelstrom whether they have Maelstrom's shapes and random times, of which the interval is the mean
+ */
+public record RandomPartitions(Duration interval, boolean asInMaelstrom) {
+    /** After so many partitions their times repeat. */
+    private static final int TIMES_MAX = 16;
+    /** A ring names each of its links, of which there are half the square of this. */
+    private static final int RING_NODES_MAX = 100;
+    /** A partition that begins later than this before the end of the load may meet no message. */
+    private static final Duration LAST_BEFORE_END = Duration.ofSeconds(3);
+
+    /** Returns the faults of the scenario. */
+    public List<FaultSpec> schedule(long seed) {
+        if (!asInMaelstrom) {
+            return List.of(repeated(interval, interval, interval.multipliedBy(2)));
+        }
+        Random random = new Random(seed);
+        List<Duration> times = Stream.generate(() -> Duration.ofNanos(
+                1 + (long) (2 * random.nextDouble() * interval.toNanos()))).limit(2L * TIMES_MAX).toList();
+        Duration cycle = times.stream().reduce(Duration.ZERO, Duration::plus);
+        List<FaultSpec> faults = new ArrayList<>();
+        Duration at = Duration.ZERO;
+        for (int i = 0; i < times.size(); i += 2) {
+            faults.add(repeated(at, times.get(i), cycle));
+            at = at.plus(times.get(i)).plus(times.get(i + 1));
+        }
+        return faults;
+    }
+
+    private static FaultSpec repeated(Duration first, Duration length, Duration period) {
+        return new FaultSpec(FaultKind.PARTITION, new Target.Any(), Map.of(), new Trigger.Every(first, period, false),
+                length);
+    }
+
+    /** Returns one partition, at random. */
+    FaultSpec draw(List<String> nodes, Random random) {
+        List<String> order = new ArrayList<>(nodes);
+        Collections.shuffle(order, random);
+        int size = order.size();
+        if (!asInMaelstrom) {
+            return isolate(random.nextInt(3) == 0 ? FaultKind.PARTITION_ONE_WAY : FaultKind.PARTITION, order, size / 2);
+        }
+        // jepsen.nemesis.combined/grudge: one, minority-third, majority, majorities-ring
+        List<FaultSpec> shapes = new ArrayList<>(Stream.of(1, (size - 1) / 3, size / 2).filter(count -> count > 0)
+                .map(count -> isolate(FaultKind.PARTITION, order, count)).toList());
+        if (size > 2 && size <= RING_NODES_MAX && order.stream().noneMatch(node -> node.contains("-"))) {
+            shapes.add(ring(order));
+        }
+        return shapes.get(random.nextInt(shapes.size()));
+    }
+
+    private static FaultSpec isolate(FaultKind kind, List<String> order, int count) {
+        return FaultSpec.of(kind, new Target.Named(order.subList(0, count).stream().sorted().toList()));
+    }
+
+    /** Every node hears a majority, those around it in the ring, and no two nodes hear the same one. */
+    private static FaultSpec ring(List<String> order) {
+        int size = order.size();
+        int majority = size / 2 + 1;
+        List<String> links = new ArrayList<>();
+        for (int first = 0; first < size; first++) {
+            String listener = order.get((first + majority / 2) % size);
+            for (int unheard = majority; unheard < size; unheard++) {
+                links.add(order.get((first + unheard) % size) + "-" + listener);
+            }
+        }
+        return FaultSpec.of(FaultKind.PARTITION_ONE_WAY, new Target.All()).with("links", String.join(",", links));
+    }
+
+    /** Returns the faults that carry out the {@link #schedule}, for a load that begins now. */
+    Faults aim(Faults nemesis, List<String> nodes, Network network, Duration load, Random random) {
+        Duration margin = Collections.min(List.of(LAST_BEFORE_END, load.dividedBy(2)));
+        network.takeUsedLinks();
+        return new Aimed(this, nemesis, nodes, network, System.nanoTime() + load.minus(margin).toNanos(), random);
+    }
+
+    private static final class Aimed implements Faults {
+        private final RandomPartitions partitions;
+        private final Faults nemesis;
+        private final List<String> nodes;
+        private final Network network;
+        private final long lastNanos;
+        private final Random random;
+        private final long sentBeforeLoad;
+        private Optional<FaultSpec> next = Optional.empty();
+        private boolean injected;
+
+        Aimed(RandomPartitions partitions, Faults nemesis, List<String> nodes, Network network, long lastNanos,
+                Random random) {
+            this.partitions = partitions;
+            this.nemesis = nemesis;
+            this.nodes = nodes;
+            this.network = network;
+            this.lastNanos = lastNanos;
+            this.random = random;
+            this.sentBeforeLoad = network.toOtherNodes();
+        }
+
+        @Override
+        public boolean hasTarget(FaultSpec spec) {
+            Set<Way> used = network.takeUsedLinks();
+            boolean tooLate = injected && System.nanoTime() - lastNanos > 0;
+            // Each draw cuts a given link with a chance of at least 1 in 12.
+            next = used.isEmpty() || tooLate ? Optional.empty()
+                    : Stream.generate(() -> partitions.draw(nodes, random)).limit(1_000)
+                            .filter(shape -> !Collections.disjoint(used,
+                                    shape.ways(nodes, shape.target().named().toList())))
+                            .findFirst();
+            return next.isPresent();
+        }
+
+        @Override
+        public Injected inject(FaultSpec spec) {
+            injected = true;
+            return nemesis.inject(next.orElseThrow());
+        }
+
+        /** The command line asks for partitions, not for each of them; and silent nodes cannot notice any. */
+        @Override
+        public List<FaultSpec> missed(List<FaultSpec> neverInjected) {
+            boolean excused = injected || network.toOtherNodes() == sentBeforeLoad;
+            return excused ? List.of() : neverInjected.stream().limit(1).toList();
+        }
+
+        @Override
+        public void observe() {
+            nemesis.observe();
+        }
+
+        @Override
+        public void healAll() {
+            nemesis.healAll();
+        }
+    }
+}
