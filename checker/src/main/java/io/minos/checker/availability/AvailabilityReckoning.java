@@ -6,6 +6,7 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
+import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Operation;
 import io.minos.checker.verdict.Judgement.Availability;
 import io.minos.checker.verdict.Judgement.FaultRecord;
@@ -113,7 +114,7 @@ public final class AvailabilityReckoning {
     private static boolean writes(Operation operation) {
         Action action = operation.action();
         return action instanceof Action.OfKey && !(action instanceof Action.Read) || action instanceof Action.Txn txn && txn.writes()
-                || action instanceof LeaseAction.Put || action instanceof LockAction.GuardedWrite;
+                || action instanceof ObjectAction object && object.writes() || action instanceof LeaseAction.Put || action instanceof LockAction.GuardedWrite;
     }
 
     private Optional<Absence> felt(FaultRecord fault, Predicate<Operation> such) {

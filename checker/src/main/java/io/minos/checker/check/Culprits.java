@@ -39,10 +39,11 @@ final class Culprits {
     /** Coarse, because it is chance whether a read or a range is the first to see that something is lost. */
     private static String kind(String f) {
         return switch (f) {
-            case F.READ, F.RANGE, F.MEMBERS, F.FINAL_READ, F.READ_AT -> "read";
+            case F.READ, F.RANGE, F.MEMBERS, F.FINAL_READ, F.READ_AT, F.COUNTER_READ, F.BALANCES -> "read";
             case F.WRITE, F.ADD, F.DELETE, F.CAS -> "write";
             case F.LEASE_GRANT, F.LEASE_KEEP_ALIVE, F.LEASE_REVOKE, F.LEASE_PUT -> "lease";
             case F.LOCK_TRY, F.LOCK_RELEASE, F.GUARDED_READ, F.GUARDED_WRITE -> "lock";
+            case F.GUARDED_TXN, F.LIST_TXN -> F.TXN;
             default -> f;
         };
     }

@@ -61,6 +61,29 @@ final class Holdings {
         return handovers;
     }
 
+    /** Checks that each holder's fencing token exceeds all that were given before it asked. Returns how many there are. */
+    long risingTokens(Ruling ruling) {
+        long tokens = 0;
+        for (List<Operation> ofLock : acquired.values()) {
+            // By completion, the holder with the highest token so far.
+            TreeMap<Long, Operation> highest = new TreeMap<>();
+            for (Operation holder : ofLock.stream().filter(one -> token(one) != 0).toList()) {
+                tokens++;
+                Map.Entry<Long, Operation> before = highest.lowerEntry(holder.index());
+                if (before != null && token(before.getValue()) >= token(holder)) {
+                    ruling.anomaly("fence", "#" + holder.index() + " got the fencing token " + token(holder) + " after an earlier holder had got "
+                            + token(before.getValue()) + ".", ((LockAction.Try) holder.action()).lock(), before.getValue(), holder);
+                }
+                if (highest.isEmpty() || token(holder) > token(highest.lastEntry().getValue())) highest.put(holder.completed(), holder);
+            }
+        }
+        return tokens;
+    }
+
+    private static long token(Operation acquisition) {
+        return ((LockAction.Try) acquisition.action()).create();
+    }
+
     private Holding holding(Operation operation, double drift) {
         LockAction.Try attempt = (LockAction.Try) operation.action();
         @Nullable Lease lease = leases.byId(attempt.lease());

@@ -3,6 +3,7 @@ package io.minos.checker.check;
 import io.minos.checker.check.Leases.Lease;
 import io.minos.checker.history.History;
 import io.minos.checker.history.LeaseAction;
+import io.minos.checker.history.LockAction;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
@@ -53,7 +54,9 @@ public final class LeaseCheck implements Check {
 
     @Override
     public boolean concerns(History history) {
-        return !history.operations(LeaseAction.class).isEmpty();
+        // Without revisions, leases that only hold locks have no keys to look at, and the check of locks judges them.
+        boolean onlyLocks = history.operations(LeaseAction.Put.class).isEmpty() && !history.operations(LockAction.class).isEmpty();
+        return !history.operations(LeaseAction.class).isEmpty() && (!onlyLocks || Told.hasRevisions(history));
     }
 
     @Override

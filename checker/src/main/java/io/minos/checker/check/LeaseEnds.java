@@ -46,7 +46,7 @@ final class LeaseEnds {
             Lease lease = leases.ofKey(kv.key());
             if (lease == null || kv.lease() != lease.id || lease.until() < look.operation().completed() || broken.contains(lease)) continue;
             unrevoked(lease, kv, look);
-            if (there.add(lease)) partial(lease, look);
+            if (there.add(lease) && look.revision() > 0) partial(lease, look);
             outlives(lease, kv, look);
         }
     }
@@ -62,8 +62,9 @@ final class LeaseEnds {
 
     private void unrevoked(Lease lease, Kv kv, Look look) {
         for (Operation revoke : lease.revokes) {
-            if (revoke.ok() && revoke.revision() > 0 && revoke.revision() <= look.revision()) {
-                anomaly(lease, "unrevoked", kv.key() + " was there at revision " + look.revision() + ", although its lease " + lease.id + " was revoked at or before revision " + revoke.revision() + ".", kv.key(), revoke, look);
+            if (revoke.ok() && look.follows(revoke)) {
+                anomaly(lease, "unrevoked", look.revision() == 0 ? kv.key() + " was there after its lease " + lease.id + " had been revoked."
+                        : kv.key() + " was there at revision " + look.revision() + ", although its lease " + lease.id + " was revoked at or before revision " + revoke.revision() + ".", kv.key(), revoke, look);
             }
         }
     }
@@ -92,7 +93,7 @@ final class LeaseEnds {
     private void seenGone(Lease lease) {
         lease.keys.forEach((key, put) -> {
             for (Look look : looks.since(put.completed())) {
-                if (!look.covers(key) || look.there().containsKey(key) || look.revision() < put.revision()) continue;
+                if (!look.covers(key) || look.there().containsKey(key) || !look.follows(put)) continue;
                 if (!leases.mayBeDeletedBy(key, look.operation().completed())) keysGone.add(key);
                 return;
             }

@@ -63,7 +63,7 @@ final class LeaseLives {
         for (Look look : looks.since(put.index())) {
             Operation read = look.operation();
             if (read.invokedNanos() > cover.untilNanos()) break;
-            boolean judged = look.covers(key) && read.completedNanos() < cover.untilNanos() && look.revision() >= put.revision() && lives(lease, read.completed()) && !leases.mayBeDeletedBy(key, read.completed());
+            boolean judged = look.covers(key) && read.completedNanos() < cover.untilNanos() && look.follows(put) && lives(lease, read.completed()) && !leases.mayBeDeletedBy(key, read.completed());
             if (!judged) continue;
             looksWhileCovered++;
             if (look.there().containsKey(key)) continue;

@@ -90,12 +90,14 @@ final class Leases {
     /** By key, the index from which on a client may have deleted it. */
     private final Map<String, Long> deletedFrom = new HashMap<>();
     private final List<Deletion> deletions = new ArrayList<>();
+    private final boolean hasRevisions;
 
     static Leases of(History history) {
         return history.derived(Leases.class, Leases::new);
     }
 
     private Leases(History history) {
+        hasRevisions = Told.hasRevisions(history);
         for (Operation operation : history.operations(LeaseAction.class)) asked(operation, (LeaseAction) operation.action());
         for (Change change : Changes.of(history)) changed(change);
         for (WatchStream stream : history.watches()) watched(stream);
@@ -120,7 +122,9 @@ final class Leases {
         if (lease != 0) {
             Long before = ofKey.putIfAbsent(change.key(), lease);
             if (before != null && before != lease) shared.add(change.key());
-            if (change.operation().ok() && change.operation().revision() > 0) lease(lease).keys.putIfAbsent(change.key(), change.operation());
+            // Without revisions, a lock need not be a key that reads can see.
+            boolean visible = hasRevisions ? change.operation().revision() > 0 : change.operation().action() instanceof LeaseAction.Put;
+            if (change.operation().ok() && visible) lease(lease).keys.putIfAbsent(change.key(), change.operation());
         } else if (change.value() == null) {
             deletedFrom.merge(change.key(), change.operation().index(), Math::min);
         } else {

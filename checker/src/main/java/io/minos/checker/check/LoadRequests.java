@@ -5,8 +5,8 @@ import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
-import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
+import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Operation;
 import io.minos.checker.verdict.Anomaly;
 import java.util.ArrayList;
@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** Holds the requests of the workloads, without those that Minos sends for its own purposes, grouped by workload. */
 record LoadRequests(List<Operation> all, Map<String, List<Operation>> byWorkload) {
@@ -33,37 +32,26 @@ record LoadRequests(List<Operation> all, Map<String, List<Operation>> byWorkload
                 JsonNode phase = phases.get(entered).value();
                 own = phase != null && OWN_PHASES.contains(phase.path("name").asText());
             }
-            String key = key(operation.action());
+            String key = operation.action().firstKey();
             boolean maintenance = operation.action() instanceof Action.Compact || operation.action() instanceof Action.Other;
-            if (own || maintenance || !operation.ofLoad() || hasProbes && key != null && key.startsWith(Anomaly.PROBE_PREFIX)) continue;
+            if (own || maintenance || !operation.ofLoad() || hasProbes && key.startsWith(Anomaly.PROBE_PREFIX)) continue;
             load.all.add(operation);
-            String workload = key == null ? "" : planned.path(ForeignWrites.area(key)).asText();
+            String workload = planned.path(ForeignWrites.area(key)).asText();
             if (!workload.isEmpty()) load.byWorkload.get(workload).add(operation);
         }
         return load;
     }
 
-    private static @Nullable String key(Action action) {
-        if (action instanceof Action.OfKey one) return one.key();
-        if (action instanceof Action.Txn txn) return txn.micros().isEmpty() ? null : txn.micros().get(0).key();
-        if (action instanceof Action.Range range) return range.prefix();
-        if (action instanceof Action.ReadAt read) return read.key();
-        if (action instanceof LeaseAction.Put put) return put.key();
-        if (action instanceof LockAction.Try attempt) return attempt.key();
-        if (action instanceof LockAction.Release release) return release.key();
-        if (action instanceof LockAction.GuardedRead read) return read.key();
-        return action instanceof LockAction.GuardedWrite write ? write.key() : null;
-    }
-
     /** Returns whether the operation was answered and changed a key. A failed comparison is answered, and changes nothing. */
     static boolean wrote(Operation operation) {
-        return operation.ok() && Changes.mayMakeRevision(operation);
+        return operation.ok() && (operation.action() instanceof ObjectAction object ? object.writes()
+                : Changes.mayMakeRevision(operation));
     }
 
     /** Returns whether the operation was answered and shows the state of a key. */
     static boolean read(Operation operation) {
         Action action = operation.action();
-        return operation.ok() && (action instanceof Action.Txn txn ? txn.reads()
+        return operation.ok() && (action instanceof Action.Txn txn ? txn.reads() : action instanceof ObjectAction object ? object.reads()
                 : action instanceof LockAction.Try || Told.isOfKeys(action) && Changes.requested(operation).isEmpty());
     }
 }

@@ -50,6 +50,9 @@ public final class LockCheck implements Check {
         Ruling ruling = new Ruling(name(), "A lock has one holder at a time, by its leases' rules; what is fenced by the holder's revision happens only while he holds it.", history);
         Holdings holdings = new Holdings(history);
         long handovers = holdings.overlaps(drift, ruling);
+        if (!Told.hasRevisions(history) && history.operations(LockAction.GuardedWrite.class).isEmpty()) {
+            return withoutData(history, holdings, handovers, ruling);
+        }
         boolean strict = history.run().path(STRICT).asBoolean();
         GuardedWrites writes = new GuardedWrites(history);
         GuardedWrites.Account fenced = writes.account(true);
@@ -66,6 +69,21 @@ public final class LockCheck implements Check {
         if (handovers == 0) ruling.doubt("no lock went from one holder to another");
         else if (fenced.succeeded() == 0) ruling.doubt("no fenced write succeeded");
         return ruling.result(Quantity.of(holdings.count(), "holding") + ", no two at a time, and " + Quantity.of(fenced.succeeded(), "fenced write") + " all within theirs" + finding(unfenced));
+    }
+
+    /** Judges a store that only has locks: besides mutual exclusion, that its fencing tokens rise, if it has any. */
+    private static CheckResult withoutData(History history, Holdings holdings, long handovers, Ruling ruling) {
+        long tokens = holdings.risingTokens(ruling);
+        long refusals = history.operations(LockAction.Try.class).stream()
+                .filter(operation -> operation.ok() && !((LockAction.Try) operation.action()).owns()).count();
+        ruling.fact("holdings", holdings.count());
+        ruling.fact("handovers", handovers);
+        ruling.fact("refusals", refusals);
+        ruling.fact("fencingTokens", tokens);
+        if (handovers == 0) ruling.doubt("no lock went from one holder to another");
+        else if (refusals == 0) ruling.doubt("no client asked for a lock while another held it");
+        return ruling.result(Quantity.of(holdings.count(), "holding") + ", no two at a time"
+                + (tokens == 0 ? "; the store gave no fencing tokens" : ", with rising fencing tokens"));
     }
 
     private static String finding(GuardedWrites.Account unfenced) {

@@ -10,12 +10,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Every answer that shows whether leased keys are there: reads and ranges that told a revision, in order of invocation. */
+/** Every answer that shows whether leased keys are there: reads and ranges (with a revision, if the store has any), in order of invocation. */
 final class Looks {
     /** @param there the keys that were there, of those it asked for */
     record Look(Operation operation, String asked, boolean prefix, Map<String, Kv> there) {
         boolean covers(String key) {
             return prefix ? key.startsWith(asked) : key.equals(asked);
+        }
+
+        /** Returns whether it must show the effect of this acknowledged change. */
+        boolean follows(Operation change) {
+            return revision() == 0 ? change.completed() < operation.index() : change.revision() > 0 && change.revision() <= revision();
         }
 
         long revision() {
@@ -31,8 +36,9 @@ final class Looks {
 
     private Looks(History history) {
         Keys leased = new Keys(Leases.of(history).keys());
+        boolean hasRevisions = Told.hasRevisions(history);
         for (Operation operation : history.operations(Action.Range.class, Action.Read.class)) {
-            if (!operation.ok() || operation.revision() == 0) continue;
+            if (!operation.ok() || hasRevisions && operation.revision() == 0) continue;
             if (operation.action() instanceof Action.Range range && range.kvs() != null && !leased.under(range.prefix()).isEmpty()) {
                 Map<String, Kv> there = new LinkedHashMap<>();
                 for (Kv kv : range.kvs()) if (leased.contains(kv.key())) there.put(kv.key(), kv);

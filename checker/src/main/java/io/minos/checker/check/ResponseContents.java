@@ -4,6 +4,7 @@ import io.minos.checker.history.Action;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.LockAction;
+import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.history.Seen;
@@ -29,6 +30,8 @@ final class ResponseContents {
     /** Whether the store reports create revisions, mod revisions and versions. */
     private final boolean hasVersions;
     private final boolean hasRevisions;
+    /** If not, {@link UnversionedWatches} judges the events. */
+    private final boolean streamsHaveRevisions;
 
     ResponseContents(History history, Ruling ruling) {
         this.history = history;
@@ -39,6 +42,7 @@ final class ResponseContents {
             Changes.shown(all.next(), kv -> found[0] |= kv.create() > 0 && kv.mod() > 0 && kv.version() > 0);
         }
         hasVersions = found[0];
+        streamsHaveRevisions = Told.hasRevisions(history);
         hasRevisions = new KeyVersions().concerns(history);
     }
 
@@ -60,6 +64,9 @@ final class ResponseContents {
             cas(operation, cas);
         } else if (action instanceof Action.Txn txn) {
             txn(operation, txn);
+            guards(operation, txn);
+        } else if (action instanceof ObjectAction object) {
+            object(operation, object);
         } else if (action instanceof Action.Range range && range.kvs() != null) {
             range(operation, range, range.kvs());
         } else if (action instanceof Action.Compact compact && operation.revision() > 0 && compact.revision() > operation.revision()) {
@@ -116,6 +123,39 @@ final class ResponseContents {
         }
     }
 
+    /** A guarded transaction reads the keys that it compares, so its response shows whether the guards held. */
+    private void guards(Operation operation, Action.Txn txn) {
+        if (txn.guards().isEmpty()) return;
+        Map<String, Seen> before = new HashMap<>();
+        for (Action.Micro micro : txn.micros()) {
+            if (!(micro instanceof Action.Micro.Read read)) break;
+            before.putIfAbsent(read.key(), read.seen());
+        }
+        if (txn.guards().stream().anyMatch(guard -> before.get(guard.key()) == null)) return;
+        Optional<Action.Guard> broken = txn.guards().stream().filter(guard -> !guard.holds(before.get(guard.key()))).findFirst();
+        if (txn.succeeded() == null) {
+            malformed(operation, "incomplete", "does not say whether its guards held");
+        } else if (txn.succeeded() == broken.isPresent()) {
+            malformed(operation, "wrong-comparison", broken
+                    .map(guard -> "reports that " + guard + " although it was " + before.get(guard.key()))
+                    .orElse("reports a conflict although no key had changed"));
+        }
+    }
+
+    private void object(Operation operation, ObjectAction action) {
+        if (action instanceof ObjectAction.ListTxn txn && txn.lists() != null) {
+            long reads = txn.ops().stream().filter(ObjectAction.ListOp::isRead).count();
+            if (reads != txn.lists().size()) {
+                malformed(operation, "wrong-count", "has " + Quantity.of(txn.lists().size(), "list") + " for " + Quantity.of(reads, "read"));
+            }
+        } else if (action instanceof ObjectAction.Balances read && read.balances() != null) {
+            List<String> accounts = read.balances().stream().map(ObjectAction.Balance::account).toList();
+            accounts.stream().filter(account -> !read.keys().contains(account)).findFirst()
+                    .ifPresent(account -> malformed(operation, "other-key", "shows " + account + ", which it did not ask for"));
+            distinct(operation, accounts);
+        }
+    }
+
     private void txnRead(Operation operation, @Nullable Kv kv) {
         if (kv == null) return;
         if (kv.mod() < 0 || kv.mod() == 0 && hasVersions && recordsEveryField) {
@@ -167,6 +207,8 @@ final class ResponseContents {
             if (refused && !write.fenced()) malformed(operation, "wrong-comparison", "reports a failed comparison for a write without one");
         } else if (action instanceof LockAction.Try attempt && attempt.owner() != null) {
             Kv owner = attempt.owner().kv();
+            // Without revisions, the owner is the contender itself or is not named.
+            if (operation.revision() == 0 && (owner == null ? !attempt.entered() : owner.create() == 0 && attempt.owns())) return;
             if (owner == null || !owner.key().startsWith(attempt.lock()) || owner.create() > attempt.create()) {
                 malformed(operation, "wrong-owner", "names " + attempt.owner() + " as the oldest key of the lock");
             } else {
@@ -196,7 +238,7 @@ final class ResponseContents {
             if (response.compactRevision() != 0 && !response.canceled()) {
                 malformed(watch, response.index(), "watch-flags", "reports a compaction and does not cancel the watch");
             }
-            response.events().forEach(event -> event(watch, response, event));
+            if (streamsHaveRevisions) response.events().forEach(event -> event(watch, response, event));
         }
     }
 

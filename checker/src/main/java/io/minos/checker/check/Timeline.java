@@ -124,7 +124,7 @@ final class Timeline {
                 Changes.shown(operation, kv -> shown(operation, kv));
             }
         }
-        for (WatchStream stream : history.watches()) watched(stream);
+        if (Told.hasRevisions(history)) history.watches().forEach(this::watched);
         sort();
         for (WatchStream stream : history.watches()) byPrefix.computeIfAbsent(stream.watch().prefix(), this::under);
     }

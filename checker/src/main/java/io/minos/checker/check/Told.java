@@ -32,6 +32,12 @@ final class Told {
         return history.derived(Told.class, Told::new);
     }
 
+    /** Returns whether any response of the store has a revision. Without, checks can only go by real time. */
+    static boolean hasRevisions(History history) {
+        return !of(history).answers.isEmpty() || history.watches().stream().flatMap(stream -> stream.responses().stream())
+                .anyMatch(response -> response.revision() != 0 || response.events().stream().anyMatch(event -> event.revision() != 0));
+    }
+
     /** Whether the answer's revision is the store's: a compaction's, an administrator's and that of a lease itself need not be. */
     static boolean tells(Operation operation) {
         return operation.ok() && operation.revision() != 0 && isOfKeys(operation.action());

@@ -8,6 +8,7 @@ import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * etcd's promises to watchers, stream by stream, against the {@link Timeline} of everything the history proves. The kinds of
@@ -39,7 +40,14 @@ public final class WatchCheck implements Check {
     }
 
     @Override
+    public Optional<String> skipReason(History history) {
+        return Told.hasRevisions(history) || UnversionedWatches.haveOneOrder(history) ? Optional.empty()
+                : Optional.of("the store has no revisions and does not promise linearizability, so the order of events is open");
+    }
+
+    @Override
     public CheckResult check(History history, Budget budget) {
+        if (!Told.hasRevisions(history)) return new UnversionedWatches(name(), history, liveBoundNanos).judge();
         Ruling ruling = new Ruling(name(), "A watcher is told every change of its keys from its start, once, whole, in order, with the value before it, and in good time.", history);
         Timeline timeline = Timeline.of(history);
         for (Timeline.Contradiction contradiction : timeline.contradictions()) contradiction(contradiction, ruling);

@@ -3,18 +3,22 @@ package io.minos.checker.check;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Kv;
+import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Operation;
 import io.minos.checker.model.Footprint.Fact;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the requests that wrote a value, including those that failed and those that a transaction overwrote itself. */
 final class WrittenValues {
     private final Map<Fact, List<Operation>> writers = new HashMap<>();
+    private final Set<String> objects = new HashSet<>();
 
     static WrittenValues of(History history) {
         return history.derived(WrittenValues.class, WrittenValues::new);
@@ -26,6 +30,8 @@ final class WrittenValues {
                 for (Action.Micro micro : txn.micros()) {
                     if (micro instanceof Action.Micro.Write write) add(write.key(), write.value(), operation);
                 }
+            } else if (operation.action() instanceof ObjectAction object) {
+                objects.addAll(object.keys());
             } else {
                 Changes.requested(operation).forEach(change -> add(change.key(), change.value(), operation));
             }
@@ -42,6 +48,7 @@ final class WrittenValues {
 
     /** Returns whether a request that was invoked before this event of the history can have written the value. */
     boolean mayBeWrittenBy(Kv kv, long index) {
+        if (objects.contains(kv.key())) return true; // The store computes such values, and the workload's check judges them.
         for (Operation writer : writers(kv)) {
             if (writer.index() < index && Changes.mayMakeRevision(writer)) return true;
         }

@@ -5,6 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -17,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Its record is all that a new one needs: {@link Name} says its f, and the components are its JSON, in their order, and its words.
  */
 public sealed interface Action extends Value
-        permits Action.OfKey, Action.Txn, Action.Range, Action.Compact, Action.Watch, Action.ReadAt, Action.Administration, Action.Other, LeaseAction, LockAction {
+        permits Action.OfKey, Action.Txn, Action.Range, Action.Compact, Action.Watch, Action.ReadAt, Action.Administration, Action.Other, LeaseAction, LockAction,
+        ObjectAction {
     /** What the history calls an action, as {@link Event#f()}, or a component, if not by its own name. */
     @Retention(RetentionPolicy.RUNTIME)
     @interface Name {
@@ -32,7 +34,7 @@ public sealed interface Action extends Value
         boolean required() default false;
     }
 
-    /** A component that is left out unless it is true. */
+    /** A component that is left out unless it is true, or a text or list that is not empty. */
     @Retention(RetentionPolicy.RUNTIME)
     @interface Flag {}
 
@@ -46,6 +48,16 @@ public sealed interface Action extends Value
         return false;
     }
 
+    /** Returns whether it certainly changes nothing, so that any error means that nothing happened. */
+    default boolean readOnly() {
+        return false;
+    }
+
+    /** Returns the first key or prefix that it names, which identifies its workload; empty if it names none. */
+    default String firstKey() {
+        return "";
+    }
+
     /** It in words: the name, what was asked and, after an arrow, what was answered. */
     default String says() {
         return Form.says(this);
@@ -54,14 +66,36 @@ public sealed interface Action extends Value
     /** Reads or changes one key as it is. */
     sealed interface OfKey extends Action {
         String key();
+
+        @Override
+        default String firstKey() {
+            return key();
+        }
     }
 
     @Name(F.READ)
-    record Read(String key, @Flag boolean serializable, @Answer(required = true) @Name("kv") @Nullable Seen seen) implements OfKey {}
+    record Read(String key, @Flag boolean serializable, @Answer(required = true) @Name("kv") @Nullable Seen seen) implements OfKey {
+        public Read(String key) {
+            this(key, false);
+        }
+
+        public Read(String key, boolean serializable) {
+            this(key, serializable, null);
+        }
+
+        @Override
+        public boolean readOnly() {
+            return true;
+        }
+    }
 
     /** An element of a set ({@code add}) is a key of its own, written once. */
     @Name({F.WRITE, F.ADD})
     record Write(String key, String value, @Answer @Nullable Seen prev) implements OfKey {
+        public Write(String key, String value) {
+            this(key, value, null);
+        }
+
         @Override
         public String says() {
             return "write " + key + "=" + value;
@@ -70,6 +104,10 @@ public sealed interface Action extends Value
 
     @Name(F.DELETE)
     record Delete(String key, @Answer @Nullable Long deleted, @Answer @Nullable Seen prev) implements OfKey {
+        public Delete(String key) {
+            this(key, null, null);
+        }
+
         @Override
         public String says() {
             return "delete " + key + (deleted == null ? "" : " → " + deleted + " deleted");
@@ -84,6 +122,10 @@ public sealed interface Action extends Value
      */
     @Name(F.CAS)
     record Cas(String key, @Nullable String expect, String value, @Answer(required = true) @Nullable Boolean succeeded, @Answer @Name("kv") @Nullable Seen seen) implements OfKey {
+        public Cas(String key, @Nullable String expect, String value) {
+            this(key, expect, value, null, null);
+        }
+
         @Override
         public String says() {
             String words = "cas " + key + " " + (expect == null ? "missing" : expect) + "→" + value;
@@ -92,11 +134,50 @@ public sealed interface Action extends Value
         }
     }
 
-    /** Each part sees the writes before it. */
-    @Name(F.TXN)
-    record Txn(@Name("ops") List<Micro> micros) implements Action {
+    /**
+     * A transaction, in which each part sees the writes before it. A {@code guarded-txn} writes only if all its guards
+     * hold. It performs its reads in either case, and the response of one that did not succeed has only these, so
+     * every response lists exactly what the store did.
+     *
+     * @param guards the transaction reads each of these keys before it writes anything
+     * @param purpose what a workload does with it, for people: {@code transfer 5 from b/0/1 to b/0/2}
+     * @param succeeded whether the guards held; null without guards
+     */
+    @Name({F.TXN, F.GUARDED_TXN})
+    record Txn(@Name("ops") List<Micro> micros, @Flag @Name("if") List<Guard> guards, @Flag String purpose,
+            @Answer @Nullable Boolean succeeded) implements Action {
         public Txn {
             micros = List.copyOf(micros);
+            guards = List.copyOf(guards);
+        }
+
+        public Txn(List<Micro> micros) {
+            this(micros, List.of(), "", null);
+        }
+
+        /** Returns the parts that the store performs, depending on whether the guards hold. */
+        public List<Micro> branch(boolean guardsHold) {
+            return guardsHold ? micros : micros.stream().filter(Micro.Read.class::isInstance).toList();
+        }
+
+        /** Returns the response to this request, given the {@link #branch} with its reads filled in. */
+        public Txn response(boolean guardsHold, List<Micro> performed) {
+            return new Txn(performed, guards, purpose, guards.isEmpty() ? null : guardsHold);
+        }
+
+        @Override
+        public String f() {
+            return guards.isEmpty() ? F.TXN : F.GUARDED_TXN;
+        }
+
+        @Override
+        public boolean readOnly() {
+            return !writes();
+        }
+
+        @Override
+        public String firstKey() {
+            return micros.isEmpty() ? "" : micros.get(0).key();
         }
 
         public boolean writes() {
@@ -111,19 +192,56 @@ public sealed interface Action extends Value
 
         @Override
         public String says() {
-            return "txn [" + micros.stream().map(Micro::says).collect(Collectors.joining(", ")) + "]";
+            String parts = "txn [" + micros.stream().map(Micro::says).collect(Collectors.joining(", ")) + "]";
+            if (guards.isEmpty()) return parts;
+            String outcome = succeeded == null ? "" : succeeded ? " → succeeded" : " → conflict";
+            return (purpose.isEmpty() ? "" : purpose + outcome + ": ") + parts + " if "
+                    + guards.stream().map(Guard::toString).collect(Collectors.joining(", "))
+                    + (purpose.isEmpty() ? outcome : "");
+        }
+    }
+
+    /**
+     * The condition that a key has not changed since it was read. Values are unique, so a store may compare either the
+     * value or the mod revision.
+     *
+     * @param value null if the key was missing
+     * @param mod 0 if the key was missing, or the store has no revisions
+     */
+    record Guard(String key, @Nullable String value, long mod) {
+        public boolean holds(Seen seen) {
+            return Objects.equals(value, seen.value()) && (mod == 0 || seen.mod() == 0 || mod == seen.mod());
+        }
+
+        @Override
+        public String toString() {
+            return key + (value == null ? " is missing" : "=" + value);
         }
     }
 
     /** Every key that begins with {@code prefix}, without a limit: {@code members} asks for a whole set, {@code final-read} asks each node after the heal. */
     @Name({F.RANGE, F.MEMBERS, F.FINAL_READ})
     record Range(String prefix, @Flag boolean serializable, @Answer(required = true) @Nullable List<Kv> kvs, @Answer(required = true) long count) implements Action {
+        public Range(String prefix) {
+            this(prefix, false);
+        }
+
         public Range(String prefix, boolean serializable) {
             this(prefix, serializable, null, 0);
         }
 
         public Range {
             kvs = kvs == null ? null : List.copyOf(kvs);
+        }
+
+        @Override
+        public boolean readOnly() {
+            return true;
+        }
+
+        @Override
+        public String firstKey() {
+            return prefix;
         }
 
         @Override
@@ -147,6 +265,20 @@ public sealed interface Action extends Value
     /** The key as it was at an old revision; that of the answer's header is the newest. */
     @Name(F.READ_AT)
     record ReadAt(String key, long revision, @Flag boolean serializable, @Answer(required = true) @Name("kv") @Nullable Seen seen) implements Action {
+        public ReadAt(String key, long revision, boolean serializable) {
+            this(key, revision, serializable, null);
+        }
+
+        @Override
+        public boolean readOnly() {
+            return true;
+        }
+
+        @Override
+        public String firstKey() {
+            return key;
+        }
+
         @Override
         public String says() {
             return "read " + key + " at revision " + revision + (serializable ? " (serializable)" : "") + (seen == null ? "" : " → " + seen);
@@ -166,6 +298,10 @@ public sealed interface Action extends Value
 
         @Name(F.MEMBER_LIST)
         record MemberList(@Answer(required = true) @Nullable List<Member> members) implements Administration {
+            public MemberList() {
+                this(null);
+            }
+
             public MemberList {
                 members = members == null ? null : List.copyOf(members);
             }
@@ -209,6 +345,10 @@ public sealed interface Action extends Value
 
         @Name(F.ALARMS)
         record Alarms(@Answer(required = true) @Nullable List<Alarm> alarms) implements Administration {
+            public Alarms() {
+                this(null);
+            }
+
             public Alarms {
                 alarms = alarms == null ? null : List.copyOf(alarms);
             }
@@ -256,6 +396,10 @@ public sealed interface Action extends Value
         /** The ids of those that are granted, in hex. */
         @Name(F.LEASES)
         record Leases(@Answer(required = true) @Name("leases") @Nullable List<String> ids) implements Administration {
+            public Leases() {
+                this(null);
+            }
+
             public Leases {
                 ids = ids == null ? null : List.copyOf(ids);
             }
@@ -309,6 +453,10 @@ public sealed interface Action extends Value
 
         /** @param seen null until it is answered; has the value, and the revision that last changed the key where it is known */
         record Read(String key, @Nullable Seen seen) implements Micro {
+            public Read(String key) {
+                this(key, null);
+            }
+
             @Override
             public String says() {
                 return "read " + key + (seen == null ? "" : " → " + seen);

@@ -48,6 +48,13 @@ public final class F {
     public static final String DELETE = "delete";
     public static final String CAS = "cas";
     public static final String TXN = "txn";
+    public static final String GUARDED_TXN = "guarded-txn";
+    public static final String LIST_TXN = "list-txn";
+    public static final String COUNTER_ADD = "counter-add";
+    public static final String COUNTER_READ = "counter-read";
+    public static final String OPEN_ACCOUNTS = "open-accounts";
+    public static final String TRANSFER = "transfer";
+    public static final String BALANCES = "balances";
     public static final String RANGE = "range";
     public static final String ADD = "add";
     public static final String MEMBERS = "members";

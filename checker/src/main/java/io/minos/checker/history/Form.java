@@ -24,10 +24,12 @@ final class Form {
         private static Part of(RecordComponent component) {
             Class<?> type = component.getType();
             Action.Name name = component.getAnnotation(Action.Name.class);
+            boolean flag = component.isAnnotationPresent(Action.Flag.class);
+            Object empty = !flag ? null : type == List.class ? List.of() : "";
             return new Part(name == null ? component.getName() : name.value()[0], type,
                     component.getGenericType() instanceof ParameterizedType list ? (Class<?>) list.getActualTypeArguments()[0] : null,
-                    component.isAnnotationPresent(Action.Answer.class), component.isAnnotationPresent(Action.Flag.class), component.getAnnotatedType().isAnnotationPresent(Nullable.class),
-                    type == long.class ? (Object) 0L : type == boolean.class ? false : null, component.getAccessor());
+                    component.isAnnotationPresent(Action.Answer.class), flag, component.getAnnotatedType().isAnnotationPresent(Nullable.class),
+                    type == long.class ? (Object) 0L : type == boolean.class ? (Object) false : empty, component.getAccessor());
         }
 
         /** Whether an {@code ok} always has it, and an invocation never. */
@@ -129,7 +131,7 @@ final class Form {
         boolean answered = false;
         for (int i = 0; i < values.length; i++) {
             Part part = form.parts[i];
-            if (values[i] == null || part.flag && values[i].equals(false)) {
+            if (values[i] == null || part.flag && values[i].equals(part.nothing)) {
                 continue;
             }
             words.append(!part.answer ? " " : answered ? ", " : " → ").append(part.flag ? "(" + part.field + ")" : values[i]);

@@ -13,6 +13,10 @@ public sealed interface LeaseAction extends Action {
      */
     @Name(F.LEASE_GRANT)
     record Grant(long lease, long ttl, @Answer long granted) implements LeaseAction {
+        public Grant(long lease, long ttl) {
+            this(lease, ttl, 0);
+        }
+
         @Override
         public String says() {
             return "grant lease " + lease + " for " + ttl + " s" + (granted == 0 ? "" : " → " + granted + " s");
@@ -22,6 +26,10 @@ public sealed interface LeaseAction extends Action {
     /** @param ttl seconds the lease lives on; 0: it is gone; null until it is answered */
     @Name(F.LEASE_KEEP_ALIVE)
     record KeepAlive(long lease, @Answer(required = true) @Nullable Long ttl) implements LeaseAction {
+        public KeepAlive(long lease) {
+            this(lease, null);
+        }
+
         @Override
         public String says() {
             return "keep lease " + lease + " alive" + (ttl == null ? "" : ttl == 0 ? " → it is gone" : " → " + ttl + " s");
@@ -39,6 +47,11 @@ public sealed interface LeaseAction extends Action {
     /** The key hangs on the lease, and goes with it: such keys are judged by the checks {@code lease} and {@code lock} alone. */
     @Name(F.LEASE_PUT)
     record Put(long lease, String key, String value) implements LeaseAction {
+        @Override
+        public String firstKey() {
+            return key;
+        }
+
         @Override
         public String says() {
             return "put " + key + "=" + value + " on lease " + lease;

@@ -7,8 +7,18 @@ import org.jspecify.annotations.Nullable;
  * the key with the smallest create revision owns the lock.
  */
 public sealed interface LockAction extends Action {
+    /** Returns the contender's key, or the key that the lock guards. */
+    String key();
+
+    @Override
+    default String firstKey() {
+        return key();
+    }
     /**
      * One transaction that creates the contender's key if it is missing, and looks whose key is the oldest.
+     *
+     * A store without revisions has no queue: it either grants the lock, with its fencing token or 0 as {@code create},
+     * or refuses it without naming the owner.
      *
      * @param entered whether this created the key
      * @param create the create revision of the contender's key, which is his fence; 0 until it is answered
@@ -28,13 +38,19 @@ public sealed interface LockAction extends Action {
 
         @Override
         public String says() {
-            return "try lock " + lock + " as " + key + (owner == null ? "" : owns() ? " → owner, fence " + create : " → in the queue");
+            String outcome = owner == null ? "" : owns() ? " → owner" + (create == 0 ? "" : ", fence " + create)
+                    : owner.missing() && !entered ? " → held by another" : " → in the queue";
+            return "try lock " + lock + " as " + key + outcome;
         }
     }
 
     /** Deletes the contender's key. */
     @Name(F.LOCK_RELEASE)
     record Release(String key, @Answer(required = true) @Nullable Long deleted) implements LockAction {
+        public Release(String key) {
+            this(key, null);
+        }
+
         @Override
         public String says() {
             return "release " + key + (deleted == null ? "" : " → " + deleted + " deleted");
@@ -48,6 +64,15 @@ public sealed interface LockAction extends Action {
      */
     @Name(F.GUARDED_READ)
     record GuardedRead(String key, String holder, @Answer(required = true) @Name("kv") @Nullable Seen seen) implements LockAction {
+        public GuardedRead(String key, String holder) {
+            this(key, holder, null);
+        }
+
+        @Override
+        public boolean readOnly() {
+            return true;
+        }
+
         @Override
         public String says() {
             return "read " + key + " as " + holder + (seen == null ? "" : " → " + seen);
@@ -66,6 +91,10 @@ public sealed interface LockAction extends Action {
     @Name(F.GUARDED_WRITE)
     record GuardedWrite(String key, String value, String holder, long create, boolean fenced, @Answer(required = true) @Nullable Boolean succeeded,
             @Answer @Nullable Seen prev) implements LockAction {
+        public GuardedWrite(String key, String value, String holder, long create, boolean fenced) {
+            this(key, value, holder, create, fenced, null, null);
+        }
+
         @Override
         public String says() {
             String words = "write " + key + "=" + value + " as " + holder + (fenced ? ", fenced by " + create : ", unfenced");

@@ -12,8 +12,9 @@ public final class RequestFields {
     public static Optional<String> difference(Action request, Action response) {
         if (request.getClass() != response.getClass()) return Optional.of("f");
         if (request instanceof Action.Other) return Optional.empty();
-        if (request instanceof Action.Txn txn) {
-            return sameParts(txn.micros(), ((Action.Txn) response).micros()) ? Optional.empty() : Optional.of("ops");
+        if (request instanceof Action.Txn txn && response instanceof Action.Txn answer) {
+            boolean guardsHold = txn.guards().isEmpty() || !Boolean.FALSE.equals(answer.succeeded());
+            if (!sameParts(txn.branch(guardsHold), answer.micros())) return Optional.of("ops");
         }
         Form form = Form.of(request.getClass());
         Object[] requested = form.values(request);
@@ -21,7 +22,8 @@ public final class RequestFields {
         boolean serverChoosesId = request instanceof LeaseAction.Grant grant && grant.lease() == 0;
         for (int i = 0; i < requested.length; i++) {
             Form.Part part = form.parts()[i];
-            if (part.answer() || serverChoosesId && part.field().equals("lease")) continue;
+            boolean compared = request instanceof Action.Txn && part.field().equals("ops");
+            if (part.answer() || compared || serverChoosesId && part.field().equals("lease")) continue;
             if (!Objects.equals(requested[i], answered[i])) return Optional.of(part.field());
         }
         return Optional.empty();

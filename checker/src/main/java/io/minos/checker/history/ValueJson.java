@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the events' values as {@link F} describes them, field by field in its order; {@link Values} reads them. */
@@ -26,7 +27,7 @@ final class ValueJson {
         for (int i = 0; i < values.length; i++) {
             Form.Part part = form.parts()[i];
             // A final read always says which of the two it is.
-            boolean said = part.answer() ? values[i] != null : !part.flag() || Boolean.TRUE.equals(values[i]) || f.equals(F.FINAL_READ);
+            boolean said = part.answer() ? values[i] != null : !part.flag() || !Objects.equals(values[i], part.nothing()) || f.equals(F.FINAL_READ);
             if (said) json.set(part.field(), node(values[i]));
         }
         return json;

@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
  * @param request the operation of f {@code watch}; ok: we ended it, info: the stream broke or never ended
  */
 public record WatchStream(Operation request, Action.Watch watch, List<Response> responses) {
+    /** The error of a stream that ended because an adapter printed something other than an event. */
+    public static final String MALFORMED = "malformed-event";
+
     public WatchStream {
         responses = List.copyOf(responses);
     }

@@ -45,11 +45,13 @@ import io.minos.checker.check.SetCheck;
 import io.minos.checker.check.WatchCheck;
 import io.minos.checker.check.WeakReads;
 import io.minos.checker.check.told.NamedChecks;
+import io.minos.checker.check.told.WorkloadCheck;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.interop.Transactions;
 import io.minos.checker.model.named.Models;
 import io.minos.checker.registry.CheckDefinition.Need;
+import io.minos.checker.txn.ConsistencyModel;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -66,6 +68,9 @@ public final class CheckRegistry {
     private static final Need LINEARIZABLE = new Need("linearizable reads", Guarantees::hasLinearizableReads);
     private static final Need STRICT = new Need("strictly serializable transactions with linearizable reads",
             Guarantees::isStrictlySerializable);
+    private static final Need SNAPSHOTS = new Need("snapshot isolation or repeatable read",
+            guarantees -> guarantees.isolation().contains(ConsistencyModel.SNAPSHOT_ISOLATION)
+                    || guarantees.isolation().contains(ConsistencyModel.REPEATABLE_READ));
     private static final Need DURABLE = new Need("durable writes", Guarantees::durable);
 
     /** In the order in which reports show them. */
@@ -74,6 +79,10 @@ public final class CheckRegistry {
                     .judging(F.READ, F.WRITE).needing(LINEARIZABLE),
             of(new LinearizableTxn(), VIOLATED_BY_LOSS, ONLINE, SIMULATED).judging(F.TXN).needing(STRICT),
             of(new SerializableTxn(), VIOLATED_BY_LOSS, ONLINE, SIMULATED_IF_NAMED).judging(F.TXN).needing(STRICT),
+            of(WorkloadCheck.bank(), VIOLATED_BY_LOSS, SIMULATED).judging(F.TRANSFER).needing(SNAPSHOTS),
+            of(WorkloadCheck.listAppend(), VIOLATED_BY_LOSS, SIMULATED).judging(F.LIST_TXN),
+            of(WorkloadCheck.counter(), VIOLATED_BY_LOSS, SIMULATED).judging(F.COUNTER_ADD),
+            of(WorkloadCheck.longFork(), VIOLATED_BY_LOSS, SIMULATED).judging("long-fork").needing(SNAPSHOTS),
             of(new SetCheck(), VIOLATED_BY_LOSS, ONLINE, SIMULATED).judging(F.ADD).needing(LINEARIZABLE),
             of(new DurableWrites(), EXCUSABLE, PER_KEY, SIMULATED, IMPLIED).needing(DURABLE),
             of(new FreshReads(), EXCUSABLE, ONLINE, SIMULATED, IMPLIED).judging(F.READ),

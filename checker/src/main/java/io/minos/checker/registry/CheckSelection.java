@@ -43,7 +43,8 @@ public record CheckSelection(List<Check> checks, List<SkippedCheck> skipped) {
      * What is known before a run.
      *
      * @param named the checks that the scenario names; empty: all
-     * @param requested the operations that the scenario's workloads send, by their names in the history
+     * @param requested the operations that the scenario's workloads send, by their names in the history, and the
+     *     kinds of the workloads
      * @param supported whether the store supports an operation
      * @param notJudged the checks that the store or the cluster declares to have no basis for
      * @param hasLogs whether the nodes' logs can be read

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.ParameterizedType;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -52,12 +53,14 @@ class EveryActionTest {
     /** Answered, and without anything that would be left out. */
     private static Object sample(Class<?> type) throws Exception {
         if (type == Action.Txn.class) {
-            return new Action.Txn(List.of(new Action.Micro.Read("k", new Seen(new Kv("k", "v", 0, 3, 0, 0))), new Action.Micro.Write("k", "w"), new Action.Micro.Delete("l")));
+            return new Action.Txn(List.of(new Action.Micro.Read("k", new Seen(new Kv("k", "v", 0, 3, 0, 0))), new Action.Micro.Write("k", "w"), new Action.Micro.Delete("l")),
+                    List.of(new Action.Guard("k", "v", 3), new Action.Guard("l", null, 0)), "a purpose", true);
         }
         Constructor<?> whole = type.getDeclaredConstructor(Arrays.stream(type.getRecordComponents()).map(component -> component.getType()).toArray(Class<?>[]::new));
         Object[] parts = new Object[whole.getParameterCount()];
         for (int i = 0; i < parts.length; i++) {
-            parts[i] = part(type, whole.getParameterTypes()[i], i);
+            parts[i] = whole.getGenericParameterTypes()[i] instanceof ParameterizedType list
+                    ? List.of(part(type, (Class<?>) list.getActualTypeArguments()[0], i)) : part(type, whole.getParameterTypes()[i], i);
         }
         return whole.newInstance(parts);
     }
@@ -71,9 +74,8 @@ class EveryActionTest {
             return true;
         } else if (type == Seen.class) {
             return new Seen(kv());
-        } else if (type == List.class) {
-            return of == Action.Range.class ? List.of(kv()) : of == Action.Administration.MemberList.class ? List.of(new Action.Member("a", true))
-                    : of == Action.Administration.Alarms.class || of == Action.Administration.Disarm.class ? List.of(new Action.Alarm("NOSPACE", "a")) : List.of("a");
+        } else if (type.isRecord()) {
+            return sample(type);
         }
         throw new AssertionError("No form is known for a " + type.getSimpleName() + ", a component of " + of.getSimpleName());
     }

@@ -20,6 +20,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** What is typed in memory says the same once it has been a line of a file. */
 class ValueJsonTest {
+    private static final Action.Txn GUARDED = new Action.Txn(List.of(new Action.Micro.Read("k"), new Action.Micro.Write("k", "1")),
+            List.of(new Action.Guard("k", null, 0)), "add 1 to k", null);
+    private static final List<ObjectAction.ListOp> LIST_OPS = List.of(new ObjectAction.ListOp("k", "2"), new ObjectAction.ListOp("k", null));
     private static final Kv KV = new Kv("k", "v", 3, 5, 2, 0);
     private static final Kv LEASED = new Kv("k", "v", 3, 5, 2, 77);
     private static final String KV_JSON = "{'key':'k','value':'v','create':3,'mod':5,'version':2}";
@@ -58,6 +61,27 @@ class ValueJsonTest {
                         "{'lock':'m/','key':'m/7','lease':7,'entered':true,'create':5,'owner':null}"),
                 both(F.LOCK_TRY, new LockAction.Try("m/", "k", 7), "try lock m/ as k", new LockAction.Try("m/", "k", 7, false, 3, new Seen(KV)), "try lock m/ as k → owner, fence 3",
                         "{'lock':'m/','key':'k','lease':7,'entered':false,'create':3,'owner':" + KV_JSON + "}"),
+                both(F.GUARDED_TXN, GUARDED, "add 1 to k: txn [read k, write k=1] if k is missing",
+                        GUARDED.response(false, List.of(new Action.Micro.Read("k", new Seen(new Kv("k", "4"))))), "add 1 to k → conflict: txn [read k → k=4] if k is missing",
+                        "{'ops':[['r','k','4',0]],'if':[{'key':'k','value':null,'mod':0}],'purpose':'add 1 to k','succeeded':false}"),
+                both(F.LIST_TXN, new ObjectAction.ListTxn(LIST_OPS), "txn [append 2 to k, read k]",
+                        new ObjectAction.ListTxn(LIST_OPS, List.of(new ObjectAction.Elements(List.of("1", "2")))), "txn [append 2 to k, read k → [1 2]]",
+                        "{'ops':[{'key':'k','append':'2'},{'key':'k','append':null}],'lists':[{'elements':['1','2']}]}"),
+                both(F.COUNTER_ADD, new ObjectAction.CounterAdd("k", 2), "add 2 to k",
+                        new ObjectAction.CounterAdd("k", 2), "add 2 to k",
+                        "{'key':'k','delta':2}"),
+                both(F.COUNTER_READ, new ObjectAction.CounterRead("k"), "read counter k",
+                        new ObjectAction.CounterRead("k", 0L), "read counter k → 0",
+                        "{'key':'k','value':0}"),
+                both(F.OPEN_ACCOUNTS, new ObjectAction.OpenAccounts(List.of("a", "b"), 5), "open a, b with 5 each",
+                        new ObjectAction.OpenAccounts(List.of("a", "b"), 5), "open a, b with 5 each",
+                        "{'accounts':['a','b'],'balance':5}"),
+                both(F.TRANSFER, new ObjectAction.Transfer("a", "b", 7), "transfer 7 from a to b",
+                        new ObjectAction.Transfer("a", "b", 7, false), "transfer 7 from a to b → insufficient funds",
+                        "{'from':'a','to':'b','amount':7,'succeeded':false}"),
+                both(F.BALANCES, new ObjectAction.Balances(List.of("a")), "read balances of a",
+                        new ObjectAction.Balances(List.of("a"), List.of(new ObjectAction.Balance("a", 5))), "read balances → [a=5]",
+                        "{'accounts':['a'],'balances':[{'account':'a','balance':5}]}"),
                 both(F.LOCK_RELEASE, new LockAction.Release("m/7", null), "release m/7", new LockAction.Release("m/7", 1L), "release m/7 → 1 deleted", "{'key':'m/7','deleted':1}"),
                 both(F.GUARDED_READ, new LockAction.GuardedRead("k", "m/7", null), "read k as m/7", new LockAction.GuardedRead("k", "m/7", Seen.MISSING), "read k as m/7 → missing", "{'key':'k','holder':'m/7','kv':null}"),
                 both(F.GUARDED_WRITE, new LockAction.GuardedWrite("k", "v", "m/7", 5, true, null, null), "write k=v as m/7, fenced by 5",

@@ -143,19 +143,28 @@ public final class EtcdStore implements Store {
                 : compare.setTarget(Compare.CompareTarget.VALUE).setValue(bytes(expect)).build();
     }
 
+    /** Guards compare mod revisions, as in Jepsen's etcd tests. A missing key has mod revision 0. */
     private static TxnRequest inOrder(Action.Txn txn) {
         var request = TxnRequest.newBuilder();
-        for (Action.Micro op : txn.micros()) {
-            var part = request.addSuccessBuilder();
-            if (op instanceof Action.Micro.Write write) {
-                part.setRequestPut(PutRequest.newBuilder().setKey(bytes(write.key())).setValue(bytes(write.value())));
-            } else if (op instanceof Action.Micro.Delete delete) {
-                part.setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(bytes(delete.key())));
-            } else {
-                part.setRequestRange(single(op.key()));
-            }
+        txn.micros().forEach(micro -> request.addSuccess(part(micro)));
+        for (Action.Guard guard : txn.guards()) {
+            request.addCompareBuilder().setKey(bytes(guard.key())).setResult(Compare.CompareResult.EQUAL)
+                    .setTarget(Compare.CompareTarget.MOD).setModRevision(guard.mod());
+        }
+        if (!txn.guards().isEmpty()) {
+            txn.branch(false).forEach(micro -> request.addFailure(part(micro)));
         }
         return request.build();
+    }
+
+    private static RequestOp.Builder part(Action.Micro micro) {
+        var part = RequestOp.newBuilder();
+        if (micro instanceof Action.Micro.Write write) {
+            return part.setRequestPut(PutRequest.newBuilder().setKey(bytes(write.key())).setValue(bytes(write.value())));
+        } else if (micro instanceof Action.Micro.Delete) {
+            return part.setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(bytes(micro.key())));
+        }
+        return part.setRequestRange(single(micro.key()));
     }
 
     private static RangeRequest.Builder single(String key) {

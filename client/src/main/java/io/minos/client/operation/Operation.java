@@ -2,16 +2,25 @@ package io.minos.client.operation;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
-import io.minos.checker.history.LockAction;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** One operation of a client: an action without its answer. Keys and values are strings. */
+/**
+ * A request of a client: an {@link Action} without its response, under the name that the history gives it. The action
+ * is the only definition of an operation. Create requests with {@link #of}, and inspect them through {@link #asked}.
+ * Only what an action cannot express has a record here: the second names {@code add}, {@code members} and
+ * {@code final-read}, and the URL of a new member, which the history does not keep.
+ */
 public sealed interface Operation
         permits Operation.Asked, Operation.Read, Operation.Write, Operation.Delete, Operation.Cas, Operation.Txn, Operation.Range, Operation.Add, Operation.Members, Operation.FinalRead, Operation.Compact, Operation.ReadAt, Operation.Administration,
                 LeaseOperation, LockOperation {
+    /** Returns the request for this action, whose response fields must be empty. */
+    static Operation of(Action action) {
+        return ReleasedOperations.of(action);
+    }
+
     /** As the history tells it while it has no answer. */
     Action asked();
 
@@ -22,9 +31,7 @@ public sealed interface Operation
 
     /** Whether it certainly changes nothing, so that any error means that nothing happened. */
     default boolean readOnly() {
-        Action asked = asked();
-        return asked instanceof Action.Read || asked instanceof Action.ReadAt || asked instanceof Action.Range || asked instanceof LockAction.GuardedRead
-                || asked instanceof Action.Txn txn && !txn.writes();
+        return asked().readOnly();
     }
 
     /** Any action: one that is new needs no record here. */

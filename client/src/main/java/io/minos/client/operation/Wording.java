@@ -77,12 +77,14 @@ public final class Wording {
 
     /** Fills the reads in. The responses stand in the order of the requests. */
     Action txn(Action.Txn txn, TxnResponse answer) {
-        List<Action.Micro> micros = new ArrayList<>(txn.micros().size());
-        for (int i = 0; i < txn.micros().size(); i++) {
-            Action.Micro op = txn.micros().get(i);
+        boolean guardsHold = txn.guards().isEmpty() || answer.getSucceeded();
+        List<Action.Micro> performed = txn.branch(guardsHold);
+        List<Action.Micro> micros = new ArrayList<>(performed.size());
+        for (int i = 0; i < performed.size(); i++) {
+            Action.Micro op = performed.get(i);
             micros.add(op instanceof Action.Micro.Read ? read(op.key(), answer.getResponses(i)) : op);
         }
-        return new Action.Txn(micros);
+        return txn.response(guardsHold, micros);
     }
 
     /** Of what a transaction reads the history keeps the value, and the revision that last changed it. */

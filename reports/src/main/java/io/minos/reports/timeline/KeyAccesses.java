@@ -4,6 +4,7 @@ import io.minos.checker.history.Action;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
+import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Seen;
 import io.minos.checker.history.WatchStream;
 import io.minos.checker.interop.Recorded;
@@ -11,6 +12,8 @@ import io.minos.checker.model.named.Datum;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -97,6 +100,23 @@ final class KeyAccesses {
             add(ADD, put.key(), put.value(), revision);
         } else if (action instanceof LockAction lock) {
             lock(lock);
+        } else if (action instanceof ObjectAction object) {
+            object(object);
+        }
+    }
+
+    private void object(ObjectAction action) {
+        if (!(action instanceof ObjectAction.ListTxn txn)) {
+            action.keys().forEach(key -> add(action.writes() ? OTHER : NAMES, key, null, 0));
+            return;
+        }
+        Iterator<ObjectAction.Elements> lists = txn.lists() == null ? Collections.emptyIterator() : txn.lists().iterator();
+        for (ObjectAction.ListOp op : txn.ops()) {
+            if (op.isRead()) {
+                read(op.key(), lists.hasNext() ? new Datum.Items(lists.next().elements().stream().map(Datum::of).toList()) : null);
+            } else {
+                add(ADD, op.key(), op.append(), 0);
+            }
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A read is at least what had certainly been added before it began, and at most what may have been by its end; what was subtracted the
@@ -18,9 +19,12 @@ final class Counter implements Promise {
     private final List<Addition> additions;
     private final List<Reading> readings;
     private final FinalReadSelection finals;
+    /** Null if the history has one counter, without a name. */
+    private final @Nullable String key;
 
     Counter(Recording recording) {
         finals = FinalReadSelection.of(recording, false);
+        key = recording.operations().isEmpty() ? null : recording.operations().get(0).key();
         additions = Addition.of(recording);
         readings = Reading.of(recording);
     }
@@ -36,7 +40,8 @@ final class Counter implements Promise {
             long most = perhapsUp.before(read.returned()) + certainDown.before(read.invoked());
             if (read.value() >= least && read.value() <= most) continue;
             String possible = least == most ? "only " + least + " was possible" : least + " to " + most + " were possible";
-            ruling.anomaly("out-of-bounds", "#" + read.operation() + " read " + read.value() + ", where " + possible + ".", null, List.of(read.operation()), List.of());
+            ruling.anomaly("out-of-bounds", "#" + read.operation() + " read " + read.value() + (key == null ? "" : " in " + key)
+                    + ", where " + possible + ".", key, List.of(read.operation()), List.of());
         }
         finals.missing().forEach(ruling::doubt);
         return Quantity.of(readings.size(), "read") + " of " + Quantity.of(additions.size(), "addition") + ", each within its bounds";

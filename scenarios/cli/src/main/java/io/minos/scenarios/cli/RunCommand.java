@@ -88,7 +88,8 @@ final class RunCommand extends Subcommand {
     @Option(names = "--time-limit", paramLabel = "TIME", description = "Duration of the load, such as 90s or 2m; the faults' times are stretched with it.")
     private @Nullable String timeLimit;
 
-    @Option(names = "--workload", paramLabel = "KIND", split = ",", description = "In place of the scenario's workloads: register, set, txn, lease, lock, watch, readers, sessions; several with commas.")
+    @Option(names = "--workload", paramLabel = "KIND", split = ",", description = "In place of the scenario's workloads: register, set, txn, bank, list-append, counter, long-fork, "
+            + "lease, lock, watch, readers, sessions; several with commas.")
     private List<String> workloads = List.of();
 
     @Option(names = "--rate", paramLabel = "N", description = "Operations a second.")

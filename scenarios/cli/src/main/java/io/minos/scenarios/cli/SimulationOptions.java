@@ -3,11 +3,13 @@ package io.minos.scenarios.cli;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.YamlText;
 import io.minos.scenarios.sim.SimulatedScenario;
 import io.minos.scenarios.sim.SimulatedScenarioFile;
 import io.minos.scenarios.sim.Swarm;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,10 @@ final class SimulationOptions {
     @Option(names = "--rate", paramLabel = "R", description = "Operations a simulated second.")
     private @Nullable Double rate;
 
+    @Option(names = "--workload", paramLabel = "KIND", split = ",",
+            description = "In place of the scenario's workloads, as for run; several with commas.")
+    private List<String> workloads = List.of();
+
     /** What each seed plays. A file is read once. */
     LongFunction<SimulatedScenario> scenarios() {
         require(nodes == null || nodes >= 1 && nodes <= Scenario.NODES_MAX, "--nodes must be 1 to " + Scenario.NODES_MAX);
@@ -38,11 +44,17 @@ final class SimulationOptions {
         require(rate == null || rate > 0, "--rate must be positive");
         Overrides overrides = new Overrides(Optional.empty(), Optional.ofNullable(nodes), Optional.ofNullable(seconds).map(SimulationOptions::duration),
                 Optional.ofNullable(rate), Optional.empty());
-        if (scenario == null) {
-            return seed -> Swarm.draw(seed, overrides);
+        SimulatedScenario first = withWorkloads(
+                scenario == null ? Swarm.draw(0, overrides) : SimulatedScenarioFile.find(scenario, overrides));
+        return scenario == null ? seed -> withWorkloads(Swarm.draw(seed, overrides)) : seed -> first;
+    }
+
+    private SimulatedScenario withWorkloads(SimulatedScenario from) {
+        try {
+            return workloads.isEmpty() ? from : from.with(ScenarioFile.workloads("--workload", workloads));
+        } catch (IllegalArgumentException e) {
+            throw new ScenarioException("--workload: " + e.getMessage());
         }
-        SimulatedScenario named = SimulatedScenarioFile.find(scenario, overrides);
-        return seed -> named;
     }
 
     private static void require(boolean holds, String message) {
@@ -68,6 +80,7 @@ final class SimulationOptions {
     /** The command line that plays the same with this seed. */
     String command(String verb, long seed) {
         return new RunLine(verb, scenario).with("--seconds-simulated", seconds == null ? null : YamlText.number(seconds)).with("--nodes", nodes)
-                .with("--rate", rate == null ? null : YamlText.number(rate)).with("--seed", seed).toString();
+                .with("--rate", rate == null ? null : YamlText.number(rate))
+                .with("--workload", workloads.isEmpty() ? null : String.join(",", workloads)).with("--seed", seed).toString();
     }
 }

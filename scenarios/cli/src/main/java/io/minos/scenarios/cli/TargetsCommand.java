@@ -78,7 +78,7 @@ final class TargetsCommand implements Callable<Integer> {
 
     private static void addWorkloads(TextTable table, Predicate<String> answers) {
         List<Workload> all = ScenarioFile.workloads();
-        List<Workload> answered = all.stream().filter(workload -> workload.asks().stream().allMatch(answers)).toList();
+        List<Workload> answered = all.stream().filter(workload -> workload.missing(answers).isEmpty()).toList();
         if (!answered.isEmpty()) {
             table.addRowValues("", "workloads: " + (answered.equals(all) ? "all" : answered.stream().map(Workload::kind).collect(Collectors.joining(", "))));
         }

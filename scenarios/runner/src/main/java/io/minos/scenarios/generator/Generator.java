@@ -1,5 +1,6 @@
 package io.minos.scenarios.generator;
 
+import io.minos.checker.history.Action;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
@@ -8,7 +9,11 @@ import java.util.random.RandomGenerator;
 /** Decides what to do next. Immutable: the same state and the same random numbers give the same operation. */
 public interface Generator {
     /** An operation, and what remains to be done after it. */
-    record Step(Operation operation, Generator next) {}
+    record Step(Operation operation, Generator next) {
+        public Step(Action action, Generator next) {
+            this(Operation.of(action), next);
+        }
+    }
 
     Step next(RandomGenerator random);
 

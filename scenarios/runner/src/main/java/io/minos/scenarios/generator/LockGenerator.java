@@ -22,10 +22,13 @@ import java.util.stream.IntStream;
  *     lock's number and {@code fenced} or {@code plain}
  * @param ttlSeconds of the leases, as asked for
  * @param dozePercent how often a holder dozes off
+ * @param guardsData false for a store that only has locks: a holder keeps the lock for a while, and one that dozes off
+ *     leaves it to expire
  * @param nextLease id of the next lease
  * @param nextValue number of the next value
  */
-public record LockGenerator(String prefix, long ttlSeconds, int dozePercent, List<Contender> contenders, long nextLease, long nextValue) implements Generator {
+public record LockGenerator(String prefix, long ttlSeconds, int dozePercent, boolean guardsData, List<Contender> contenders, long nextLease, long nextValue)
+        implements Generator {
     /** So that no other workload's lease has the same id. */
     private static final long IDS_FROM = 2_000_000;
     private static final int RENEW_PERCENT = 15;
@@ -37,6 +40,15 @@ public record LockGenerator(String prefix, long ttlSeconds, int dozePercent, Lis
         if (ttlSeconds < 1 || dozePercent < 0 || dozePercent > 100) {
             throw new IllegalArgumentException("ttlSeconds must be positive, and dozePercent 0 to 100: " + ttlSeconds + ", " + dozePercent);
         }
+    }
+
+    public LockGenerator(String prefix, long ttlSeconds, int dozePercent, List<Contender> contenders, long nextLease, long nextValue) {
+        this(prefix, ttlSeconds, dozePercent, true, contenders, nextLease, nextValue);
+    }
+
+    /** Returns the same without reads and writes. */
+    public LockGenerator withoutData() {
+        return new LockGenerator(prefix, ttlSeconds, dozePercent, false, contenders, nextLease, nextValue);
     }
 
     public static LockGenerator of(String prefix, int locks, int contendersPerLock, long ttlSeconds, int dozePercent) {
@@ -55,7 +67,13 @@ public record LockGenerator(String prefix, long ttlSeconds, int dozePercent, Lis
                 return step(index, contender, random);
             }
         }
-        return new Step(new Operation.Range(prefix + "locks/"), this);
+        if (guardsData) {
+            return new Step(new Operation.Range(prefix + "locks/"), this);
+        }
+        // The locks cannot be read, so another contender joins. There are never more than one for each client.
+        List<Contender> more = new ArrayList<>(contenders);
+        more.add(contenders.get(from).goneOutside());
+        return new LockGenerator(prefix, ttlSeconds, dozePercent, false, more, nextLease, nextValue).next(random);
     }
 
     private Step step(int index, Contender contender, RandomGenerator random) {
@@ -64,12 +82,20 @@ public record LockGenerator(String prefix, long ttlSeconds, int dozePercent, Lis
             return new Step(new LeaseOperation.KeepAlive(contender.lease()), with(index, contender.begun()));
         }
         return switch (contender.phase()) {
-            case OUTSIDE -> new Step(new LeaseOperation.Grant(nextLease, ttlSeconds), new LockGenerator(prefix, ttlSeconds, dozePercent, with(index, contender.under(nextLease).begun()).contenders, nextLease + 1, nextValue));
+            case OUTSIDE -> new Step(new LeaseOperation.Grant(nextLease, ttlSeconds), new LockGenerator(prefix, ttlSeconds, dozePercent, guardsData, with(index, contender.under(nextLease).begun()).contenders, nextLease + 1, nextValue));
             case WAITING -> new Step(new LockOperation.Try(contender.lock(), contender.key(), contender.lease()), with(index, contender.begun()));
-            case HOLDING -> contender.rounds() < 1 + random.nextInt(ROUNDS_MAX) ? read(index, contender, random) : leave(index, contender, random);
+            case HOLDING -> !guardsData ? hold(index, contender, random)
+                    : contender.rounds() < 1 + random.nextInt(ROUNDS_MAX) ? read(index, contender, random) : leave(index, contender, random);
             case READ -> write(index, contender);
             case RELEASED -> new Step(new LeaseOperation.Revoke(contender.lease()), with(index, contender.begun()));
         };
+    }
+
+    private Step hold(int index, Contender contender, RandomGenerator random) {
+        if (random.nextBoolean()) {
+            return new Step(new LeaseOperation.KeepAlive(contender.lease()), with(index, contender.begun()));
+        }
+        return random.nextInt(100) < dozePercent ? step(index, contender.goneOutside(), random) : leave(index, contender, random);
     }
 
     private Step read(int index, Contender contender, RandomGenerator random) {
@@ -79,7 +105,7 @@ public record LockGenerator(String prefix, long ttlSeconds, int dozePercent, Lis
 
     private Step write(int index, Contender contender) {
         Operation write = new LockOperation.GuardedWrite(contender.guarded(), "v" + nextValue, contender.key(), contender.create(), contender.fenced());
-        return new Step(write, new LockGenerator(prefix, ttlSeconds, dozePercent, with(index, contender.begun()).contenders, nextLease, nextValue + 1));
+        return new Step(write, new LockGenerator(prefix, ttlSeconds, dozePercent, guardsData, with(index, contender.begun()).contenders, nextLease, nextValue + 1));
     }
 
     /** The key goes, and the lease later; or the key goes with the lease. */
@@ -120,12 +146,12 @@ public record LockGenerator(String prefix, long ttlSeconds, int dozePercent, Lis
     /** Somebody else has written there, so that who still means to has lost the lock. */
     private LockGenerator woken(String written) {
         List<Contender> next = contenders.stream().map(contender -> contender.guarded().equals(written) ? contender.awake() : contender).toList();
-        return new LockGenerator(prefix, ttlSeconds, dozePercent, next, nextLease, nextValue);
+        return new LockGenerator(prefix, ttlSeconds, dozePercent, guardsData, next, nextLease, nextValue);
     }
 
     private LockGenerator with(int index, Contender contender) {
         List<Contender> next = new ArrayList<>(contenders);
         next.set(index, contender);
-        return new LockGenerator(prefix, ttlSeconds, dozePercent, next, nextLease, nextValue);
+        return new LockGenerator(prefix, ttlSeconds, dozePercent, guardsData, next, nextLease, nextValue);
     }
 }

@@ -1,9 +1,9 @@
 package io.minos.scenarios.generator;
 
+import io.minos.checker.history.LeaseAction;
+import io.minos.checker.history.LockAction;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
-import io.minos.client.operation.LeaseOperation;
-import io.minos.client.operation.LockOperation;
 import io.minos.client.operation.Operation;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,10 +48,10 @@ public record Mix(List<Part> parts) implements Generator {
 
     @Override
     public Generator observe(Operation operation, Outcome<Answer> outcome) {
-        if (operation instanceof LeaseOperation || operation instanceof LockOperation) {
+        if (operation.asked() instanceof LeaseAction || operation.asked() instanceof LockAction) {
             return observedByAll(operation, outcome);
         }
-        String key = key(operation);
+        String key = operation.asked().firstKey();
         for (int i = 0; i < parts.size(); i++) {
             if (key.startsWith(parts.get(i).prefix())) {
                 return with(i, parts.get(i).generator().observe(operation, outcome));
@@ -69,26 +69,5 @@ public record Mix(List<Part> parts) implements Generator {
         List<Part> changed = new ArrayList<>(parts);
         changed.set(index, parts.get(index).with(next));
         return new Mix(changed);
-    }
-
-    private static String key(Operation operation) {
-        if (operation instanceof Operation.Txn txn) {
-            return txn.ops().get(0).key();
-        } else if (operation instanceof Operation.Read read) {
-            return read.key();
-        } else if (operation instanceof Operation.Write write) {
-            return write.key();
-        } else if (operation instanceof Operation.Delete delete) {
-            return delete.key();
-        } else if (operation instanceof Operation.Cas cas) {
-            return cas.key();
-        } else if (operation instanceof Operation.Add add) {
-            return add.key();
-        } else if (operation instanceof Operation.Members members) {
-            return members.prefix();
-        } else if (operation instanceof Operation.Range range) {
-            return range.prefix();
-        }
-        return operation instanceof Operation.FinalRead read ? read.prefix() : "";
     }
 }

@@ -78,12 +78,21 @@ public final class LoadPlan<C> {
         this(scenario, clients, operation -> true, random, nowNanos);
     }
 
-    /** @param answers whether the store answers an operation; something of each workload, at any time */
+    /** For a store that supports every kind of operation, if not every request. */
     public LoadPlan(Scenario scenario, Clients<C> clients, Predicate<Operation> answers, RandomGenerator random, long nowNanos) {
+        this(scenario, clients, f -> true, answers, random, nowNanos);
+    }
+
+    /**
+     * @param supports whether the store supports the operations of a name, which selects the workloads' generators
+     * @param answers whether it supports a particular request; it must support some request of each workload at any time
+     */
+    public LoadPlan(Scenario scenario, Clients<C> clients, Predicate<String> supports, Predicate<Operation> answers,
+            RandomGenerator random, long nowNanos) {
         this.answers = answers;
         this.random = random;
         this.pace = new Pace(scenario.rate());
-        this.generator = mix(scenario);
+        this.generator = mix(scenario, supports);
         this.idle = new ArrayDeque<>(clients.working());
         this.readers = new Readers<>(clients.reading(), Duration.ofSeconds(1).toNanos() / Math.max(1, readsPerSecond(scenario)), nowNanos);
         this.sessions = new Sessions<>(clients.roaming(), sessions(scenario), nowNanos);
@@ -103,9 +112,9 @@ public final class LoadPlan<C> {
         return scenario.workloads(Workload.Sessions.class).findFirst();
     }
 
-    private static Generator mix(Scenario scenario) {
+    private static Generator mix(Scenario scenario, Predicate<String> supports) {
         return new Mix(scenario.workloads(Workload.Operating.class)
-                .map(workload -> new Mix.Part(workload.prefix(), workload.share(), workload.generator()))
+                .map(workload -> new Mix.Part(workload.prefix(), workload.share(), workload.generator(supports)))
                 .toList());
     }
 

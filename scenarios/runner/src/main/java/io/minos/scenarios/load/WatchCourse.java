@@ -88,6 +88,9 @@ public final class WatchCourse {
         } else {
             startRevision = compacted > 0 && random.nextBoolean() ? compacted : Math.max(1, newestRevision - random.nextInt(REVISIONS_BACK_MAX));
         }
+        if (newestRevision == 0) {
+            startRevision = 0; // A store without revisions can only be watched from now on.
+        }
     }
 
     /** Up to this revision everything has been delivered. */

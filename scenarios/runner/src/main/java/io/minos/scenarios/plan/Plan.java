@@ -19,7 +19,9 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A scenario as a cluster will run it. {@link #of} is the only code that compares needs with offers, and this is its
@@ -92,7 +94,7 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
     private static Map<String, String> unsupportedWorkloads(Scenario asked, Offer offer) {
         Map<String, String> skipped = new LinkedHashMap<>();
         for (Workload workload : asked.workloads()) {
-            List<String> lacking = workload.asks().stream().filter(f -> !offer.supports(f)).sorted().toList();
+            List<String> lacking = workload.missing(offer::supports).stream().sorted().toList();
             if (!lacking.isEmpty()) {
                 skipped.put(workload.kind(), "needs " + String.join(", ", lacking) + ", which the store does not support");
             }
@@ -130,10 +132,14 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
     }
 
     private static Map<String, String> unfoundedChecks(Scenario scenario, Offer offer) {
-        List<String> operations = scenario.workloads().stream().flatMap(workload -> workload.asks().stream()).toList();
+        List<String> operations = scenario.workloads().stream()
+                .flatMap(workload -> Stream.concat(workload.asks().stream(), Stream.of(workload.kind()))).toList();
+        // A workload may build its operations from others that the store supports.
+        Predicate<String> supported = f -> offer.supports(f) || scenario.workloads().stream().anyMatch(workload ->
+                workload.missing(offer::supports).isEmpty() && (workload.asks().contains(f) || workload.kind().equals(f)));
         boolean hasLogs = offer.lacks(Capability.PROCESSES).isEmpty();
         Map<String, String> skipped = new LinkedHashMap<>();
-        CheckSelection.skippedIn(new CheckSelection.Prospect(scenario.checks(), operations, offer::supports,
+        CheckSelection.skippedIn(new CheckSelection.Prospect(scenario.checks(), operations, supported,
                 scenario.promises(), offer.notJudged(), hasLogs, scenario.cluster().nodes()))
                 .forEach(check -> skipped.put(check.check(), check.reason()));
         if (!scenario.checks().isEmpty() && skipped.keySet().containsAll(scenario.checks())) {

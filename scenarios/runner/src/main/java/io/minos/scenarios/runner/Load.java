@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
+import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Recorder;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
@@ -63,7 +64,7 @@ final class Load implements AutoCloseable {
         clients.addAll(roaming);
         gauge = new DriverGauge(asked.size());
         startNanos = System.nanoTime();
-        this.plan = new LoadPlan<>(scenario, new LoadPlan.Clients<>(asked, reading, roaming), system::answers, random, startNanos);
+        this.plan = new LoadPlan<>(scenario, new LoadPlan.Clients<>(asked, reading, roaming), system::answers, system::answers, random, startNanos);
     }
 
     private ClientProcess client(List<String> nodes, SystemUnderTest system, Recorder recorder, ProcessIds ids) {
@@ -119,7 +120,7 @@ final class Load implements AutoCloseable {
 
     private static boolean isWrite(Action response) {
         return response instanceof Action.Write || response instanceof LeaseAction.Put || response instanceof LockAction.Try attempt && attempt.entered()
-                || response instanceof Action.Txn txn && txn.writes();
+                || response instanceof Action.Txn txn && txn.writes() || response instanceof ObjectAction object && object.writes();
     }
 
     void finish() throws InterruptedException {

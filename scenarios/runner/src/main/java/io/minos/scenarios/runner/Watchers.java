@@ -147,7 +147,8 @@ final class Watchers implements AutoCloseable {
 
         boolean hasSeen(ToLongFunction<String> revisionOfPrefix) {
             synchronized (course) {
-                return course.seen() >= revisionOfPrefix.applyAsLong(course.prefix());
+                // Without revisions nothing shows that a stream has caught up, so it gets all the time that the check allows.
+                return revision.get() > 0 && course.seen() >= revisionOfPrefix.applyAsLong(course.prefix());
             }
         }
 

@@ -33,7 +33,15 @@ public record Programs(String name, Path directory, Template start, Template ada
     public static final String LIN_KV = "lin-kv";
     public static final String TXN_RW_REGISTER = "txn-rw-register";
     public static final String G_SET = "g-set";
-    static final List<String> SPEECHES = List.of(LIN_KV, TXN_RW_REGISTER, G_SET);
+    public static final String TXN_LIST_APPEND = "txn-list-append";
+    public static final String DELETE = "delete";
+    public static final String BANK = "bank";
+    public static final String COUNTER = "counter";
+    public static final String WATCH = "watch";
+    public static final String LEASE = "lease";
+    public static final String LOCK = "lock";
+    static final List<String> SPEECHES =
+            List.of(LIN_KV, TXN_RW_REGISTER, G_SET, TXN_LIST_APPEND, DELETE, BANK, COUNTER, WATCH, LEASE, LOCK);
 
     /** The store that is described in a scenario file, as a target: this and the file. */
     static final String TARGET = "program:";

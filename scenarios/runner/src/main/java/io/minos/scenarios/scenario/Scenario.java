@@ -104,7 +104,7 @@ public record Scenario(
         require(name.matches("[A-Za-z0-9-]+"), "name must consist of letters, digits and dashes, not \"" + name + "\"");
         require(name.length() <= NAME_LENGTH_MAX, "name must have at most " + NAME_LENGTH_MAX + " characters, since it is part of a directory's name");
         require(cluster.isMaelstrom() || !workloads.isEmpty(), "workloads must name at least one");
-        require(cluster.isMaelstrom() || workloads.stream().anyMatch(Workload.Operating.class::isInstance), "workloads must name at least one that writes: register, set, txn, lease or lock");
+        require(cluster.isMaelstrom() || workloads.stream().anyMatch(Workload.Operating.class::isInstance), "workloads must name at least one that writes: register, set, txn, bank, list-append, counter, long-fork, lease or lock");
         require(workloads.stream().noneMatch(Workload.Readers.class::isInstance) || workloads.stream().anyMatch(Workload.Register.class::isInstance), "readers read registers: workloads must name register as well");
         require(workloads.stream().map(Workload::kind).distinct().count() == workloads.size(), "workloads must not name a kind twice");
         require(!duration.isNegative() && !duration.isZero(), "duration must be positive");

@@ -1,24 +1,31 @@
 package io.minos.scenarios.scenario;
 
 import io.minos.checker.history.F;
+import io.minos.scenarios.generator.BankGenerator;
+import io.minos.scenarios.generator.CounterGenerator;
 import io.minos.scenarios.generator.Generator;
 import io.minos.scenarios.generator.LeaseGenerator;
+import io.minos.scenarios.generator.ListAppendGenerator;
 import io.minos.scenarios.generator.LockGenerator;
+import io.minos.scenarios.generator.LongForkGenerator;
+import io.minos.scenarios.generator.ReadThenWrite;
 import io.minos.scenarios.generator.RegisterGenerator;
 import io.minos.scenarios.generator.SetGenerator;
 import io.minos.scenarios.generator.TxnGenerator;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * What clients do, with its parameters: the components of its record, by the same names in a scenario file. The constructor without
  * arguments has their defaults. Each kind has key prefixes of its own.
  */
 public sealed interface Workload {
-    /** As scenario files name it: its record, in small letters. */
+    /** As scenario files name it: its record, in small letters with hyphens. */
     default String kind() {
-        return getClass().getSimpleName().toLowerCase(Locale.ROOT);
+        return getClass().getSimpleName().replaceAll("(?<=.)(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
     }
 
     /**
@@ -26,6 +33,11 @@ public sealed interface Workload {
      * has, such as a register's deletes, are not asked of a store that does not answer them.
      */
     List<String> asks();
+
+    /** Returns the operations that keep it from running on a store which supports these; none if it can run. */
+    default List<String> missing(Predicate<String> supports) {
+        return asks().stream().filter(supports.negate()).toList();
+    }
 
     /** The same with less to do, for whoever looks for the smallest scenario that still fails; itself, when it is as small as it gets. */
     default Workload smaller() {
@@ -44,6 +56,11 @@ public sealed interface Workload {
         int share();
 
         Generator generator();
+
+        /** Returns the generator for a store that supports these operations. */
+        default Generator generator(Predicate<String> supports) {
+            return generator();
+        }
 
         /** The time to live of the leases that it asks for; zero: it asks for none. */
         default Duration leases() {
@@ -148,6 +165,133 @@ public sealed interface Workload {
         }
     }
 
+    /** A workload of lists, counters or accounts. On a store with guarded transactions, Minos builds them from keys. */
+    sealed interface OfObjects extends Operating {
+        @Override
+        default List<String> missing(Predicate<String> supports) {
+            return supports.test(F.GUARDED_TXN) ? List.of() : Operating.super.missing(supports);
+        }
+
+        @Override
+        default Generator generator(Predicate<String> supports) {
+            return supports.test(F.GUARDED_TXN) ? ReadThenWrite.of(generator()) : generator();
+        }
+    }
+
+    /** @param balance of each new account */
+    record Bank(int share, int accounts, int balance, int maxTransfer, int operationsPerBank)
+            implements OfObjects {
+        public Bank {
+            positive("share", share);
+            txnKeys("accounts", accounts, 2);
+            positive("balance", balance);
+            positive("maxTransfer", maxTransfer);
+            positive("operationsPerBank", operationsPerBank);
+        }
+
+        public Bank() {
+            this(2, 5, 10, 5, 200);
+        }
+
+        @Override
+        public List<String> asks() {
+            return List.of(F.OPEN_ACCOUNTS, F.TRANSFER, F.BALANCES);
+        }
+
+        @Override
+        public String prefix() {
+            return "b/";
+        }
+
+        @Override
+        public Generator generator() {
+            return BankGenerator.of(prefix(), accounts, balance, maxTransfer, operationsPerBank);
+        }
+    }
+
+    /** Elle's list-append transactions. */
+    record ListAppend(int share, int keysPerGroup, int maxTxnLength, int transactionsPerGroup) implements OfObjects {
+        public ListAppend {
+            positive("share", share);
+            positive("keysPerGroup", keysPerGroup);
+            txnKeys("maxTxnLength", maxTxnLength, 1);
+            positive("transactionsPerGroup", transactionsPerGroup);
+        }
+
+        public ListAppend() {
+            this(2, 4, 4, 60);
+        }
+
+        @Override
+        public List<String> asks() {
+            return List.of(F.LIST_TXN);
+        }
+
+        @Override
+        public String prefix() {
+            return "a/";
+        }
+
+        @Override
+        public Generator generator() {
+            return new ListAppendGenerator(prefix(), keysPerGroup, maxTxnLength, transactionsPerGroup, 0);
+        }
+    }
+
+    /** Additions to a counter, and reads of it. */
+    record Counter(int share, int operationsPerCounter) implements OfObjects {
+        public Counter {
+            positive("share", share);
+            positive("operationsPerCounter", operationsPerCounter);
+        }
+
+        public Counter() {
+            this(2, 200);
+        }
+
+        @Override
+        public List<String> asks() {
+            return List.of(F.COUNTER_ADD, F.COUNTER_READ);
+        }
+
+        @Override
+        public String prefix() {
+            return "n/";
+        }
+
+        @Override
+        public Generator generator() {
+            return new CounterGenerator(prefix(), operationsPerCounter, 0);
+        }
+    }
+
+    /** Keys that are written once, and read in groups. */
+    record LongFork(int share, int keysPerGroup) implements Operating {
+        public LongFork {
+            positive("share", share);
+            txnKeys("keysPerGroup", keysPerGroup, 2);
+        }
+
+        public LongFork() {
+            this(2, 3);
+        }
+
+        @Override
+        public List<String> asks() {
+            return List.of(F.TXN);
+        }
+
+        @Override
+        public String prefix() {
+            return "f/";
+        }
+
+        @Override
+        public Generator generator() {
+            return new LongForkGenerator(prefix(), keysPerGroup, 0);
+        }
+    }
+
     /**
      * Leases with keys, renewed or not, revoked or left to run out.
      *
@@ -214,7 +358,7 @@ public sealed interface Workload {
 
         @Override
         public List<String> asks() {
-            return List.of(F.LEASE_GRANT, F.LEASE_KEEP_ALIVE, F.LEASE_REVOKE, F.LOCK_TRY, F.LOCK_RELEASE, F.GUARDED_READ, F.GUARDED_WRITE, F.RANGE);
+            return List.of(F.LEASE_GRANT, F.LEASE_KEEP_ALIVE, F.LEASE_REVOKE, F.LOCK_TRY, F.LOCK_RELEASE);
         }
 
         @Override
@@ -224,7 +368,13 @@ public sealed interface Workload {
 
         @Override
         public Generator generator() {
-            return LockGenerator.of(prefix(), locks, contendersPerLock, ttlSeconds, dozePercent);
+            return generator(f -> true);
+        }
+
+        @Override
+        public Generator generator(Predicate<String> supports) {
+            LockGenerator generator = LockGenerator.of(prefix(), locks, contendersPerLock, ttlSeconds, dozePercent);
+            return Stream.of(F.GUARDED_READ, F.GUARDED_WRITE, F.RANGE).allMatch(supports) ? generator : generator.withoutData();
         }
 
         @Override
@@ -321,6 +471,14 @@ public sealed interface Workload {
         @Override
         public String prefix() {
             return "c/";
+        }
+    }
+
+    /** Limits the keys of one transaction, so that its parts stay within the 128 that etcd allows. */
+    private static void txnKeys(String name, int value, int least) {
+        int most = 64;
+        if (value < least || value > most) {
+            throw new IllegalArgumentException(name + " must be " + least + " to " + most + ", not " + value);
         }
     }
 

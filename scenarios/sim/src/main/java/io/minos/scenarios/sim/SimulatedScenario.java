@@ -6,6 +6,7 @@ import io.minos.node.sim.WorldOptions;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioText;
+import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.YamlText;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -60,6 +61,11 @@ public record SimulatedScenario(Scenario scenario, WorldOptions world, Duration 
         Scenario changed = overrides.apply(scenario);
         WorldOptions ofThatSize = new WorldOptions(changed.cluster().nodes(), world.net(), world.disk(), world.clocks(), world.node());
         return new SimulatedScenario(changed, ofThatSize, settleWithin, leases, users, askProgressEvery, operationsMax);
+    }
+
+    /** Returns the same with other workloads. */
+    public SimulatedScenario with(List<Workload> workloads) {
+        return new SimulatedScenario(scenario.with(workloads), world, settleWithin, leases, users, askProgressEvery, operationsMax);
     }
 
     /** What was chosen, in a few aligned lines; the words are those of scenario files. */

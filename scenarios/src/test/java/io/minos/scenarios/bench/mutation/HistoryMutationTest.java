@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
 import io.minos.checker.history.WatchStream;
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.sim.SimulatedScenarioFile;
+import io.minos.scenarios.store.program.InMemoryRun;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -37,6 +39,27 @@ class HistoryMutationTest {
             """;
     private static final TrueHistory CALM = simulated(LOAD + "faults: [{kind: member-add-learner, at: 1s, for: 5s}]");
     private static final TrueHistory WITH_TIMEOUTS = simulated(LOAD + "faults: [{kind: partition, target: leader, at: 1s, for: 2s}, {kind: disk-full, target: all, at: 5s, for: 2s}]");
+
+    private static final String OBJECTS = "workloads: [{kind: bank}, {kind: list-append}, {kind: counter}]\nduration: 2s\n";
+    /** Lists, counters and accounts, built from guarded transactions and as a store's own. */
+    private static final List<TrueHistory> OF_OBJECTS = List.of(simulated("name: objects\nrate: 100\n" + OBJECTS),
+            TrueHistory.of("an adapter", InMemoryRun.correct(OBJECTS)));
+
+    private static List<HistoryMutation> ofObjects(TrueHistory history) {
+        return history.mutations(1, 1).stream()
+                .filter(mutation -> Stream.of(F.TXN, F.FINAL_READ, F.READ, F.WRITE, "member", F.ALARMS, F.LEASES).noneMatch(mutation.path()::startsWith)).toList();
+    }
+
+    @Test
+    void every_impossible_copy_of_a_guarded_transaction_or_an_operation_on_an_object_is_invalid() {
+        for (TrueHistory history : OF_OBJECTS) {
+            assertThat(history.judgement().verdict()).isNotEqualTo(Verdict.INVALID);
+            MutationScore score = history.score(ofObjects(history));
+
+            assertThat(score.mutations()).isGreaterThan(40);
+            assertThat(score.survivors()).isEmpty();
+        }
+    }
 
     private static TrueHistory simulated(String yaml) {
         return TrueHistory.simulated(SimulatedScenarioFile.parse("test", yaml), 1);
@@ -72,6 +95,7 @@ class HistoryMutationTest {
         Set<String> fields = new TreeSet<>();
         Stream.of(Action.class, WatchStream.Message.class, Event.Facts.class).forEach(type -> collect(type, fields));
         Stream.of(CALM, WITH_TIMEOUTS).flatMap(history -> history.mutations(1, 1).stream()).map(HistoryMutation::field).forEach(fields::remove);
+        OF_OBJECTS.stream().flatMap(history -> ofObjects(history).stream()).map(HistoryMutation::field).forEach(fields::remove);
         UnguaranteedField.ALL.forEach(unguaranteed -> fields.remove(unguaranteed.field()));
 
         assertThat(fields).isEmpty();

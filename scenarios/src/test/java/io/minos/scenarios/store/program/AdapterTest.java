@@ -4,16 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minos.checker.history.Action;
+import io.minos.checker.history.Event;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.Kv;
+import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Seen;
+import io.minos.checker.history.WatchStream;
+import io.minos.client.WatchEnd;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Operation.MicroOp;
+import io.minos.client.operation.WatchSink;
 import io.minos.scenarios.maelstrom.Message;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -62,7 +68,7 @@ class AdapterTest {
     }
 
     private Action told(Operation operation, String... speaks) throws Unanswered {
-        return new Requests(adapter, Set.of(speaks), written, System.nanoTime() + TimeUnit.SECONDS.toNanos(10)).told(operation);
+        return new Requests(Conversation.with(adapter, System.nanoTime() + TimeUnit.SECONDS.toNanos(10)), Set.of(speaks), written).told(operation);
     }
 
     private static Kv kv(String key, String value) {
@@ -143,5 +149,48 @@ class AdapterTest {
     void one_that_does_not_begin_says_why() {
         assertThatThrownBy(() -> Adapter.start(List.of("sh", "-c", "exit 2"), log(), "n1", "c1", List.of("n1"))).isInstanceOf(IOException.class)
                 .hasMessage("ended with exit status 2 when it was asked to init");
+    }
+
+    private static String unasked(String body) {
+        return "echo '{\"src\":\"n1\",\"dest\":\"c1\",\"body\":" + body + "}'; ";
+    }
+
+    /** Returns the events that the adapter prints after watch_ok, and then the name of the error that ends the stream. */
+    private List<String> watched(String printed) throws IOException {
+        start("watch) " + unasked("{\"type\":\"watch_ok\",\"in_reply_to\":2}") + printed + "exit ;;");
+        List<String> seen = new ArrayList<>();
+        WatchEnd end = new AdapterWatch("w0", written, new WatchSink() {
+            @Override
+            public void response(WatchStream.Message response, Event.Facts facts) {
+                response.events().forEach(event -> seen.add(event.delete() ? "no " + event.kv().key() : event.kv().toString()));
+            }
+
+            @Override
+            public void end(WatchEnd ignored) {}
+        }).follow(adapter, "r/", Duration.ofSeconds(20));
+        seen.add(((WatchEnd.Broken) end).error().name());
+        return seen;
+    }
+
+    @Test
+    void a_watch_delivers_what_the_adapter_prints_until_it_prints_an_error() throws Exception {
+        written.sent("r/1", "v7");
+
+        assertThat(watched(unasked("{\"type\":\"event\",\"key\":\"r/1\",\"value\":7}")
+                + unasked("{\"type\":\"event\",\"key\":\"r/1\",\"value\":null}") + unasked("{\"type\":\"error\",\"code\":13}")))
+                .containsExactly("r/1=v7", "no r/1", "crash");
+    }
+
+    @Test
+    void an_event_without_a_value_is_not_taken_for_a_deletion() throws Exception {
+        assertThat(watched(unasked("{\"type\":\"event\",\"key\":\"r/1\"}"))).containsExactly(WatchStream.MALFORMED);
+    }
+
+    @Test
+    void a_counter_that_is_no_number_ends_the_run_with_one_line() throws Exception {
+        start("read) body='\"type\":\"read_ok\",\"value\":\"many\"' ;;");
+
+        assertThatThrownBy(() -> told(Operation.of(new ObjectAction.CounterRead("n/0")), "lin-kv", "counter"))
+                .isInstanceOf(HarnessFailure.class).hasMessageContaining("\"many\" as the counter n/0, which must be a whole number");
     }
 }

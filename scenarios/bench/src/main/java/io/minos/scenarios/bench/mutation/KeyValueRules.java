@@ -6,6 +6,7 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.LockAction;
+import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Seen;
 import io.minos.checker.history.Values;
@@ -63,6 +64,11 @@ final class KeyValueRules implements MutationRules {
             case "Txn.micros" -> micros(site, site.parent(Action.Txn.class).micros(), random);
             case "Delete.deleted", "Release.deleted" -> deleted(site);
             case "Cas.succeeded", "GuardedWrite.succeeded" -> succeeded(site);
+            case "CounterRead.value" -> List.of(site.to("far", site.number() + FAR));
+            case "Elements.elements" -> elements(site, site.parent(ObjectAction.Elements.class).elements());
+            // An indeterminate transfer could make up for it.
+            case "Transfer.succeeded" -> history.operations(ObjectAction.Transfer.class).stream().anyMatch(Operation::indefinite)
+                    ? List.of() : byType(site);
             case "Try.entered" -> when(hasOneTry(site), site.to("flipped", !site.parent(LockAction.Try.class).entered()));
             case "Try.create" -> hasOneTry(site) ? site.offByOne() : List.of();
             default -> watches.mutations(site, random).or(() -> cluster.mutations(site, random)).orElseGet(() -> byType(site));
@@ -75,6 +81,11 @@ final class KeyValueRules implements MutationRules {
         if (value instanceof Boolean flag) return List.of(site.to("flipped", !flag));
         if (value instanceof Long) return site.offByOne();
         return value instanceof List<?> list && !list.isEmpty() ? List.of(site.to("dropped", without(list, 0))) : List.of();
+    }
+
+    /** A read that misses an element may be correct, if the append was concurrent. */
+    private static List<HistoryMutation> elements(FieldSite site, List<String> elements) {
+        return elements.isEmpty() ? List.of() : List.of(site.to("duplicated", duplicated(elements, 0)));
     }
 
     private boolean hasOneTry(FieldSite site) {

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One client's adapter at work. It is asked one thing at a time, and after one that it does not answer it is {@linkplain #isUsable of no more use}: what it says
@@ -77,6 +78,24 @@ final class Adapter implements Closeable {
             throw unanswered(ENDED, e.getMessage() + " when it was asked to " + request.type());
         } catch (IllegalArgumentException e) {
             throw complaint(node, log, e.getMessage());
+        }
+    }
+
+    /**
+     * Returns the body of the next message that it sends unasked; empty if none comes in this time.
+     *
+     * @throws Unanswered if it has ended, or sends an error
+     * @throws IllegalArgumentException if it prints something that is no message
+     */
+    Optional<ObjectNode> next(Duration within) throws Unanswered {
+        try {
+            Optional<Message> message = program.next(within);
+            if (message.filter(ErrorCode::isError).isPresent()) {
+                throw new Unanswered(ErrorCode.of(message.get()));
+            }
+            return message.map(Message::body);
+        } catch (IOException e) {
+            throw unanswered(ENDED, e.getMessage() + " while it watched");
         }
     }
 

@@ -1,10 +1,15 @@
 package io.minos.scenarios.store.program;
 
+import io.minos.checker.history.HarnessFailure;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
+import io.minos.client.WatchEnd;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
+import io.minos.client.operation.WatchSink;
+import io.minos.client.operation.WatchSpec;
+import io.minos.client.operation.WatchedStream;
 import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.store.NodePlace;
 import java.io.IOException;
@@ -52,16 +57,43 @@ final class AdapterStore implements Store {
         return CompletableFuture.completedFuture(asked(operation));
     }
 
+    @Override
+    public WatchedStream watch(String name, WatchSpec spec, WatchSink sink) {
+        var watch = new AdapterWatch(name, written, sink);
+        var thread = new Thread(() -> sink.end(follow(watch, spec.prefix())), "watch-" + name);
+        thread.setDaemon(true);
+        thread.start();
+        return watch;
+    }
+
+    private WatchEnd follow(AdapterWatch watch, String prefix) {
+        try {
+            Adapter adapter = take();
+            try {
+                return watch.follow(adapter, prefix, timeout);
+            } finally {
+                adapters.end(adapter);
+            }
+        } catch (IOException | HarnessFailure e) {
+            return new WatchEnd.Broken(new CallError(NO_ADAPTER, true, String.valueOf(e.getMessage())));
+        }
+    }
+
+    private Adapter take() throws IOException {
+        Adapter begun = first.getAndSet(null);
+        return begun == null ? adapters.take(node, entrance) : begun;
+    }
+
     private Outcome<Answer> asked(Operation operation) {
         Adapter adapter;
         try {
-            Adapter begun = first.getAndSet(null);
-            adapter = begun == null ? adapters.take(node, entrance) : begun;
+            adapter = take();
         } catch (IOException e) {
             return Outcome.of(new CallError(NO_ADAPTER, true, e.getMessage()));
         }
         try {
-            return Outcome.ok(new Answer(new Requests(adapter, programs.speaks(), written, System.nanoTime() + timeout.toNanos()).told(operation)));
+            Conversation conversation = Conversation.with(adapter, System.nanoTime() + timeout.toNanos());
+            return Outcome.ok(new Answer(new Requests(conversation, programs.speaks(), written).told(operation)));
         } catch (Unanswered e) {
             CallError error = e.error();
             return Outcome.of(operation.readOnly() ? new CallError(error.name(), true, error.detail()) : error);

@@ -82,7 +82,7 @@ final class Adapters implements Closeable {
         }
     }
 
-    private void end(Adapter adapter) {
+    void end(Adapter adapter) {
         try {
             adapter.close();
             all.remove(adapter);

@@ -1,6 +1,5 @@
 package io.minos.scenarios.store.program;
 
-import io.minos.checker.history.F;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -21,13 +20,9 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A store that has neither revisions nor leases nor watches, as far as anybody knows. */
+/** A store behind an adapter. It has no revisions, and the operations that its adapter speaks. */
 record DescribedProgram(Programs programs) implements StoreProgram {
     private static final Pattern VERSION_NUMBER = Pattern.compile("\\d++(\\.\\d++)++([-+][\\w.+-]*\\w)?");
-    private static final Map<String, List<String>> ANSWERED = Map.of(
-            Programs.LIN_KV, List.of(F.CAS),
-            Programs.TXN_RW_REGISTER, List.of(F.TXN),
-            Programs.G_SET, List.of(F.ADD, F.MEMBERS));
 
     @Override
     public String name() {
@@ -65,7 +60,7 @@ record DescribedProgram(Programs programs) implements StoreProgram {
 
     @Override
     public boolean answers(String f) {
-        return List.of(F.READ, F.WRITE, F.FINAL_READ).contains(f) || programs.speaks().stream().anyMatch(speech -> ANSWERED.get(speech).contains(f));
+        return Requests.supports(programs.speaks(), f);
     }
 
     @Override

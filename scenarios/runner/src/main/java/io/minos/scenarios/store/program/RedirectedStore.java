@@ -5,6 +5,9 @@ import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
+import io.minos.client.operation.WatchSink;
+import io.minos.client.operation.WatchSpec;
+import io.minos.client.operation.WatchedStream;
 import io.minos.scenarios.maelstrom.ErrorCode;
 import java.util.Iterator;
 import java.util.List;
@@ -22,6 +25,12 @@ record RedirectedStore(String node, Store own, Supplier<List<String>> candidates
         implements Store {
     static boolean isRefusal(CallError error) {
         return ErrorCode.TEMPORARILY_UNAVAILABLE.is(error);
+    }
+
+    /** A watcher whose node refuses goes on to the next node by itself. */
+    @Override
+    public WatchedStream watch(String watch, WatchSpec spec, WatchSink sink) {
+        return own.watch(watch, spec, sink);
     }
 
     @Override

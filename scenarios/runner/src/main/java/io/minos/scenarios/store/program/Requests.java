@@ -2,31 +2,60 @@ package io.minos.scenarios.store.program;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Kv;
+import io.minos.checker.history.LeaseAction;
+import io.minos.checker.history.LockAction;
+import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Seen;
 import io.minos.client.operation.Operation;
 import io.minos.scenarios.maelstrom.ErrorCode;
 import io.minos.scenarios.maelstrom.Message;
 import io.minos.scenarios.scenario.Programs;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
  * Says one operation in the messages of Maelstrom's workloads, and what is answered in the history's words.
  *
  * @param speaks the workloads that the adapter answers
- * @param deadlineNanos for all messages together
  */
-record Requests(Adapter adapter, Set<String> speaks, Written written, long deadlineNanos) {
+record Requests(Conversation adapter, Set<String> speaks, Written written) {
     private static final String KEY = "key";
     private static final String VALUE = "value";
-    private static final String TXN = "txn";
+    /** The operations that each word of {@code speaks} adds to those that every adapter has. */
+    private static final Map<String, List<String>> OPERATIONS = Map.of(
+            Programs.LIN_KV, List.of(F.CAS),
+            Programs.TXN_RW_REGISTER, List.of(F.TXN),
+            Programs.G_SET, List.of(F.ADD, F.MEMBERS),
+            Programs.TXN_LIST_APPEND, List.of(F.LIST_TXN),
+            Programs.DELETE, List.of(F.DELETE),
+            Programs.BANK, List.of(F.OPEN_ACCOUNTS, F.TRANSFER, F.BALANCES),
+            Programs.COUNTER, List.of(F.COUNTER_ADD, F.COUNTER_READ),
+            Programs.WATCH, List.of(F.WATCH),
+            Programs.LEASE, List.of(F.LEASE_GRANT, F.LEASE_KEEP_ALIVE, F.LEASE_REVOKE, F.LEASE_PUT, F.RANGE),
+            Programs.LOCK, List.of(F.LEASE_GRANT, F.LEASE_KEEP_ALIVE, F.LEASE_REVOKE, F.LOCK_TRY, F.LOCK_RELEASE));
+
+    static boolean supports(Set<String> speaks, String f) {
+        return List.of(F.READ, F.WRITE, F.FINAL_READ).contains(f)
+                || speaks.stream().anyMatch(word -> OPERATIONS.get(word).contains(f));
+    }
+
+    /**
+     * Returns whether the protocol can express this request. Maelstrom's compare-and-set says nothing of missing keys,
+     * its transactions do not delete, and a store that chooses the ids of its leases cannot be asked for one twice.
+     */
+    static boolean hasMessage(Action request, Written written) {
+        return !(request instanceof Action.Cas cas && cas.expect() == null
+                || request instanceof Action.Txn txn && txn.micros().stream().anyMatch(Action.Micro.Delete.class::isInstance)
+                || request instanceof LeaseAction.Grant grant && written.lease(grant.lease()).isPresent());
+    }
 
     Action told(Operation operation) throws Unanswered {
         Action asked = operation.asked();
@@ -39,23 +68,21 @@ record Requests(Adapter adapter, Set<String> speaks, Written written, long deadl
             return cas(cas, cas.expect());
         } else if (asked instanceof Action.Txn txn) {
             return txn(txn.micros());
+        } else if (asked instanceof Action.Delete delete) {
+            adapter.askUnless(Message.body("delete").put(KEY, delete.key()), ErrorCode.KEY_DOES_NOT_EXIST);
+            return delete;
+        } else if (asked instanceof ObjectAction object) {
+            return new ObjectRequests(this).told(object);
+        } else if (asked instanceof LeaseAction || asked instanceof LockAction) {
+            return new LeaseRequests(adapter, written).told(asked);
         } else if (asked instanceof Action.Range range) {
-            List<Kv> kvs = operation.f().equals(F.MEMBERS) ? elements(range.prefix()) : everything(range.prefix());
+            boolean lists = operation.f().equals(F.RANGE) && speaks.contains(Programs.LEASE)
+                    && written.keys(Programs.LOCK, range.prefix()).isEmpty();
+            List<Kv> kvs = operation.f().equals(F.MEMBERS) ? elements(range.prefix())
+                    : lists ? new LeaseRequests(adapter, written).list(range.prefix()) : everything(range.prefix());
             return new Action.Range(range.prefix(), range.serializable(), kvs, kvs.size());
         }
         throw new IllegalArgumentException("no message of Maelstrom's is known for this: " + asked.says());
-    }
-
-    private ObjectNode ask(ObjectNode body) throws Unanswered {
-        return adapter.ask(body, Duration.ofNanos(deadlineNanos - System.nanoTime()));
-    }
-
-    private JsonNode value(ObjectNode body) throws Unanswered {
-        ObjectNode answer = ask(body);
-        if (!answer.has(VALUE)) {
-            throw adapter.complaint("answered " + body + " without a value: " + answer);
-        }
-        return answer.get(VALUE);
     }
 
     private Seen read(String key) throws Unanswered {
@@ -63,7 +90,7 @@ record Requests(Adapter adapter, Set<String> speaks, Written written, long deadl
             return ((Action.Micro.Read) txn(List.of(new Action.Micro.Read(key, null))).micros().get(0)).seen();
         }
         try {
-            return seen(key, value(Message.body("read").put(KEY, key)));
+            return seen(key, adapter.value(Message.body("read").put(KEY, key)));
         } catch (Unanswered e) {
             if (ErrorCode.KEY_DOES_NOT_EXIST.is(e.error())) {
                 return Seen.MISSING;
@@ -79,12 +106,20 @@ record Requests(Adapter adapter, Set<String> speaks, Written written, long deadl
     private void write(Action.Write write, boolean isElement) throws Unanswered {
         if (isElement) {
             written.by(Programs.G_SET, write.key());
-            ask(Message.body("add").set("element", written.element(write.key(), write.value())));
-        } else if (speaks.contains(Programs.LIN_KV)) {
-            written.by(Programs.LIN_KV, write.key());
-            ask(Message.body("write").put(KEY, write.key()).set(VALUE, written.sent(write.key(), write.value())));
+            adapter.ask(Message.body("add").set("element", written.element(write.key(), write.value())));
         } else {
-            txn(List.of(new Action.Micro.Write(write.key(), write.value())));
+            written.by(speaks.contains(Programs.LIN_KV) ? Programs.LIN_KV : Programs.TXN_RW_REGISTER, write.key());
+            write(write.key(), written.sent(write.key(), write.value()));
+        }
+    }
+
+    void write(String key, JsonNode value) throws Unanswered {
+        if (speaks.contains(Programs.LIN_KV)) {
+            adapter.ask(Message.body("write").put(KEY, key).set(VALUE, value));
+        } else {
+            ArrayNode parts = JsonNodeFactory.instance.arrayNode();
+            parts.addArray().add("w").add(key).add(value);
+            adapter.txn(parts);
         }
     }
 
@@ -93,7 +128,7 @@ record Requests(Adapter adapter, Set<String> speaks, Written written, long deadl
         body.set("from", written.sent(cas.key(), expect));
         body.set("to", written.sent(cas.key(), cas.value()));
         try {
-            ask(body);
+            adapter.ask(body);
             return new Action.Cas(cas.key(), expect, cas.value(), true, null);
         } catch (Unanswered e) {
             boolean missing = ErrorCode.KEY_DOES_NOT_EXIST.is(e.error());
@@ -105,8 +140,7 @@ record Requests(Adapter adapter, Set<String> speaks, Written written, long deadl
     }
 
     private Action.Txn txn(List<Action.Micro> micros) throws Unanswered {
-        ObjectNode body = Message.body(TXN);
-        ArrayNode parts = body.putArray(TXN);
+        ArrayNode parts = JsonNodeFactory.instance.arrayNode();
         for (Action.Micro micro : micros) {
             ArrayNode part = parts.addArray();
             if (micro instanceof Action.Micro.Write write) {
@@ -116,13 +150,10 @@ record Requests(Adapter adapter, Set<String> speaks, Written written, long deadl
                 part.add("r").add(micro.key()).addNull();
             }
         }
-        JsonNode answer = ask(body).path(TXN);
+        JsonNode answer = adapter.txn(parts);
         List<Action.Micro> told = new ArrayList<>();
         for (int i = 0; i < micros.size(); i++) {
-            JsonNode part = answer.path(i);
-            if (answer.size() != micros.size() || part.size() != 3 || !part.get(0).equals(parts.get(i).get(0)) || !part.get(1).equals(parts.get(i).get(1))) {
-                throw adapter.complaint("was asked for the transaction " + parts + " and answered another one: " + answer);
-            }
+            JsonNode part = answer.get(i);
             told.add(micros.get(i) instanceof Action.Micro.Read read ? new Action.Micro.Read(read.key(), seen(read.key(), part.get(2))) : micros.get(i));
         }
         return new Action.Txn(told);
@@ -130,7 +161,7 @@ record Requests(Adapter adapter, Set<String> speaks, Written written, long deadl
 
     private List<Kv> elements(String prefix) throws Unanswered {
         List<Kv> elements = new ArrayList<>();
-        value(Message.body("read")).forEach(told -> elements.add(written.element(told, prefix)));
+        adapter.value(Message.body("read")).forEach(told -> elements.add(written.element(told, prefix)));
         elements.removeIf(element -> !element.key().startsWith(prefix));
         return elements;
     }
@@ -148,6 +179,10 @@ record Requests(Adapter adapter, Set<String> speaks, Written written, long deadl
         if (!written.keys(Programs.G_SET, prefix).isEmpty()) {
             found.addAll(elements(prefix));
         }
+        if (!written.keys(Programs.LEASE, prefix).isEmpty()) {
+            found.addAll(new LeaseRequests(adapter, written).list(prefix));
+        }
+        found.addAll(new ObjectRequests(this).everything(prefix));
         found.sort(Comparator.comparing(Kv::key));
         return found;
     }

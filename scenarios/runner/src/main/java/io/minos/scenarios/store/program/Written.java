@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.minos.checker.history.Kv;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -21,6 +22,29 @@ final class Written {
     private final ConcurrentNavigableMap<String, String> speeches = new ConcurrentSkipListMap<>();
     private final Map<String, String> letters = new ConcurrentHashMap<>();
     private final Map<String, Kv> elements = new ConcurrentHashMap<>();
+    private final Map<Long, Lease> leases = new ConcurrentHashMap<>();
+    private final Map<String, Long> leasesOfKeys = new ConcurrentHashMap<>();
+
+    /** @param id by which the store knows it */
+    record Lease(JsonNode id, long ttlSeconds) {}
+
+    void granted(long lease, Lease granted) {
+        leases.put(lease, granted);
+    }
+
+    /** Returns the lease with this id in the history; empty if no grant of it was acknowledged. */
+    Optional<Lease> lease(long lease) {
+        return Optional.ofNullable(leases.get(lease));
+    }
+
+    void attach(String key, long lease) {
+        leasesOfKeys.put(key, lease);
+    }
+
+    /** Returns 0 for a key without a lease. */
+    long leaseOf(String key) {
+        return leasesOfKeys.getOrDefault(key, 0L);
+    }
 
     /** Notes that a key is written by a speech, one of the workloads of Maelstrom. */
     void by(String speech, String key) {
@@ -45,7 +69,7 @@ final class Written {
         return new Kv(key, LETTERS_AND_NUMBER.matcher(text).matches() && Character.isDigit(text.charAt(0)) ? letters.getOrDefault(key, "") + text : text);
     }
 
-    private static String text(JsonNode value) {
+    static String text(JsonNode value) {
         return value.isNumber() && value.canConvertToExactIntegral() ? value.bigIntegerValue().toString() : value.isTextual() ? value.asText() : value.toString();
     }
 

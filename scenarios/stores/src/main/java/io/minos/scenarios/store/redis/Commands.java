@@ -6,6 +6,7 @@ import io.minos.checker.history.Seen;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An action as commands of Redis, and their answers as the action's. */
@@ -13,13 +14,41 @@ final class Commands {
     private static final String CAS = "if redis.call('GET', KEYS[1]) == ARGV[1] then redis.call('SET', KEYS[1], ARGV[2]) return 1 end return 0";
     private static final String RANGE = "local found = {} for _, key in ipairs(redis.call('KEYS', ARGV[1])) do found[#found + 1] = key found[#found + 1] = redis.call('GET', key) end return found";
 
+    /**
+     * The arguments are triples of a command, a key and a value. {@code IF} and {@code UNLESS} are the guards, for a key
+     * with that value and for a missing key. It returns whether they hold, and the result of each command it performs.
+     */
+    private static final String GUARDED_TXN = """
+            local results = {1}
+            for i = 1, #ARGV, 3 do
+              local command, key, value = ARGV[i], ARGV[i + 1], ARGV[i + 2]
+              if command == 'IF' or command == 'UNLESS' then
+                if redis.call('GET', key) ~= (command == 'IF' and value) then results[1] = 0 end
+              elseif command == 'GET' then
+                results[#results + 1] = redis.call('GET', key)
+              elseif results[1] == 1 then
+                results[#results + 1] = command == 'SET' and redis.call('SET', key, value) or redis.call('DEL', key)
+              end
+            end
+            return results""";
+
     private Commands() {}
 
     static List<List<String>> of(Action asked) {
         if (asked instanceof Action.Txn txn) {
-            return txn.micros().stream().map(Commands::of).toList();
+            return txn.guards().isEmpty() ? txn.micros().stream().map(Commands::of).toList() : List.of(guarded(txn));
         }
         return List.of(one(asked));
+    }
+
+    private static List<String> guarded(Action.Txn txn) {
+        List<String> words = new ArrayList<>(List.of("EVAL", GUARDED_TXN, "0"));
+        for (Action.Guard guard : txn.guards()) {
+            String value = guard.value();
+            words.addAll(value == null ? List.of("UNLESS", guard.key(), "") : List.of("IF", guard.key(), value));
+        }
+        txn.micros().forEach(micro -> Stream.concat(of(micro).stream(), Stream.of("")).limit(3).forEach(words::add));
+        return words;
     }
 
     private static List<String> one(Action asked) {
@@ -48,7 +77,12 @@ final class Commands {
     /** @param answers of the commands, in their order */
     static Action told(Action asked, List<Object> answers) {
         if (asked instanceof Action.Txn txn) {
-            return new Action.Txn(IntStream.range(0, answers.size()).mapToObj(i -> told(txn.micros().get(i), answers.get(i))).toList());
+            List<?> script = txn.guards().isEmpty() ? null : (List<?>) answers.get(0);
+            boolean guardsHold = script == null || Long.valueOf(1).equals(script.get(0));
+            List<?> results = script == null ? answers : script.subList(1, script.size());
+            List<Action.Micro> performed = txn.branch(guardsHold);
+            return txn.response(guardsHold,
+                    IntStream.range(0, results.size()).mapToObj(i -> told(performed.get(i), results.get(i))).toList());
         }
         Object answer = answers.get(0);
         if (asked instanceof Action.Read read) {

@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
  * @param server {@code redis-server}, which is the Sentinel too
  */
 record RedisProgram(Path server) implements StoreProgram {
-    static final Set<String> ANSWERED = Set.of(F.READ, F.WRITE, F.CAS, F.DELETE, F.TXN, F.ADD, F.MEMBERS, F.RANGE, F.FINAL_READ);
+    static final Set<String> ANSWERED = Set.of(F.READ, F.WRITE, F.CAS, F.DELETE, F.TXN, F.GUARDED_TXN, F.ADD, F.MEMBERS, F.RANGE, F.FINAL_READ);
 
     private static final Map<String, String> SERVER_SETTINGS = new TreeMap<>(Map.of("protected-mode", "no", "appendonly", "yes", "save", "\"\"", "repl-diskless-sync-delay", "0"));
     private static final Map<String, String> SENTINEL_SETTINGS = new TreeMap<>(Map.of("down-after-milliseconds", "1000", "failover-timeout", "5000"));

@@ -74,8 +74,9 @@ record RedisStore(RedisNodes nodes, String node, Map<String, InetSocketAddress> 
         List<Object> answers = told.answers();
         for (Object answer : answers) {
             if (answer instanceof JedisDataException error) {
-                boolean wrote = action instanceof Action.Txn txn && IntStream.range(0, answers.size())
-                        .anyMatch(i -> !(txn.micros().get(i) instanceof Action.Micro.Read) && !(answers.get(i) instanceof JedisDataException));
+                // A script is not rolled back either, and does not say how far it got.
+                boolean wrote = action instanceof Action.Txn txn && (!txn.guards().isEmpty() || IntStream.range(0, answers.size())
+                        .anyMatch(i -> !(txn.micros().get(i) instanceof Action.Micro.Read) && !(answers.get(i) instanceof JedisDataException)));
                 return problem(error, !wrote);
             }
         }

@@ -46,12 +46,12 @@ final class Requests {
         if (asked instanceof Action.Read read) {
             return told(new Action.Read(read.key(), read.serializable(), seen(List.of(read.key()), read.serializable()).get(read.key())));
         } else if (asked instanceof Action.Write write) {
-            txn(List.of(new Action.Micro.Write(write.key(), write.value())));
+            txn(new Action.Txn(List.of(new Action.Micro.Write(write.key(), write.value()))));
             return told(write);
         } else if (asked instanceof Action.Cas cas) {
             return told(cas(cas));
         } else if (asked instanceof Action.Txn txn && txn.micros().stream().noneMatch(Action.Micro.Delete.class::isInstance)) {
-            return told(new Action.Txn(txn(txn.micros())));
+            return told(txn(txn));
         } else if (asked instanceof Action.Range range) {
             return range(range);
         }
@@ -75,16 +75,18 @@ final class Requests {
     }
 
     /** What is read is part of what the changes suppose, so that all of it is true at one moment. */
-    private List<Action.Micro> txn(List<Action.Micro> asked) {
+    private Action.Txn txn(Action.Txn txn) {
+        List<Action.Micro> asked = txn.micros();
         Set<String> read = asked.stream().filter(Action.Micro.Read.class::isInstance).map(Action.Micro::key).collect(Collectors.toSet());
         Map<String, String> written = asked.stream().filter(Action.Micro.Write.class::isInstance).map(Action.Micro.Write.class::cast)
                 .collect(Collectors.toMap(Action.Micro.Write::key, Action.Micro.Write::value));
         while (true) {
             Map<String, Seen> before = seen(asked.stream().map(Action.Micro::key).distinct().toList(), !written.isEmpty());
             List<Op> changes = new ArrayList<>();
-            before.forEach((key, seen) -> changes.addAll(written.containsKey(key) ? List.of(put(key, written.get(key), seen, read.contains(key))) : unchanged(key, seen)));
+            boolean guardsHold = txn.guards().stream().allMatch(guard -> guard.holds(before.get(guard.key())));
+            before.forEach((key, seen) -> changes.addAll(guardsHold && written.containsKey(key) ? List.of(put(key, written.get(key), seen, read.contains(key))) : unchanged(key, seen)));
             if (written.isEmpty() || made(changes)) {
-                return told(asked, before);
+                return txn.response(guardsHold, told(txn.branch(guardsHold), before));
             }
         }
     }

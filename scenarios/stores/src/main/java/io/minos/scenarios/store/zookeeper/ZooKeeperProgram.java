@@ -25,7 +25,7 @@ import java.util.function.Predicate;
  */
 record ZooKeeperProgram(Installation installation) implements StoreProgram {
     /** No deletes: a znode that is made anew has the versions of the old one, so that a compare by version could take it for that. */
-    static final Set<String> ANSWERED = Set.of(F.READ, F.WRITE, F.CAS, F.TXN, F.ADD, F.MEMBERS, F.RANGE, F.FINAL_READ);
+    static final Set<String> ANSWERED = Set.of(F.READ, F.WRITE, F.CAS, F.TXN, F.GUARDED_TXN, F.ADD, F.MEMBERS, F.RANGE, F.FINAL_READ);
 
     /** The first that tells its name. Older ones tell the address that it stands for, which then has to be the wildcard. */
     private static final Version TELLS_NAME = Version.parse("3.8.2");

@@ -1,0 +1,189 @@
+package io.minos.checker.check;
+
+import io.minos.checker.check.Changes.Change;
+import io.minos.checker.history.Action;
+import io.minos.checker.history.F;
+import io.minos.checker.history.History;
+import io.minos.checker.history.Operation;
+import io.minos.checker.history.Quantity;
+import io.minos.checker.history.WatchStream;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Impossible;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Judges the watches of a store without revisions, key by key. A value is written once, so an event identifies its
+ * write, and real time orders the writes. Only keys of plain writes and transactions are judged: a store may keep its
+ * sets, counters and locks in any form.
+ */
+final class UnversionedWatches {
+    /** @param write null for a deletion, and for a value that several requests wrote */
+    private record Delivery(WatchStream.Response response, WatchStream.WatchEvent event, @Nullable Operation write) {}
+
+    private record Successor(WatchStream stream, Delivery delivery) {}
+
+    private final History history;
+    private final Ruling ruling;
+    private final long liveBoundNanos;
+    /** The end of time while the run goes on, because what has not arrived may be held up by a fault. */
+    private final long healedNanos;
+    private final NavigableMap<String, List<Change>> changes = new TreeMap<>();
+    private final Set<String> areas = new HashSet<>();
+    /** For each write, the event that followed its own in the first stream that has both. */
+    private final Map<String, Successor> successors = new HashMap<>();
+    private long events;
+    private long due;
+
+    UnversionedWatches(String check, History history, long liveBoundNanos) {
+        this.history = history;
+        this.liveBoundNanos = liveBoundNanos;
+        this.healedNanos = history.notes(F.PHASE).isEmpty() ? Long.MAX_VALUE : WatchCheck.healedNanos(history);
+        this.ruling = new Ruling(check, "A watch delivers every change of a key that is made after it began, once, "
+                + "in the same order as all other watches, and in good time.", history);
+        for (Change change : Changes.of(history)) {
+            Operation operation = change.operation();
+            boolean plain = operation.action() instanceof Action.OfKey || operation.action() instanceof Action.Txn;
+            if (!plain || operation.f().equals(F.ADD)) continue;
+            changes.computeIfAbsent(change.key(), absent -> new ArrayList<>()).add(change);
+            areas.add(ForeignWrites.area(change.key()));
+        }
+    }
+
+    /** Returns whether the store promises that all nodes apply the same writes of a key in the same order. */
+    static boolean haveOneOrder(History history) {
+        return Guarantees.of(history).hasLinearizableReads();
+    }
+
+    CheckResult judge() {
+        history.watches().forEach(this::judge);
+        ruling.fact("streams", history.watches().size());
+        ruling.fact("events", events);
+        ruling.fact("eventsProvenAndExpected", due);
+        if (events == 0) ruling.doubt("no watcher was told of any change of a register");
+        else if (due == 0 && haveOneOrder(history)) ruling.doubt("no write was acknowledged while its key was watched");
+        return ruling.result(Quantity.of(events, "event") + " on " + Quantity.of(history.watches().size(), "stream")
+                + ", without revisions: in order for each key, and none missing of " + due + " acknowledged writes");
+    }
+
+    private void judge(WatchStream stream) {
+        if (WatchStream.MALFORMED.equals(stream.request().error())) {
+            ruling.doubt("the adapter of watch #" + stream.request().index() + " printed something that is no event");
+        }
+        String prefix = stream.watch().prefix();
+        Map<String, List<Delivery>> byKey = new HashMap<>();
+        for (WatchStream.Response response : stream.responses()) {
+            for (WatchStream.WatchEvent event : response.events()) {
+                String key = event.kv().key();
+                if (!key.startsWith(prefix)) {
+                    anomaly("filter", stream, key, response, "delivered a change of " + key + ", which it does not cover");
+                } else if (areas.contains(ForeignWrites.area(key))) {
+                    received(stream, response, event, byKey.computeIfAbsent(key, absent -> new ArrayList<>()));
+                }
+            }
+        }
+        Optional<WatchStream.Response> created = stream.responses().stream().filter(WatchStream.Response::created).findFirst();
+        if (created.isEmpty() || !haveOneOrder(history)) return;
+        changes.subMap(prefix, prefix + Character.MAX_VALUE).forEach((key, ofKey) -> {
+            List<Delivery> deliveries = byKey.getOrDefault(key, List.of());
+            inOrder(stream, key, deliveries);
+            ofKey.stream().filter(change -> change.operation().ok() && change.operation().index() > created.get().index())
+                    .forEach(change -> delivered(stream, change, deliveries));
+        });
+    }
+
+    private void received(WatchStream stream, WatchStream.Response response, WatchStream.WatchEvent event, List<Delivery> before) {
+        events++;
+        String key = event.kv().key();
+        String value = event.delete() ? null : event.kv().value();
+        List<Operation> writers = changes.getOrDefault(key, List.of()).stream()
+                .filter(change -> Objects.equals(change.value(), value) && change.operation().index() < response.index())
+                .map(Change::operation).toList();
+        if (writers.isEmpty()) {
+            anomaly("phantom", stream, key, response, "delivered " + words(event) + ", which no request can have made by then");
+        } else if (before.stream().filter(other -> other.event().equals(event)).count() >= writers.size()) {
+            anomaly("unique", stream, key, response, "delivered " + words(event) + " more often than it was requested", writers.get(0));
+        } else {
+            before.add(new Delivery(response, event, value != null && writers.size() == 1 ? writers.get(0) : null));
+        }
+    }
+
+    private void inOrder(WatchStream stream, String key, List<Delivery> deliveries) {
+        Operation latest = null;
+        Operation previous = null;
+        for (Delivery delivery : deliveries) {
+            Operation write = delivery.write();
+            if (write != null && latest != null && write.completed() < latest.index()) {
+                anomaly("ordered", stream, key, delivery.response(), "delivered " + words(delivery.event())
+                        + " after the event of #" + latest.index() + ", which was requested later", write, latest);
+            } else if (previous != null) {
+                agrees(stream, key, previous, delivery);
+            }
+            if (write != null && (latest == null || write.index() > latest.index())) latest = write;
+            previous = write;
+        }
+    }
+
+    private void agrees(WatchStream stream, String key, Operation previous, Delivery delivery) {
+        Successor other = successors.putIfAbsent(previous.index() + " " + key, new Successor(stream, delivery));
+        if (other == null || other.delivery().event().equals(delivery.event())) return;
+        anomaly("contradiction", stream, key, delivery.response(), "delivered " + words(delivery.event()) + " next after the event of #"
+                + previous.index() + ", where watch #" + other.stream().request().index() + " delivered "
+                + words(other.delivery().event()), previous, other.stream().request());
+    }
+
+    /** A deletion that found nothing makes no event, so it is due only after an event that shows the key to exist. */
+    private void delivered(WatchStream stream, Change change, List<Delivery> deliveries) {
+        Operation operation = change.operation();
+        List<Delivery> candidates = deliveries;
+        if (change.value() == null) {
+            int last = deliveries.size() - 1;
+            while (last >= 0 && !isOf(deliveries.get(last), write -> write.completed() < operation.index())) last--;
+            if (last < 0) return;
+            candidates = deliveries.subList(last + 1, deliveries.size());
+        }
+        for (Delivery delivery : candidates) {
+            if (change.value() == null ? delivery.event().delete() : change.value().equals(delivery.event().kv().value())) {
+                due++;
+                return;
+            }
+            if (change.value() == null && isOf(delivery, write -> write.index() > operation.completed())) break;
+        }
+        Optional<Delivery> later = candidates.stream().filter(one -> isOf(one, write -> write.index() > operation.completed())).findFirst();
+        long dueSince = Math.max(operation.completedNanos(), healedNanos);
+        if (later.isPresent()) {
+            anomaly("reliable", stream, change.key(), later.get().response(), "delivered " + words(later.get().event())
+                    + " without the earlier change #" + operation.index(), operation);
+        } else if (stream.request().ok() && stream.request().completedNanos() - liveBoundNanos > dueSince) {
+            anomaly("live", stream, change.key(), null, "had not delivered the change #" + operation.index() + " of " + change.key() + " after "
+                    + (stream.request().completedNanos() - dueSince) / 1_000_000 + " ms without a fault", operation);
+        }
+    }
+
+    private static boolean isOf(Delivery delivery, Predicate<Operation> such) {
+        return delivery.write() != null && such.test(delivery.write());
+    }
+
+    private static String words(WatchStream.WatchEvent event) {
+        return event.delete() ? "the deletion of " + event.kv().key() : event.kv().toString();
+    }
+
+    private void anomaly(String kind, WatchStream stream, String key, WatchStream.@Nullable Response response, String what, Operation... others) {
+        List<Operation> operations = Stream.concat(Stream.of(others), Stream.of(stream.request())).toList();
+        long watch = stream.request().index();
+        ruling.anomaly(kind, "Watch #" + watch + " " + what + ".", key, operations.stream().map(Operation::index).toList(),
+                operations.stream().map(operation -> operation.describe() + ".").toList(),
+                new Impossible(watch, response == null ? null : response.index(), null));
+    }
+}

@@ -1,0 +1,104 @@
+package io.minos.checker.check.told;
+
+import io.minos.checker.check.Guarantees;
+import io.minos.checker.check.Ruling;
+import io.minos.checker.check.told.WorkloadOperations.Performed;
+import io.minos.checker.history.History;
+import io.minos.checker.history.ObjectAction;
+import io.minos.checker.history.Operation;
+import io.minos.checker.history.Quantity;
+import io.minos.checker.interop.Recorded;
+import io.minos.checker.linear.Budget;
+import io.minos.checker.model.named.Datum;
+import io.minos.checker.verdict.CheckResult;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/**
+ * Judges the workload {@code bank} with {@link Bank}. Under strict serializability each account is also a
+ * {@link Counter}, which finds a transfer that was lost as a whole and so left the total unchanged.
+ */
+final class BankWorkload extends WorkloadCheck {
+    BankWorkload() {
+        super("bank", "Every read of a bank's accounts shows the total that they were opened with, "
+                + "and no account is overdrawn.");
+    }
+
+    @Override
+    CheckResult judge(WorkloadOperations operations, History history, Ruling ruling, Budget budget) {
+        boolean strict = Guarantees.of(history).isStrictlySerializable();
+        Map<String, List<Performed>> banks = new TreeMap<>();
+        for (Performed one : operations.banks()) {
+            String name = WorkloadOperations.group(one.action().firstKey());
+            List<Performed> bank = banks.get(name);
+            if (one.action() instanceof ObjectAction.OpenAccounts) {
+                if (one.operation().ok()) banks.put(name, new ArrayList<>(List.of(one)));
+            } else if (bank != null && concerns(one, bank.get(0), strict)) {
+                bank.add(one);
+            }
+        }
+        banks.values().forEach(bank -> judge(bank, strict, ruling));
+        List<Performed> all = banks.values().stream().flatMap(List::stream).toList();
+        long transfers = requireWrites(all, ObjectAction.Transfer.class, "transfer", ruling);
+        long reads = requireReads(all, ruling);
+        ruling.fact("banks", banks.size());
+        ruling.fact("transfers", transfers);
+        ruling.fact("reads", reads);
+        return ruling.result(Quantity.of(reads, "read") + " of " + Quantity.of(banks.size(), "bank") + " with "
+                + Quantity.of(transfers, "transfer") + ", each with the right total");
+    }
+
+    /** A read must ask for all accounts. Without real-time order it may show a time before they all existed. */
+    private static boolean concerns(Performed one, Performed opening, boolean strict) {
+        if (!(one.action() instanceof ObjectAction.Balances read)) return one.action().writes();
+        int accounts = opening.action().keys().size();
+        return read.keys().size() == accounts && one.operation().index() > opening.operation().completed()
+                && (strict || balances(read).size() >= accounts);
+    }
+
+    private static void judge(List<Performed> bank, boolean strict, Ruling ruling) {
+        ObjectAction.OpenAccounts opened = (ObjectAction.OpenAccounts) bank.get(0).action();
+        List<Recorded> ofBank = new ArrayList<>();
+        List<Recorded> ofAccounts = new ArrayList<>();
+        for (String account : opened.keys()) ofAccounts.add(add(bank.get(0), account, opened.balance()));
+        for (Performed one : bank) {
+            if (one.action() instanceof ObjectAction.Transfer transfer) {
+                ofBank.add(one.recorded("transfer", null, new Datum.Fields(Map.of("from", Datum.of(transfer.from()),
+                        "to", Datum.of(transfer.to()), "amount", number(transfer.amount()))), Datum.NIL));
+                ofAccounts.add(add(one, transfer.from(), -transfer.amount()));
+                ofAccounts.add(add(one, transfer.to(), transfer.amount()));
+            } else if (one.action() instanceof ObjectAction.Balances read) {
+                Map<String, Datum> balances = balances(read);
+                ofBank.add(one.recorded("read", null, Datum.NIL, new Datum.Fields(balances)));
+                balances.forEach((account, balance) -> ofAccounts.add(one.recorded("read", account, Datum.NIL, balance)));
+                opened.keys().stream().filter(account -> !balances.containsKey(account))
+                        .forEach(account -> missing(account, bank.get(0).operation(), one.operation(), ruling));
+            }
+        }
+        var terms = new NamedCheck.Terms(opened.balance() * opened.keys().size(), false);
+        new Bank(WorkloadOperations.recording(ofBank, List.of()), terms).judge(ruling);
+        if (strict) {
+            WorkloadOperations.recording(ofAccounts, List.of()).objects()
+                    .forEach(account -> new Counter(account).judge(ruling));
+        }
+    }
+
+    private static void missing(String account, Operation opening, Operation read, Ruling ruling) {
+        ruling.anomaly("missing-account", "#" + read.index() + " did not find the account " + account + ", which #"
+                + opening.index() + " had opened.", account, List.of(opening.index(), read.index()),
+                List.of(opening.describe() + ".", read.describe() + "."));
+    }
+
+    private static Recorded add(Performed one, String account, long amount) {
+        return one.recorded("add", account, number(amount), Datum.NIL);
+    }
+
+    private static Map<String, Datum> balances(ObjectAction.Balances read) {
+        Map<String, Datum> balances = new TreeMap<>();
+        Objects.requireNonNull(read.balances()).forEach(one -> balances.put(one.account(), number(one.balance())));
+        return balances;
+    }
+}

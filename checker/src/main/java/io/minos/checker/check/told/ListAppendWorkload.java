@@ -1,0 +1,90 @@
+package io.minos.checker.check.told;
+
+import io.minos.checker.check.Guarantees;
+import io.minos.checker.check.Ruling;
+import io.minos.checker.check.TxnsCheck;
+import io.minos.checker.check.told.WorkloadOperations.Performed;
+import io.minos.checker.history.History;
+import io.minos.checker.history.ObjectAction;
+import io.minos.checker.history.Operation;
+import io.minos.checker.interop.Recorded;
+import io.minos.checker.interop.Transactions;
+import io.minos.checker.linear.Budget;
+import io.minos.checker.model.named.Datum;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Verdict;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Judges the workload {@code list-append} in the manner of Elle, against the isolation level that the store promises.
+ * A level without real-time order lets any read miss an append, so the final reads are compared with the appends too.
+ */
+final class ListAppendWorkload extends WorkloadCheck {
+    ListAppendWorkload() {
+        super("list-append", "Transactions on lists keep the promised isolation level, and no append is lost.");
+    }
+
+    @Override
+    CheckResult judge(WorkloadOperations operations, History history, Ruling ruling, Budget budget) {
+        Guarantees guarantees = Guarantees.of(history);
+        if (!updatesAreAtomic(operations, guarantees, ruling)) return ruling.result("");
+        List<Performed> performed = operations.lists();
+        List<Recorded> txns = performed.stream().filter(one -> one.action() instanceof ObjectAction.ListTxn)
+                .map(one -> one.recorded("txn", null, micros(one, false), micros(one, true))).toList();
+        List<String> nodes = txns.stream().map(Recorded::node).filter(Objects::nonNull).distinct().toList();
+        CheckResult isolation = new TxnsCheck(name(), WorkloadOperations.recording(txns, nodes),
+                Transactions.Kind.LISTS, List.of(guarantees.isolation())).check(history, budget);
+        if (isolation.verdict() == Verdict.INVALID) return isolation;
+        findLostAppends(performed, ruling);
+        requireWrites(performed, ObjectAction.ListTxn.class, "appending transaction", ruling);
+        requireReads(performed, ruling);
+        CheckResult rest = ruling.result("");
+        return rest.verdict() == Verdict.VALID ? isolation : rest;
+    }
+
+    private static Datum micros(Performed one, boolean ofResponse) {
+        ObjectAction.ListTxn txn = (ObjectAction.ListTxn) one.action();
+        Iterator<ObjectAction.Elements> lists = lists(txn);
+        List<Datum> micros = new ArrayList<>();
+        for (ObjectAction.ListOp op : txn.ops()) {
+            String element = op.append();
+            Datum value = element != null ? Datum.of(element) : !ofResponse || !lists.hasNext() ? Datum.NIL
+                    : new Datum.Items(lists.next().elements().stream().map(Datum::of).toList());
+            micros.add(Datum.of(Datum.of(op.isRead() ? "r" : "append"), Datum.of(op.key()), value));
+        }
+        return new Datum.Items(micros);
+    }
+
+    private static Iterator<ObjectAction.Elements> lists(ObjectAction.ListTxn txn) {
+        return Objects.requireNonNullElse(txn.lists(), List.<ObjectAction.Elements>of()).iterator();
+    }
+
+    private static void findLostAppends(List<Performed> performed, Ruling ruling) {
+        for (Performed read : performed) {
+            if (!read.isFinalRead() || !(read.action() instanceof ObjectAction.ListTxn all)) continue;
+            Iterator<ObjectAction.Elements> lists = lists(all);
+            Map<String, Set<String>> found = new HashMap<>();
+            all.ops().forEach(op -> found.put(op.key(), new HashSet<>(lists.next().elements())));
+            for (Performed one : performed) {
+                boolean before = one.operation().ok() && one.operation().completed() < read.operation().index();
+                if (!before || !(one.action() instanceof ObjectAction.ListTxn txn)) continue;
+                txn.ops().stream().filter(op -> !op.isRead() && found.containsKey(op.key()))
+                        .filter(op -> !found.get(op.key()).contains(op.append()))
+                        .forEach(op -> lost(op, one.operation(), read.operation(), ruling));
+            }
+        }
+    }
+
+    private static void lost(ObjectAction.ListOp append, Operation txn, Operation read, Ruling ruling) {
+        ruling.anomaly("lost", "#" + txn.index() + " appended " + append.append() + " to " + append.key()
+                + ", and the final read #" + read.index() + " does not show it.", append.key(),
+                List.of(txn.index(), read.index()), List.of(txn.describe() + ".", read.describe() + "."));
+    }
+}

@@ -1,0 +1,196 @@
+package io.minos.checker.check.told;
+
+import io.minos.checker.check.EnoughEvidence;
+import io.minos.checker.history.Action;
+import io.minos.checker.history.F;
+import io.minos.checker.history.History;
+import io.minos.checker.history.ObjectAction;
+import io.minos.checker.history.Operation;
+import io.minos.checker.history.Seen;
+import io.minos.checker.history.StoredValues;
+import io.minos.checker.interop.Format;
+import io.minos.checker.interop.Recorded;
+import io.minos.checker.interop.Recording;
+import io.minos.checker.model.named.Datum;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The operations of one generated workload in Jepsen's terms. A store performs an {@link ObjectAction} either itself or
+ * as transactions on keys; this class reads both, so that one checker judges both.
+ */
+final class WorkloadOperations {
+    /**
+     * What one request did to lists, counters or accounts.
+     *
+     * @param action a read-only one only if it was answered
+     */
+    record Performed(Operation operation, ObjectAction action) {
+        boolean isFinalRead() {
+            return operation.f().equals(F.FINAL_READ);
+        }
+
+        /** @param object the counter or bank that it belongs to; null if all are judged together */
+        Recorded recorded(String f, @Nullable String object, Datum request, Datum response) {
+            return WorkloadOperations.recorded(operation, f, object, request, response);
+        }
+    }
+
+    private final List<Operation> operations;
+    private final Set<String> keys = new TreeSet<>();
+
+    /** @param prefix of the workload's keys */
+    WorkloadOperations(History history, String prefix) {
+        operations = history.operations(Action.Txn.class, ObjectAction.class, Action.Range.class).stream()
+                .filter(operation -> operation.action().firstKey().startsWith(prefix))
+                .filter(operation -> !operation.action().serializable())
+                .filter(operation -> operation.ok() || !operation.action().readOnly()).toList();
+        for (Operation operation : operations) {
+            if (operation.action() instanceof ObjectAction object) keys.addAll(object.keys());
+            if (operation.action() instanceof Action.Txn txn) txn.micros().forEach(micro -> keys.add(micro.key()));
+        }
+    }
+
+    /** Returns the prefix that the run's first line gives to a kind of workload. */
+    static Optional<String> prefix(History history, String kind) {
+        return history.run().path(EnoughEvidence.WORKLOADS).properties().stream()
+                .filter(workload -> workload.getValue().asText().equals(kind)).map(Map.Entry::getKey).findFirst();
+    }
+
+    static Recorded recorded(Operation operation, String f, @Nullable String object, Datum request, Datum response) {
+        return new Recorded(operation.index(), 0, operation.process(), f, object, request,
+                operation.ok() ? response : Datum.NIL, operation.outcome(), Datum.NIL, operation.index(),
+                operation.completed(), operation.invokedNanos(), operation.completedNanos(), operation.node(),
+                operation.f().equals(F.FINAL_READ), null);
+    }
+
+    static Recording recording(List<Recorded> operations, List<String> nodes) {
+        return new Recording("the history", Format.MINOS, operations, List.of(), nodes);
+    }
+
+    /** Returns the requests, without serializable reads and reads that were not answered. */
+    List<Operation> all() {
+        return operations;
+    }
+
+    boolean usesGuards() {
+        return operations.stream().anyMatch(operation -> operation.f().equals(F.GUARDED_TXN));
+    }
+
+    List<Performed> lists() {
+        return performed(txn -> List.of(listTxn(txn)));
+    }
+
+    /** @throws NumberFormatException if a counter's key holds no number */
+    List<Performed> counters() {
+        return performed(txn -> txn.readOnly()
+                ? values(txn).entrySet().stream().<ObjectAction>map(read ->
+                        new ObjectAction.CounterRead(read.getKey(), StoredValues.number(read.getValue().value()))).toList()
+                : differences(txn).entrySet().stream().<ObjectAction>map(change ->
+                        new ObjectAction.CounterAdd(change.getKey(), change.getValue())).toList());
+    }
+
+    /**
+     * A read may have only some accounts of a bank.
+     *
+     * @throws NumberFormatException if an account's key holds no number
+     */
+    List<Performed> banks() {
+        return performed(txn -> txn.readOnly() ? balances(txn) : txn.guards().isEmpty() ? opening(txn) : transfer(txn));
+    }
+
+    /** Returns the key up to its last slash, which the accounts of one bank share. */
+    static String group(String key) {
+        return key.substring(0, key.lastIndexOf('/') + 1);
+    }
+
+    private List<Performed> performed(Function<Action.Txn, List<ObjectAction>> meaning) {
+        List<Performed> all = new ArrayList<>();
+        for (Operation operation : operations) {
+            Action action = operation.action();
+            List<ObjectAction> actions = action instanceof ObjectAction object ? List.of(object)
+                    : meaning.apply(action instanceof Action.Range range ? reads(range) : (Action.Txn) action);
+            actions.forEach(one -> all.add(new Performed(operation, one)));
+        }
+        return all;
+    }
+
+    /** A range reads the missing keys too. */
+    private Action.Txn reads(Action.Range range) {
+        Map<String, Seen> found = new HashMap<>();
+        Objects.requireNonNull(range.kvs()).forEach(kv -> found.put(kv.key(), new Seen(kv)));
+        return new Action.Txn(keys.stream().filter(key -> key.startsWith(range.prefix()))
+                .<Action.Micro>map(key -> new Action.Micro.Read(key, found.getOrDefault(key, Seen.MISSING))).toList());
+    }
+
+    private static ObjectAction listTxn(Action.Txn txn) {
+        List<ObjectAction.ListOp> ops = new ArrayList<>();
+        List<ObjectAction.Elements> lists = new ArrayList<>();
+        for (Action.Micro micro : txn.micros()) {
+            if (micro instanceof Action.Micro.Write write) {
+                int known = StoredValues.list(before(txn, write.key())).size();
+                StoredValues.list(write.value()).stream().skip(known)
+                        .forEach(element -> ops.add(new ObjectAction.ListOp(write.key(), element)));
+            } else if (micro instanceof Action.Micro.Read read && read.seen() != null) {
+                ops.add(new ObjectAction.ListOp(read.key(), null));
+                lists.add(new ObjectAction.Elements(StoredValues.list(read.seen().value())));
+            }
+        }
+        return new ObjectAction.ListTxn(ops, lists);
+    }
+
+    private static List<ObjectAction> balances(Action.Txn txn) {
+        Map<String, Map<String, Seen>> banks = new TreeMap<>();
+        values(txn).forEach((key, seen) -> banks.computeIfAbsent(group(key), absent -> new TreeMap<>()).put(key, seen));
+        return banks.values().stream().<ObjectAction>map(bank -> new ObjectAction.Balances(List.copyOf(bank.keySet()),
+                bank.entrySet().stream().filter(account -> !account.getValue().missing()).map(account ->
+                        new ObjectAction.Balance(account.getKey(), StoredValues.number(account.getValue().value())))
+                        .toList())).toList();
+    }
+
+    private static List<ObjectAction> opening(Action.Txn txn) {
+        Map<String, Long> balances = differences(txn);
+        return balances.values().stream().limit(1).<ObjectAction>map(balance ->
+                new ObjectAction.OpenAccounts(List.copyOf(balances.keySet()), balance)).toList();
+    }
+
+    private static List<ObjectAction> transfer(Action.Txn txn) {
+        List<Map.Entry<String, Long>> changes =
+                differences(txn).entrySet().stream().sorted(Map.Entry.comparingByValue()).toList();
+        return changes.size() != 2 ? List.of() : List.of(new ObjectAction.Transfer(changes.get(0).getKey(),
+                changes.get(1).getKey(), changes.get(1).getValue(), txn.succeeded()));
+    }
+
+    private static Map<String, Seen> values(Action.Txn txn) {
+        Map<String, Seen> values = new TreeMap<>();
+        for (Action.Micro micro : txn.micros()) {
+            if (micro instanceof Action.Micro.Read read && read.seen() != null) values.put(read.key(), read.seen());
+        }
+        return values;
+    }
+
+    /** Returns by how much the transaction means to change each number. */
+    private static Map<String, Long> differences(Action.Txn txn) {
+        Map<String, Long> differences = new TreeMap<>();
+        for (Action.Micro micro : txn.micros()) {
+            if (!(micro instanceof Action.Micro.Write write)) continue;
+            differences.put(write.key(),
+                    StoredValues.number(write.value()) - StoredValues.number(before(txn, write.key())));
+        }
+        return differences;
+    }
+
+    private static @Nullable String before(Action.Txn txn, String key) {
+        return txn.guards().stream().filter(guard -> guard.key().equals(key)).findFirst().map(Action.Guard::value)
+                .orElse(null);
+    }
+}

@@ -1,0 +1,201 @@
+package io.minos.checker.history;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An operation on lists, a counter or accounts that the store implements itself. The keys of such objects are judged by
+ * the check of their workload alone. A store with {@linkplain Action.Txn guarded transactions} gets those instead.
+ */
+public sealed interface ObjectAction extends Action {
+    /** Returns the keys that it reads or changes. */
+    List<String> keys();
+
+    /** Returns whether its response shows the state of a key. */
+    default boolean reads() {
+        return readOnly();
+    }
+
+    /** Returns whether it changes a key if it takes effect. */
+    default boolean writes() {
+        return !readOnly();
+    }
+
+    @Override
+    default String firstKey() {
+        return keys().isEmpty() ? "" : keys().get(0);
+    }
+
+    /**
+     * A transaction of appends to lists and reads of whole lists, as in Elle.
+     *
+     * @param lists one for each read, in order
+     */
+    @Name(F.LIST_TXN)
+    record ListTxn(List<ListOp> ops, @Answer(required = true) @Nullable List<Elements> lists) implements ObjectAction {
+        public ListTxn {
+            ops = List.copyOf(ops);
+            lists = lists == null ? null : List.copyOf(lists);
+        }
+
+        public ListTxn(List<ListOp> ops) {
+            this(ops, null);
+        }
+
+        @Override
+        public List<String> keys() {
+            return ops.stream().map(ListOp::key).distinct().toList();
+        }
+
+        @Override
+        public boolean readOnly() {
+            return ops.stream().allMatch(ListOp::isRead);
+        }
+
+        @Override
+        public boolean reads() {
+            return ops.stream().anyMatch(ListOp::isRead);
+        }
+
+        @Override
+        public String says() {
+            Iterator<Elements> read = lists == null ? Collections.emptyIterator() : lists.iterator();
+            List<String> parts = new ArrayList<>();
+            for (ListOp op : ops) {
+                parts.add(op + (op.isRead() && read.hasNext() ? " → " + read.next() : ""));
+            }
+            return "txn [" + String.join(", ", parts) + "]";
+        }
+    }
+
+    /** @param append the element to append; null for a read */
+    record ListOp(String key, @Nullable String append) {
+        public boolean isRead() {
+            return append == null;
+        }
+
+        @Override
+        public String toString() {
+            return append == null ? "read " + key : "append " + append + " to " + key;
+        }
+    }
+
+    /** The elements of a list; a list that does not exist has none. */
+    record Elements(List<String> elements) {
+        public Elements {
+            elements = List.copyOf(elements);
+        }
+
+        @Override
+        public String toString() {
+            return "[" + String.join(" ", elements) + "]";
+        }
+    }
+
+    /** A counter that does not exist is 0. */
+    @Name(F.COUNTER_ADD)
+    record CounterAdd(String key, long delta) implements ObjectAction {
+        @Override
+        public List<String> keys() {
+            return List.of(key);
+        }
+
+        @Override
+        public String says() {
+            return "add " + delta + " to " + key;
+        }
+    }
+
+    @Name(F.COUNTER_READ)
+    record CounterRead(String key, @Answer(required = true) @Nullable Long value) implements ObjectAction {
+        public CounterRead(String key) {
+            this(key, null);
+        }
+
+        @Override
+        public List<String> keys() {
+            return List.of(key);
+        }
+
+        @Override
+        public boolean readOnly() {
+            return true;
+        }
+
+        @Override
+        public String says() {
+            return "read counter " + key + (value == null ? "" : " → " + value);
+        }
+    }
+
+    /** Creates the accounts of one bank, each with the same balance. They are used only after it has succeeded. */
+    @Name(F.OPEN_ACCOUNTS)
+    record OpenAccounts(@Name("accounts") List<String> keys, long balance) implements ObjectAction {
+        public OpenAccounts {
+            keys = List.copyOf(keys);
+        }
+
+        @Override
+        public String says() {
+            return "open " + String.join(", ", keys) + " with " + balance + " each";
+        }
+    }
+
+    /** @param succeeded false if {@code from} holds less than the amount */
+    @Name(F.TRANSFER)
+    record Transfer(String from, String to, long amount, @Answer(required = true) @Nullable Boolean succeeded)
+            implements ObjectAction {
+        public Transfer(String from, String to, long amount) {
+            this(from, to, amount, null);
+        }
+
+        @Override
+        public List<String> keys() {
+            return List.of(from, to);
+        }
+
+        @Override
+        public boolean writes() {
+            return !Boolean.FALSE.equals(succeeded);
+        }
+
+        @Override
+        public String says() {
+            return "transfer " + amount + " from " + from + " to " + to + (writes() ? "" : " → insufficient funds");
+        }
+    }
+
+    /** Reads all accounts of one bank in one transaction. */
+    @Name(F.BALANCES)
+    record Balances(@Name("accounts") List<String> keys, @Answer(required = true) @Nullable List<Balance> balances)
+            implements ObjectAction {
+        public Balances {
+            keys = List.copyOf(keys);
+            balances = balances == null ? null : List.copyOf(balances);
+        }
+
+        public Balances(List<String> keys) {
+            this(keys, null);
+        }
+
+        @Override
+        public boolean readOnly() {
+            return true;
+        }
+
+        @Override
+        public String says() {
+            return "read balances " + (balances == null ? "of " + String.join(", ", keys) : "→ " + balances);
+        }
+    }
+
+    record Balance(String account, long balance) {
+        @Override
+        public String toString() {
+            return account + "=" + balance;
+        }
+    }
+}

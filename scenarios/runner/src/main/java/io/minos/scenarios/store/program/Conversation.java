@@ -1,0 +1,90 @@
+package io.minos.scenarios.store.program;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.history.HarnessFailure;
+import io.minos.scenarios.maelstrom.ErrorCode;
+import io.minos.scenarios.maelstrom.Message;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The messages of one operation, which share its deadline. */
+interface Conversation {
+    /**
+     * Returns the body of the response.
+     *
+     * @throws Unanswered if there is none, or an error
+     */
+    ObjectNode ask(ObjectNode body) throws Unanswered;
+
+    /** Returns the failure that ends the run because the adapter did this, which is not the protocol. */
+    HarnessFailure complaint(String what);
+
+    static Conversation with(Adapter adapter, long deadlineNanos) {
+        return new Conversation() {
+            @Override
+            public ObjectNode ask(ObjectNode body) throws Unanswered {
+                return adapter.ask(body, Duration.ofNanos(deadlineNanos - System.nanoTime()));
+            }
+
+            @Override
+            public HarnessFailure complaint(String what) {
+                return adapter.complaint(what);
+            }
+        };
+    }
+
+    /** Returns the body of the response; empty if it is one of these errors. */
+    default Optional<ObjectNode> askUnless(ObjectNode body, ErrorCode... refusals) throws Unanswered {
+        try {
+            return Optional.of(ask(body));
+        } catch (Unanswered e) {
+            if (Stream.of(refusals).anyMatch(refusal -> refusal.is(e.error()))) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /** Returns the field {@code value} of the response. */
+    default JsonNode value(ObjectNode body) throws Unanswered {
+        ObjectNode answer = ask(body);
+        if (!answer.has("value")) {
+            throw complaint("answered " + body + " without a value: " + answer);
+        }
+        return answer.get("value");
+    }
+
+    /** Returns the field {@code value} of the response, which must be an object. */
+    default JsonNode valueByKey(ObjectNode body) throws Unanswered {
+        JsonNode value = value(body);
+        if (!value.isObject()) {
+            throw complaint("answered " + body + " with the value " + value + ", which is no object of keys and values");
+        }
+        return value;
+    }
+
+    /** Returns the parts of the response to a {@code txn}, after checking that they repeat those of the request. */
+    default JsonNode txn(ArrayNode parts) throws Unanswered {
+        JsonNode answer = ask(Message.body("txn").set("txn", parts)).path("txn");
+        for (int i = 0; i < parts.size(); i++) {
+            JsonNode part = answer.path(i);
+            if (answer.size() != parts.size() || !part.isArray() || part.size() != 3
+                    || !part.get(0).equals(parts.get(i).get(0)) || !part.get(1).equals(parts.get(i).get(1))) {
+                throw complaint("was asked for the transaction " + parts + " and answered another one: " + answer);
+            }
+        }
+        return answer;
+    }
+
+    /** @param what names the field in the complaint if it holds no 64-bit integer, as a number or as a text */
+    default long integer(JsonNode value, String what) {
+        try {
+            return Long.parseLong(Written.text(value));
+        } catch (NumberFormatException e) {
+            throw complaint("answered " + value + " as " + what + ", which must be a whole number");
+        }
+    }
+}

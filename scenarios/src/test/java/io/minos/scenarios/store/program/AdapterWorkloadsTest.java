@@ -1,0 +1,156 @@
+package io.minos.scenarios.store.program;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minos.checker.check.Guarantees;
+import io.minos.checker.check.LeaseCheck;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
+import io.minos.checker.history.History;
+import io.minos.checker.history.Operation;
+import io.minos.checker.linear.Budget;
+import io.minos.checker.registry.CheckContext;
+import io.minos.checker.registry.CheckRegistry;
+import io.minos.checker.registry.CheckSelection;
+import io.minos.checker.txn.ConsistencyModel;
+import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Verdict;
+import io.minos.scenarios.scenario.Workload;
+import io.minos.scenarios.store.program.InMemoryAdapter.Bug;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Every workload that adapters can speak, against a correct store and against one with a bug in each operation. */
+class AdapterWorkloadsTest {
+    private static final List<String> CHECKS = List.of("linearizable-register", "linearizable-txn", "bank",
+            "list-append", "counter", "long-fork", "watch", "lease", "lock", "convergence", "responses", "evidence");
+
+    private static InMemoryRun run(String kinds, String duration, Bug bug, long seed) {
+        return new InMemoryRun(Stream.of(kinds.split(" ")).map(kind -> "{kind: " + kind + "}")
+                .collect(Collectors.joining(", ", "duration: " + duration + "\nworkloads: [", "]")), bug, seed);
+    }
+
+    private static CheckResult result(String check, History history) {
+        return CheckRegistry.named(List.of(check), Map.of()).get(0).check(history, Budget.unlimited());
+    }
+
+    private static Guarantees promising(Guarantees.Reads reads, ConsistencyModel isolation) {
+        return new Guarantees(reads, isolation, true, Guarantees.Coverage.ALL, Duration.ofSeconds(1), true);
+    }
+
+    /** The history goes through JSON, because a recheck must agree with the run. */
+    @ParameterizedTest
+    @CsvSource({"1, false", "2, false", "3, true"})
+    void a_correct_store_is_valid_although_requests_time_out(long seed, boolean guards) {
+        History played = run("register bank list-append counter long-fork lease lock watch", "15s", Bug.NONE, seed)
+                .withGuards(guards).withTimeouts().play(Guarantees.UNSTATED);
+        History history = History.of(played.events().stream().map(event -> new Event(event.index(), event.timeNanos(),
+                event.process(), event.node(), event.type(), event.f(), event.value(), event.error(), event.facts())).toList());
+
+        assertThat(history.operations()).isEqualTo(played.operations()).anyMatch(Operation::indefinite);
+        assertThat(CheckSelection.forRun(history, CheckContext.NONE).checks().stream()
+                .filter(check -> !check.name().equals("recovery")).map(check -> check.check(history, Budget.unlimited())))
+                .satisfies(results -> assertThat(results.stream().map(CheckResult::check)).containsAll(CHECKS))
+                .allSatisfy(result -> assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.VALID));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "DELETES_NOTHING, register, linearizable-register,",
+        "LOSES_APPENDS, list-append, list-append,",
+        "READS_OLD_LISTS, list-append, list-append,",
+        "CREATES_MONEY, bank, bank, wrong-total",
+        "LOSES_TRANSFERS, bank, bank, out-of-bounds",
+        "OVERDRAWS, bank, bank, overdrawn",
+        "ADDS_TWICE, counter, counter, out-of-bounds",
+        "LOSES_ADDITIONS, counter, counter, out-of-bounds",
+        "DROPS_EVENTS, register watch, watch, reliable",
+        "DROPS_DELETIONS, register watch, watch, reliable",
+        "REPEATS_EVENTS, register watch, watch, unique",
+        "SWAPS_EVENTS, register watch, watch, ordered",
+        "INVENTS_EVENTS, register watch, watch, phantom",
+        "STOPS_WATCHING, register watch, watch, live",
+        "IGNORES_RENEWALS, lease, lease, gone",
+        "NEVER_EXPIRES, lease, lease, outlives",
+        "REVOKES_NO_KEYS, lease, lease, unrevoked",
+        "SHARES_LOCKS, lock, lock, two-holders",
+        "REUSES_TOKENS, lock, lock, fence",
+        "FORKS, long-fork, long-fork, long-fork"
+    })
+    void a_bug_is_found_by_the_check_of_its_workload(Bug bug, String kinds, String check, @Nullable String anomaly) {
+        CheckResult result = result(check, run(kinds, "4s", bug, 1).play(Guarantees.UNSTATED));
+
+        assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.INVALID);
+        assertThat(result.anomalies()).anyMatch(found -> anomaly == null || found.kind().equals(anomaly));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bank", "list-append", "counter"})
+    void a_store_that_ignores_guards_fails_the_workload_and_the_check_of_responses(String kind) {
+        History history = run(kind, "4s", Bug.IGNORES_GUARDS, 1).withGuards(true).play(Guarantees.UNSTATED);
+
+        assertThat(result(kind, history).verdict()).isEqualTo(Verdict.INVALID);
+        assertThat(result("responses", history).anomalies()).extracting(Anomaly::kind).contains("wrong-comparison");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bank", "list-append", "counter", "long-fork"})
+    void a_few_operations_are_no_pass(String kind) {
+        CheckResult result = result(kind, run(kind, "60ms", Bug.NONE, 1).play(Guarantees.UNSTATED));
+
+        assertThat(result.verdict()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(result.reason()).contains("and a pass needs 10");
+    }
+
+    @Test
+    void lists_are_judged_by_the_promised_isolation_level_and_a_lost_append_by_durability() {
+        Guarantees serializable = promising(Guarantees.Reads.SEQUENTIAL, ConsistencyModel.SERIALIZABLE);
+        Guarantees weakest = promising(Guarantees.Reads.EVENTUAL, ConsistencyModel.READ_UNCOMMITTED);
+        String shortTxns = "list-append, maxTxnLength: 1";
+
+        assertThat(result("list-append", run("list-append", "4s", Bug.READS_OLD_LISTS, 1).play(serializable)).verdict())
+                .isEqualTo(Verdict.VALID);
+        assertThat(result("list-append", new InMemoryRun("duration: 4s\nworkloads: [{kind: " + shortTxns + "}]",
+                Bug.LOSES_APPENDS, 1).play(weakest)).anomalies()).extracting(Anomaly::kind).containsOnly("lost");
+    }
+
+    @Test
+    void an_eventual_counter_must_reach_its_sum() {
+        Guarantees eventual = promising(Guarantees.Reads.EVENTUAL, ConsistencyModel.READ_UNCOMMITTED);
+
+        assertThat(result("counter", run("counter", "4s", Bug.NONE, 1).play(eventual)).verdict()).isEqualTo(Verdict.VALID);
+        assertThat(result("counter", run("counter", "4s", Bug.LOSES_ADDITIONS, 1).play(eventual)).anomalies())
+                .extracting(Anomaly::kind).containsOnly("wrong-sum");
+    }
+
+    @Test
+    void locks_alone_are_judged_without_the_check_of_leases() {
+        History history = run("lock", "4s", Bug.NONE, 1).play(Guarantees.UNSTATED);
+
+        assertThat(new LeaseCheck().concerns(history)).isFalse();
+        assertThat(result("lock", history).reason()).endsWith("no two at a time, with rising fencing tokens");
+        assertThat(result("evidence", history).verdict()).isEqualTo(Verdict.VALID);
+    }
+
+    @Test
+    void a_workload_names_the_operations_that_an_adapter_does_not_speak() {
+        Predicate<String> supports = f -> Requests.supports(Set.of("lin-kv", "counter", "lock"), f);
+
+        assertThat(new Workload.Counter().missing(supports)).isEmpty();
+        assertThat(new Workload.Lock().missing(supports)).isEmpty();
+        assertThat(new Workload.Lease().missing(supports)).containsExactly("lease-put", "range");
+        assertThat(new Workload.Bank().missing(supports)).containsExactly("open-accounts", "transfer", "balances");
+        assertThat(new Workload.Bank().missing(F.GUARDED_TXN::equals)).isEmpty();
+    }
+}

@@ -1,0 +1,199 @@
+package io.minos.scenarios.store.program;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.history.HarnessFailure;
+import io.minos.scenarios.maelstrom.ErrorCode;
+import io.minos.scenarios.maelstrom.Message;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/** An adapter with its store in memory, which speaks every message of docs/adapters.md, and has at most one bug. */
+final class InMemoryAdapter {
+    enum Bug {
+        NONE, DELETES_NOTHING, LOSES_APPENDS, READS_OLD_LISTS, CREATES_MONEY, LOSES_TRANSFERS, OVERDRAWS, ADDS_TWICE,
+        LOSES_ADDITIONS, FORKS, IGNORES_GUARDS, DROPS_EVENTS, DROPS_DELETIONS, REPEATS_EVENTS, SWAPS_EVENTS,
+        INVENTS_EVENTS, STOPS_WATCHING, IGNORES_RENEWALS, NEVER_EXPIRES, REVOKES_NO_KEYS, SHARES_LOCKS, REUSES_TOKENS
+    }
+
+    private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+    private static final long SECOND = 1_000_000_000L;
+
+    private final Bug bug;
+    private final LongSupplier clock;
+    private final Map<String, JsonNode> data = new TreeMap<>();
+    private final Map<String, Long> writtenAt = new HashMap<>();
+    private final Map<String, Long> expiries = new TreeMap<>();
+    private final Map<String, String> leasesOfKeys = new TreeMap<>();
+    private final Map<String, String> holders = new TreeMap<>();
+    private final List<Consumer<ObjectNode>> watchers = new ArrayList<>();
+    private final Map<String, ObjectNode> heldBack = new HashMap<>();
+    private long chances;
+    private long tokens;
+
+    InMemoryAdapter(Bug bug, LongSupplier clock) {
+        this.bug = bug;
+        this.clock = clock;
+    }
+
+    /** @param events receives those of a watch */
+    Conversation at(String node, Consumer<ObjectNode> events) {
+        return new Conversation() {
+            @Override
+            public ObjectNode ask(ObjectNode body) throws Unanswered {
+                expire();
+                return answer(node, body, events);
+            }
+
+            @Override
+            public HarnessFailure complaint(String what) {
+                return new HarnessFailure(what);
+            }
+        };
+    }
+
+    private boolean sometimes(Bug planted) {
+        return bug == planted && ++chances % 10 == 0;
+    }
+
+    private static void require(boolean holds, ErrorCode otherwise) throws Unanswered {
+        if (!holds) {
+            throw new Unanswered(ErrorCode.of(otherwise.answer("")));
+        }
+    }
+
+    private ObjectNode answer(String node, ObjectNode request, Consumer<ObjectNode> events) throws Unanswered {
+        ObjectNode answer = JSON.objectNode();
+        String key = request.path("key").asText();
+        switch (request.get("type").asText()) {
+            case "read" -> {
+                require(data.containsKey(key), ErrorCode.KEY_DOES_NOT_EXIST);
+                answer.set("value", data.get(key));
+            }
+            case "write" -> put(key, request.get("value"));
+            case "cas" -> {
+                require(request.get("from").equals(data.get(key)), ErrorCode.PRECONDITION_FAILED);
+                put(key, request.get("to"));
+            }
+            case "delete" -> {
+                require(data.containsKey(key), ErrorCode.KEY_DOES_NOT_EXIST);
+                if (bug != Bug.DELETES_NOTHING) put(key, JSON.nullNode());
+            }
+            case "txn" -> answer.set("txn", txn(node, request.get("txn").deepCopy()));
+            case "add" -> add(key, request.get("delta").asLong()
+                    * (sometimes(Bug.ADDS_TWICE) ? 2 : sometimes(Bug.LOSES_ADDITIONS) ? 0 : 1));
+            case "transfer" -> transfer(request.get("from").asText(), request.get("to").asText(), request.get("amount").asLong());
+            case "balances" -> request.get("accounts").forEach(account ->
+                    answer.withObjectProperty("value").set(account.asText(), data.get(account.asText())));
+            case "list" -> {
+                ObjectNode found = answer.putObject("value").setAll(data);
+                found.retain(data.keySet().stream().filter(one -> one.startsWith(request.get("prefix").asText())).toList());
+            }
+            case "watch" -> watchers.add(event -> {
+                if (event.get("key").asText().startsWith(request.get("prefix").asText())) events.accept(event);
+            });
+            default -> leases(request, answer);
+        }
+        return answer;
+    }
+
+    private ArrayNode txn(String node, ArrayNode parts) {
+        boolean readOnly = !parts.toString().matches(".*\\[\"(w|append)\".*");
+        for (JsonNode part : parts) {
+            String key = part.get(1).asText();
+            JsonNode value = data.getOrDefault(key, JSON.nullNode());
+            switch (part.get(0).asText()) {
+                case "w" -> put(key, part.get(2));
+                case "append" -> {
+                    ArrayNode list = value.isNull() ? JSON.arrayNode() : value.deepCopy();
+                    if (!sometimes(Bug.LOSES_APPENDS)) put(key, list.add(part.get(2)));
+                }
+                default -> ((ArrayNode) part).set(2, isHidden(node, key, readOnly) ? JSON.nullNode() : value);
+            }
+        }
+        return parts;
+    }
+
+    private boolean isHidden(String node, String key, boolean readOnly) {
+        long age = clock.getAsLong() - writtenAt.getOrDefault(key, 0L);
+        // Each node learns late of the keys of another; or read-only transactions see the empty store during the load.
+        return bug == Bug.FORKS && age < SECOND && key.endsWith(node.substring(1))
+                || bug == Bug.READS_OLD_LISTS && readOnly && clock.getAsLong() < 2 * SECOND;
+    }
+
+    private void add(String key, long delta) {
+        put(key, JSON.numberNode(data.getOrDefault(key, JSON.nullNode()).asLong() + delta));
+    }
+
+    private void transfer(String from, String to, long amount) throws Unanswered {
+        require(bug == Bug.OVERDRAWS || data.get(from).asLong() >= amount, ErrorCode.PRECONDITION_FAILED);
+        if (!sometimes(Bug.LOSES_TRANSFERS)) {
+            add(from, sometimes(Bug.CREATES_MONEY) ? 0 : -amount);
+            add(to, amount);
+        }
+    }
+
+    private void leases(ObjectNode request, ObjectNode answer) throws Unanswered {
+        String type = request.get("type").asText();
+        String lease = (type.equals("lease_grant") ? "session-" : "") + request.get("lease").asText();
+        String lock = request.path("lock").asText();
+        require(type.equals("lease_grant") || expiries.containsKey(lease), ErrorCode.KEY_DOES_NOT_EXIST);
+        switch (type) {
+            case "lease_grant", "lease_renew" -> {
+                if (bug != Bug.IGNORES_RENEWALS || !expiries.containsKey(lease)) {
+                    expiries.put(lease, clock.getAsLong() + request.get("ttl").asLong() * SECOND);
+                }
+                answer.put("lease", lease);
+            }
+            case "lease_revoke" -> end(lease, bug != Bug.REVOKES_NO_KEYS);
+            case "lease_put" -> {
+                leasesOfKeys.put(request.get("key").asText(), lease);
+                put(request.get("key").asText(), request.get("value"));
+            }
+            case "lock" -> {
+                require(sometimes(Bug.SHARES_LOCKS) || holders.getOrDefault(lock, lease).equals(lease), ErrorCode.PRECONDITION_FAILED);
+                holders.put(lock, lease);
+                answer.put("token", sometimes(Bug.REUSES_TOKENS) ? 1 : ++tokens);
+            }
+            case "unlock" -> require(holders.remove(lock, lease), ErrorCode.PRECONDITION_FAILED);
+            default -> require(false, ErrorCode.NOT_SUPPORTED);
+        }
+    }
+
+    private void expire() {
+        for (String lease : List.copyOf(expiries.keySet())) {
+            if (expiries.get(lease) < clock.getAsLong() && bug != Bug.NEVER_EXPIRES) end(lease, true);
+        }
+    }
+
+    private void end(String lease, boolean withKeys) {
+        expiries.remove(lease);
+        holders.values().removeIf(lease::equals);
+        leasesOfKeys.forEach((key, attachedTo) -> {
+            if (withKeys && attachedTo.equals(lease)) put(key, JSON.nullNode());
+        });
+    }
+
+    private void put(String key, JsonNode value) {
+        data.compute(key, (same, old) -> value.isNull() ? null : value);
+        writtenAt.put(key, clock.getAsLong());
+        ObjectNode event = Message.body("event").put("key", key).set("value", value);
+        if (sometimes(Bug.DROPS_EVENTS) || bug == Bug.DROPS_DELETIONS && value.isNull()
+                || bug == Bug.STOPS_WATCHING && clock.getAsLong() > SECOND
+                || sometimes(Bug.SWAPS_EVENTS) && heldBack.putIfAbsent(key, event) == null) {
+            return;
+        }
+        Stream.of(event, heldBack.remove(key), sometimes(Bug.REPEATS_EVENTS) ? event : null,
+                sometimes(Bug.INVENTS_EVENTS) ? event.deepCopy().put("value", 987_654) : null)
+                .filter(Objects::nonNull).forEach(one -> watchers.forEach(watcher -> watcher.accept(one)));
+    }
+}
