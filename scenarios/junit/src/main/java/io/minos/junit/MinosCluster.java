@@ -64,6 +64,19 @@ public final class MinosCluster implements BeforeAllCallback, BeforeEachCallback
         return new MinosCluster(plan.flagged(name, value), unknownAllowed);
     }
 
+    /** Where the nodes run: {@code namespaces} for a network each, or command prefixes such as <code>{n1: ssh a, n2: ssh b}</code>. */
+    public MinosCluster hosts(String hosts) {
+        return new MinosCluster(plan.withHosts(hosts), unknownAllowed);
+    }
+
+    /**
+     * Declares kinds of faults that the test will inject. One that this cluster cannot have fails the test before any
+     * node starts. Those for which the cluster has to be prepared, such as {@code power-cut}, must be declared.
+     */
+    public MinosCluster faults(String... kinds) {
+        return new MinosCluster(plan.withFaults(List.of(kinds)), unknownAllowed);
+    }
+
     /** A bug for the reference nodes, by its name in the manual: shows that the test can fail. */
     public MinosCluster mutant(String name) {
         return new MinosCluster(plan.planted(name), unknownAllowed);

@@ -39,6 +39,9 @@ public @interface MinosTest {
     /** {@code reference}, {@code etcd} (found on the PATH) or {@code etcd:PATH}. */
     String target() default "";
 
+    /** Where the nodes run: {@code namespaces} for a network each, or command prefixes such as <code>{n1: ssh a, n2: ssh b}</code>. */
+    String hosts() default "";
+
     /** Duration of the load, such as {@code 10s}; the faults' times are stretched with it. */
     String timeLimit() default "";
 

@@ -9,6 +9,7 @@ public interface Nemesis {
      *
      * @param kind such as {@code kill}, {@code pause}, {@code partition}, {@code latency} or {@code disk-full}
      * @param target {@code leader}, {@code follower}, {@code random}, {@code all}, or nodes by name: {@code n1,n2}
+     * @throws MinosException if the cluster cannot have this fault, or it had to be {@linkplain MinosCluster#faults declared}
      */
     default Fault inject(String kind, String target) {
         return inject(kind, target, Map.of());

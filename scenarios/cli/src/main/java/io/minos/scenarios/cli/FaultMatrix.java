@@ -1,6 +1,7 @@
 package io.minos.scenarios.cli;
 
 import io.minos.nemesis.fault.FaultKind;
+import io.minos.scenarios.maelstrom.cluster.MaelstromOffer;
 import io.minos.scenarios.plan.Lack;
 import io.minos.scenarios.plan.MachineOffer;
 import io.minos.scenarios.plan.Offer;
@@ -33,11 +34,12 @@ final class FaultMatrix {
             new Column("A", "with --attach", Place.ATTACHED),
             new Column("AH", "with --attach and --hosts", Place.ATTACHED_WITH_HOSTS));
     private static final Column SIMULATED = new Column("S", "in the simulator", new SimulatorOffer("FILE"));
+    private static final Column IN_MEMORY = new Column("M", "for a Maelstrom program", new MaelstromOffer());
 
     private FaultMatrix() {}
 
     private static Stream<Column> allColumns() {
-        return Stream.of(STARTED, ATTACHED, List.of(SIMULATED)).flatMap(List::stream);
+        return Stream.of(STARTED, ATTACHED, List.of(SIMULATED, IN_MEMORY)).flatMap(List::stream);
     }
 
     /** Only the reference node can be simulated, and {@code --attach} speaks etcd's API. */
@@ -53,11 +55,14 @@ final class FaultMatrix {
     static String of(List<StoreKind> stores) {
         List<String> reasons = new ArrayList<>();
         List<String> lines = new ArrayList<>();
-        lines.add(row("", stores, StoreKind::name));
-        lines.add(row("", stores, store -> cells(store, Column::heading)));
+        lines.add(row("", stores, StoreKind::name) + "maelstrom");
+        lines.add(row("", stores, store -> cells(store, Column::heading)) + IN_MEMORY.heading());
         for (FaultKind kind : FaultKind.values()) {
-            lines.add(row(kind.text(), stores, store -> cells(store, column -> StoreOffer.declaredBy(store)
-                    .and(column.place()).lacks(kind).map(lack -> footnote(lack.reason(), reasons)).orElse("+"))));
+            Function<Offer, String> cell =
+                    offer -> offer.lacks(kind).map(lack -> footnote(lack.reason(), reasons)).orElse("+");
+            lines.add(row(kind.text(), stores, store -> cells(store,
+                    column -> cell.apply(StoreOffer.declaredBy(store).and(column.place()))))
+                    + cell.apply(IN_MEMORY.place()));
         }
         lines.add("");
         allColumns().forEach(column -> lines.add(pad(column.heading(), CELL_WIDTH) + " " + column.words()));
@@ -74,10 +79,11 @@ final class FaultMatrix {
         return Integer.toString(reasons.indexOf(reason) + 1);
     }
 
+    /** Returns a line up to the last column, which belongs to no store. */
     private static String row(String name, List<StoreKind> stores, Function<StoreKind, String> text) {
         return stores.stream()
                 .map(store -> pad(text.apply(store), Math.max(store.name().length(), columns(store).size() * CELL_WIDTH)))
-                .collect(Collectors.joining("  ", pad(name, NAME_WIDTH), "")).stripTrailing();
+                .collect(Collectors.joining("  ", pad(name, NAME_WIDTH), "  "));
     }
 
     private static String cells(StoreKind store, Function<Column, String> cell) {

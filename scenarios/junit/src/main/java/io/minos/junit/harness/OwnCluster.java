@@ -12,11 +12,18 @@ import io.minos.junit.port.ClusterPlan;
 import io.minos.junit.port.DrivenCluster;
 import io.minos.junit.port.Judged;
 import io.minos.junit.port.OpenCall;
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.reports.Reports;
-import io.minos.scenarios.cluster.ClusterUnderTest;
+import io.minos.scenarios.cluster.ClusterSpec;
+import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.installation.Version;
 import io.minos.scenarios.logs.RunLogs;
+import io.minos.scenarios.plan.Offer;
+import io.minos.scenarios.plan.Place;
+import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.runner.DrivenRun;
+import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.StoreProgram;
@@ -25,10 +32,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A cluster whose load is a test's. */
@@ -41,9 +51,10 @@ final class OwnCluster implements DrivenCluster {
      * by the checks of the values, which know the final reads too.
      */
     private static final List<String> NOT_JUDGED = List.of("revision", "serializable-reads", "durability");
+    private static final String ROOTLESS = "unshare --user --map-current-user --keep-caps --net sh -c 'ip link set lo up && mvn -o test'";
 
     private final Path directory;
-    private final ClusterUnderTest cluster;
+    private final ManagedCluster cluster;
     private final DrivenRun run;
     private final Keys keys = new Keys();
     private final Callers callers;
@@ -57,7 +68,13 @@ final class OwnCluster implements DrivenCluster {
         again = plan.name() + " with seed(" + seed + ")";
         var random = new SplittableRandom(seed);
         StoreProgram program = installation.program(plan.target(), plan.mutant());
-        cluster = new ClusterUnderTest(new ClusterUnderTest.Plan(program, cluster(plan), directory.resolve(RunLogs.NODES), Optional.empty(), random.split()));
+        var spec = new ClusterSpec(program, cluster(plan), directory.resolve(RunLogs.NODES), Optional.empty(), random.split(), declared(plan), false);
+        Offer offer = Plan.offer(plan.name(), spec.cluster(), program, true);
+        spec.faults().forEach(kind -> Plan.require(kind, offer));
+        if (Place.of(spec.cluster()) == Place.NAMESPACES && !NamespacePrivileges.areHeld()) {
+            throw new ScenarioException("hosts(\"namespaces\") needs root, since the test's own clients must reach the nodes; or start the build with: " + ROOTLESS);
+        }
+        cluster = new ManagedCluster(spec);
         DrivenRun begun = null;
         try {
             begun = new DrivenRun(directory, cluster, facts(plan));
@@ -68,12 +85,20 @@ final class OwnCluster implements DrivenCluster {
         }
         run = begun;
         callers = new Callers(node -> cluster.connect(node, TIMEOUT), run.recorder(), run.ids(), keys);
-        nemesis = new OwnNemesis(cluster, run.recorder(), random.split());
+        nemesis = new OwnNemesis(cluster, spec, offer, run.recorder(), random.split());
     }
 
     private static Scenario.Cluster cluster(ClusterPlan plan) {
         try {
-            return new Scenario.Cluster(plan.target(), plan.nodes(), plan.flags(), DISK_BYTES);
+            return new Scenario.Cluster(plan.target(), plan.nodes(), plan.flags(), DISK_BYTES, plan.hosts().map(text -> Hosts.parse("hosts", text)));
+        } catch (IllegalArgumentException e) {
+            throw new ScenarioException(e.getMessage());
+        }
+    }
+
+    private static Set<FaultKind> declared(ClusterPlan plan) {
+        try {
+            return plan.faults().stream().map(OwnNemesis::kind).collect(Collectors.toCollection(LinkedHashSet::new));
         } catch (IllegalArgumentException e) {
             throw new ScenarioException(e.getMessage());
         }
@@ -93,7 +118,7 @@ final class OwnCluster implements DrivenCluster {
     public Map<String, String> endpoints() {
         Map<String, String> endpoints = new LinkedHashMap<>();
         cluster.nodes().forEach(node -> {
-            var proxy = cluster.fabric().clientProxy(node);
+            var proxy = cluster.entrance(node);
             endpoints.put(node, "http://" + proxy.getAddress().getHostAddress() + ":" + proxy.getPort());
         });
         return endpoints;
@@ -101,7 +126,7 @@ final class OwnCluster implements DrivenCluster {
 
     @Override
     public StoreClient client(Optional<String> node) {
-        return Guarded.of(StoreClient.class, new OwnClient(callers, node.map(List::of).orElseGet(cluster::nodes), one -> cluster.pid(one).isPresent()));
+        return Guarded.of(StoreClient.class, new OwnClient(callers, node.map(List::of).orElseGet(cluster::nodes), one -> cluster.capabilities().pid(one).isPresent()));
     }
 
     @Override

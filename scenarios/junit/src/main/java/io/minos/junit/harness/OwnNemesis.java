@@ -3,13 +3,18 @@ package io.minos.junit.harness;
 import io.minos.checker.history.Recorder;
 import io.minos.junit.Fault;
 import io.minos.junit.MinosException;
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.ActiveFault;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
-import io.minos.scenarios.cluster.ClusterUnderTest;
+import io.minos.scenarios.cluster.ClusterSpec;
+import io.minos.scenarios.cluster.ManagedCluster;
+import io.minos.scenarios.plan.Offer;
+import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.process.Pause;
+import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.Spelling;
 import java.io.Closeable;
 import java.io.IOException;
@@ -28,6 +33,8 @@ final class OwnNemesis implements io.minos.junit.Nemesis, Closeable {
     private static final Duration TARGET_WITHIN = Duration.ofSeconds(30);
 
     private final io.minos.nemesis.fault.Nemesis nemesis;
+    private final ClusterSpec prepared;
+    private final Offer offer;
     private final List<String> nodes;
     /** Looks for evidence while a fault is in force. */
     private final ScheduledExecutorService observer = Executors.newSingleThreadScheduledExecutor(task -> {
@@ -36,8 +43,10 @@ final class OwnNemesis implements io.minos.junit.Nemesis, Closeable {
         return thread;
     });
 
-    OwnNemesis(ClusterUnderTest cluster, Recorder recorder, RandomGenerator random) {
-        nemesis = new io.minos.nemesis.fault.Nemesis(cluster.fabric(), cluster.disks(), cluster, recorder, random);
+    OwnNemesis(ManagedCluster cluster, ClusterSpec prepared, Offer offer, Recorder recorder, RandomGenerator random) {
+        this.prepared = prepared;
+        this.offer = offer;
+        nemesis = cluster.nemesis(recorder, random);
         nodes = cluster.nodes();
         observer.scheduleWithFixedDelay(this::observe, 1, 1, TimeUnit.SECONDS);
     }
@@ -51,6 +60,7 @@ final class OwnNemesis implements io.minos.junit.Nemesis, Closeable {
     @Override
     public synchronized Fault inject(String kind, String target, Map<String, String> parameters) {
         var spec = new FaultSpec(kind(kind), target(target), parameters, new Trigger.After(Duration.ZERO), Duration.ZERO);
+        requirePossible(spec);
         long deadline = System.nanoTime() + TARGET_WITHIN.toNanos();
         while (!nemesis.hasTarget(spec)) {
             if (System.nanoTime() > deadline) {
@@ -72,8 +82,23 @@ final class OwnNemesis implements io.minos.junit.Nemesis, Closeable {
         });
     }
 
-    private static FaultKind kind(String name) {
-        List<String> known = Arrays.stream(FaultKind.values()).filter(FaultKind::existsInRealRuns).map(FaultKind::text).toList();
+    private void requirePossible(FaultSpec spec) {
+        String kind = spec.kind().text();
+        try {
+            Plan.require(spec.kind(), offer);
+        } catch (ScenarioException e) {
+            throw new MinosException(e.getMessage(), e);
+        }
+        if (!prepared.isPreparedFor(spec.kind())) {
+            throw new MinosException(kind + " needs a cluster that was prepared for it: add .faults(\"" + kind + "\") to the MinosCluster", null);
+        }
+        offer.lacks(Capability.LEADER).filter(lack -> spec.target().needsLeader()).ifPresent(lack -> {
+            throw new MinosException("a fault for the leader or a follower " + lack.reason() + ": aim it at random", null);
+        });
+    }
+
+    static FaultKind kind(String name) {
+        List<String> known = Arrays.stream(FaultKind.values()).map(FaultKind::text).toList();
         if (!known.contains(name)) {
             throw new IllegalArgumentException("there is no fault \"" + name + "\"; there are " + String.join(", ", known) + Spelling.hint(name, known));
         }

@@ -34,7 +34,7 @@ final class Simulation {
     Simulation(Installation installation, RunPlan plan) {
         this.installation = installation;
         this.wishes = new Wishes(plan);
-        for (String real : List.of("target", "workloads")) {
+        for (String real : List.of("target", "workloads", "hosts")) {
             if (plan.of(real).isPresent()) {
                 throw new ScenarioException(real + " is for real runs; a simulation takes it from the scenario, and plays the reference node");
             }

@@ -1,6 +1,7 @@
 package io.minos.junit.harness;
 
 import io.minos.junit.port.RunPlan;
+import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.security.SecureRandom;
@@ -37,7 +38,8 @@ record Wishes(RunPlan plan) {
     }
 
     Overrides overrides() {
-        return new Overrides(plan.of("target"), number("nodes", Integer::valueOf), plan.of("timeLimit").map(Overrides::duration), number("rate", Double::valueOf), Optional.empty());
+        return new Overrides(plan.of("target"), number("nodes", Integer::valueOf), plan.of("timeLimit").map(Overrides::duration), number("rate", Double::valueOf), Optional.empty())
+                .on(plan.of("hosts").map(text -> Hosts.parse("hosts", text)));
     }
 
     private <T> Optional<T> number(String element, Function<String, T> reader) {

@@ -44,6 +44,12 @@ public record ClusterSpec(StoreProgram program, Scenario.Cluster cluster, Path d
         return new ClusterSpec(program, moved, directory, toxiproxy, random, faults, fillsQuota, Optional.of(traffic));
     }
 
+    /** Returns false if this kind needs devices, a spare node or a name server, and the cluster is made without. */
+    public boolean isPreparedFor(FaultKind kind) {
+        return kind.needsDevices() ? faults.stream().anyMatch(FaultKind::needsDevices)
+                : faults.contains(kind) || (kind != FaultKind.MEMBER_ADD_LEARNER && kind != FaultKind.DNS_FAILURE);
+    }
+
     boolean hasSmallQuota() {
         return fillsQuota && program.hasQuota();
     }

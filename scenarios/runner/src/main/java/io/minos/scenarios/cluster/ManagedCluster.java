@@ -214,6 +214,11 @@ public class ManagedCluster implements SystemUnderTest {
         return store.connect(node, entrances(one -> roster.member(one).place().client()), timeout);
     }
 
+    /** Returns where clients reach the node, on the way that faults can hit. */
+    public InetSocketAddress entrance(String node) {
+        return placement.entrance(node);
+    }
+
     private Map<String, InetSocketAddress> entrances(Function<String, InetSocketAddress> of) {
         return nodes().stream().collect(Collectors.toMap(node -> node, of));
     }

@@ -58,13 +58,33 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
      */
     public static Plan of(Scenario asked, StoreProgram program, boolean askHosts) {
         Upgrades.requirePrograms(asked);
-        if (Place.of(asked.cluster()) == Place.NAMESPACES) {
+        return of(asked, offer(asked.name(), asked.cluster(), program, askHosts));
+    }
+
+    /**
+     * Returns what the store, the place and the machines there offer together.
+     *
+     * @param name of the run, for a refusal
+     * @throws ScenarioException if there can be no cluster in that place
+     */
+    public static Offer offer(String name, Scenario.Cluster cluster, StoreProgram program, boolean askHosts) {
+        if (Place.of(cluster) == Place.NAMESPACES) {
             NamespacePrivileges.missing().ifPresent(missing -> {
-                throw new ScenarioException(asked.name() + ": hosts: namespaces " + missing);
+                throw new ScenarioException(name + ": hosts: namespaces " + missing);
             });
         }
-        return of(asked, StoreOffer.of(program).and(Place.of(asked.cluster()))
-                .and(new MachineOffer(asked.cluster().hosts(), askHosts)));
+        return StoreOffer.of(program).and(Place.of(cluster)).and(new MachineOffer(cluster.hosts(), askHosts));
+    }
+
+    /**
+     * Plans a single fault that a test asks for by name, and that therefore cannot be skipped.
+     *
+     * @throws ScenarioException if the cluster cannot have it
+     */
+    public static void require(FaultKind kind, Offer offer) {
+        offer.lacks(kind).ifPresent(lack -> {
+            throw new ScenarioException(kind.text() + " " + lack.reason());
+        });
     }
 
     /** Plans a run on an existing cluster, as {@link #of(Scenario, StoreProgram, boolean)} does. */
