@@ -14,6 +14,7 @@ cluster:
   adapter: python3 adapter.py {host} {port}
   leader: curl -sSf --noproxy * http://{host}:{port}/v1/status/leader
   version: consul version
+promises: {reads: linearizable, durable: true} # in the consistency mode "consistent", which the adapter asks for
 workloads: [{kind: register}]
 rate: 50
 duration: 30s

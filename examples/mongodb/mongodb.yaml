@@ -13,6 +13,7 @@ cluster:
     python3 -c 'import pymongo;
     print(pymongo.MongoClient("{host}", {port}, directConnection=True).admin.command("hello").get("primary"))'
   version: mongod --version
+promises: {reads: linearizable, durable: true} # with write concern majority and read concern linearizable
 workloads: [{kind: register}]
 rate: 50
 duration: 36s

@@ -9,6 +9,7 @@ COMMANDS
   leader: echo n1 # replace it with a command that prints the leader's name or address
   version: echo 0.1.0 # replace it with a command that prints the version
   # hosts: namespaces # for nodes that tell each other their addresses
+promises: {reads: linearizable} # what your store's manual says: also sequential, read-your-writes or eventual
 workloads: [{kind: register}]
 rate: 50
 duration: 20s
