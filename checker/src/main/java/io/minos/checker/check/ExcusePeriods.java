@@ -7,6 +7,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.KeyProjection;
+import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Sorted;
 import io.minos.checker.history.Value;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -48,8 +50,13 @@ final class ExcusePeriods {
         for (Operation operation : history.operations()) {
             if (operation.action() instanceof Action.Range) continue;
             KeyProjection.timedKeys(operation.action(), key -> firstUseNanos.put(key, Long.MIN_VALUE));
-            KeyProjection.keys(operation.action(), key -> firstUseNanos.putIfAbsent(key, operation.invokedNanos()));
+            keys(operation, key -> firstUseNanos.putIfAbsent(key, operation.invokedNanos()));
         }
+    }
+
+    private static void keys(Operation operation, Consumer<String> consumer) {
+        if (operation.action() instanceof ObjectAction object) object.keys().forEach(consumer);
+        else KeyProjection.keys(operation.action(), consumer);
     }
 
     private static Set<String> notInjected(History history) {
@@ -70,7 +77,7 @@ final class ExcusePeriods {
         long observed = operations.stream().mapToLong(Operation::completedNanos).max().orElse(Long.MAX_VALUE);
         List<String> keys = new ArrayList<>();
         if (firstUseNanos.containsKey(anomaly.key())) keys.add(anomaly.key());
-        else operations.forEach(operation -> KeyProjection.keys(operation.action(), keys::add));
+        else operations.forEach(operation -> keys(operation, keys::add));
         long firstUse = keys.stream().mapToLong(key -> firstUseNanos.getOrDefault(key, Long.MIN_VALUE)).min()
                 .orElse(Long.MIN_VALUE);
         return periods.stream().filter(period -> period.fromNanos() <= observed && firstUse <= period.toNanos())

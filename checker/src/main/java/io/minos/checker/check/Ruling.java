@@ -94,6 +94,10 @@ public final class Ruling {
         doubts.add(reason);
     }
 
+    boolean hasAnomalies() {
+        return anomalyCount > 0;
+    }
+
     /** A doubt that more time or memory might have removed. */
     void unfinished(String reason) {
         doubt(reason);

@@ -21,6 +21,8 @@ final class SequentialOrder {
     private static final int[] KEYS_AT_ONCE = {1, 4, 16};
     private static final long WORDS_PER_ACCESS = 600;
     private static final long WORDS_MIN = 200_000;
+    /** The part of the time that shrinking may take: the verdict is known, and somebody waits for it. */
+    private static final int SHRINKING = 5;
     private static final int SHOWN_MAX = 30;
 
     private SequentialOrder() {}
@@ -33,7 +35,7 @@ final class SequentialOrder {
         for (int size : KEYS_AT_ONCE) {
             for (int from = 0; size < keys.size() && from < keys.size() && budget.lasts(); from += (size + 1) / 2) {
                 List<RegisterAccess> some = merged(keys.subList(from, Math.min(keys.size(), from + size)));
-                if (attempt(some, false, budget) == Outcome.CONTRADICTORY) {
+                if (isContradictory(some, budget)) {
                     report(some, ruling, budget);
                     return;
                 }
@@ -57,23 +59,37 @@ final class SequentialOrder {
                 .run(budget.limited(WORDS_MIN + WORDS_PER_ACCESS * accesses.size()));
     }
 
+    private static boolean isContradictory(List<RegisterAccess> accesses, Budget budget) {
+        return attempt(accesses, true, budget) != Outcome.ORDERED
+                && attempt(accesses, false, budget) == Outcome.CONTRADICTORY;
+    }
+
     private static void report(List<RegisterAccess> contradictory, Ruling ruling, Budget budget) {
-        List<RegisterAccess> few = shrunk(contradictory, budget.share(4));
+        List<RegisterAccess> few = shrunk(contradictory, budget.share(SHRINKING));
         List<String> keys = few.stream().map(RegisterAccess::key).distinct().toList();
         List<Operation> shown = few.subList(Math.max(0, few.size() - SHOWN_MAX), few.size()).stream()
                 .map(RegisterAccess::operation).toList();
         ruling.anomaly("not-sequential", "No order of " + Quantity.of(few.size(), "operation") + " on "
-                + String.join(", ", keys) + " keeps each process's own order and explains the responses.",
+                + String.join(", ", keys) + " keeps each process's own order and explains the responses."
+                + (few.size() > SHOWN_MAX ? " The last " + SHOWN_MAX + " are shown." : ""),
                 keys.size() == 1 ? keys.get(0) : null, shown.toArray(Operation[]::new));
     }
 
     /** Forgets responses, in ever smaller runs, for as long as the rest stays contradictory. */
     private static List<RegisterAccess> shrunk(List<RegisterAccess> contradictory, Budget budget) {
         List<RegisterAccess> few = contradictory;
+        // A condition that any other value meets keeps every write to its key, so these go first.
+        for (String key : contradictory.stream().map(RegisterAccess::key).distinct().toList()) {
+            List<RegisterAccess> fewer = few.stream()
+                    .map(access -> access.condition() == Condition.DIFFERENT && access.key().equals(key)
+                            ? access.requiring(Condition.NONE, null) : access)
+                    .filter(access -> access.writes() || access.condition() != Condition.NONE).toList();
+            if (budget.lasts() && isContradictory(fewer, budget)) few = fewer;
+        }
         for (int run = Integer.highestOneBit(few.size()); run > 0; run /= 2) {
             for (int to = few.size(); to > 0 && budget.lasts(); to = Math.min(to - run, few.size())) {
                 List<RegisterAccess> fewer = relaxed(few, Math.max(0, to - run), to);
-                if (!fewer.equals(few) && attempt(fewer, false, budget) == Outcome.CONTRADICTORY) few = fewer;
+                if (!fewer.equals(few) && isContradictory(fewer, budget)) few = fewer;
             }
         }
         return few;

@@ -21,9 +21,10 @@ import org.jspecify.annotations.Nullable;
  * Searches for one order of accesses to registers that keeps each process's order and explains every response (Lamport,
  * 1979). No value may be written twice to a key.
  *
- * <p>The search is depth-first over the positions of the processes. Three rules cut it without losing an order:
+ * <p>The search is depth-first over the positions of the processes. Four rules cut it without losing an order:
  * <ol>
  * <li>An access that only reads is placed as soon as it fits, since it changes nothing.
+ * <li>So is a write if no access depends on what it writes or on what it overwrites.
  * <li>A value is not overwritten while an access still needs it, since it never comes back.
  * <li>An indeterminate write that nobody observed is placed only when it lets a waiting access go on. In any order it
  *     can be delayed until the next access to its key, and dropped unless that access needs it.
@@ -66,6 +67,8 @@ final class SequentialSearch {
     /** By value: the steps that still need it, and those that can still write it. */
     private final int[] readersLeft;
     private final int[] writersLeft;
+    /** By key: the steps whose condition is that some value is not there. */
+    private final int[] exclusionsLeft;
     private final Deque<Move> moves = new ArrayDeque<>();
     private int stepsLeft;
     private long low;
@@ -89,6 +92,7 @@ final class SequentialSearch {
         current = IntStream.range(0, numbers.size()).toArray();
         readersLeft = new int[numbers.size()];
         writersLeft = new int[numbers.size()];
+        exclusionsLeft = new int[numbers.size()];
         for (Step[] own : steps) for (Step step : own) count(step, 1);
     }
 
@@ -177,8 +181,14 @@ final class SequentialSearch {
             return step.access().operation().index() > invokedMax || step.optional()
                     && waiting.stream().noneMatch(other -> other.key() == step.key() && other.fits(step.written()));
         });
+        for (int process : possible) if (isIndifferent(steps[process][position[process]])) return List.of(process);
         possible.sort(Comparator.comparingLong(process -> steps[process][position[process]].nextWriteCompleted()));
         return possible;
+    }
+
+    private boolean isIndifferent(Step write) {
+        return !write.optional() && exclusionsLeft[write.key()] == 0 && readersLeft[write.written()] == 0
+                && readersLeft[current[write.key()]] == (write.needsValue() ? 1 : 0);
     }
 
     private boolean mayOverwrite(Step step) {
@@ -205,6 +215,7 @@ final class SequentialSearch {
     private void count(Step step, int change) {
         if (!step.optional()) stepsLeft += change;
         if (step.needsValue()) readersLeft[step.expected()] += change;
+        if (step.access().condition() == Condition.DIFFERENT) exclusionsLeft[step.key()] += change;
         if (step.access().writes()) writersLeft[step.written()] += change;
     }
 

@@ -67,9 +67,9 @@ public final class WeakReads implements Check {
         SetSessions sets = new SetSessions(history, level, ruling);
         reads += sets.reads();
         stale += sets.staleReads();
-        if (level == Reads.SEQUENTIAL) SequentialOrder.judge(keys, ruling, budget);
-        // A sequential order may explain a missing key by a delete that was not even requested yet; this does not.
         sessions.forEach(own -> own.judge(ruling));
+        // What a single process shows is quicker to find, and easier to read, than the lack of an order.
+        if (level == Reads.SEQUENTIAL && !ruling.hasAnomalies()) SequentialOrder.judge(keys, ruling, budget);
         long afterOwnWrite = sessions.stream().mapToLong(OwnWrites::readsAfterOwnWrite).sum();
         if (level == Reads.EVENTUAL) compareFinalValues(history, ruling);
         if (reads == 0) {

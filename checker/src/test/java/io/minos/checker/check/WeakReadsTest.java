@@ -27,6 +27,13 @@ class WeakReadsTest {
         return new WeakReads(level).check(history, Budget.ofSteps(200_000_000, 32L << 20));
     }
 
+    private static CheckResult order(History history) {
+        Ruling ruling = new Ruling("sequential-reads", "", history);
+        SequentialOrder.judge(List.copyOf(RegisterAccess.byKey(history).values()), ruling,
+                Budget.ofSteps(200_000_000, 32L << 20));
+        return ruling.result("");
+    }
+
     @Test
     void sequential_consistency_agrees_with_enumeration_and_implies_read_your_writes() {
         var random = new SplittableRandom(1);
@@ -39,8 +46,7 @@ class WeakReadsTest {
                     history.operations().stream().map(RegisterAccess::of).flatMap(Optional::stream).toList();
             boolean ordered = hasOrder(accesses, new HashMap<>());
 
-            assertThat(check(Reads.SEQUENTIAL, history).anomalies().stream()
-                    .noneMatch(anomaly -> anomaly.kind().equals("not-sequential"))).as(line).isEqualTo(ordered);
+            assertThat(order(history).verdict()).as(line).isEqualTo(ordered ? Verdict.VALID : Verdict.INVALID);
             assertThat(new SequentialSearch(accesses, false).run(Budget.unlimited())).as(line)
                     .isEqualTo(ordered ? SequentialSearch.Outcome.ORDERED : SequentialSearch.Outcome.CONTRADICTORY);
             if (ordered) valid++;
@@ -102,7 +108,7 @@ class WeakReadsTest {
 
     @Test
     void a_replica_that_goes_back_in_time_is_found_and_shown_in_a_few_operations() {
-        CheckResult result = check(Reads.SEQUENTIAL, Notation.history(lagging(new SplittableRandom(1), true)));
+        CheckResult result = order(Notation.history(lagging(new SplittableRandom(1), true)));
 
         assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.INVALID);
         assertThat(result.anomalies().get(0).operations()).hasSizeLessThan(12);

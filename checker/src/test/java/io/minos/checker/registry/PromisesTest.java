@@ -5,14 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.check.Check;
+import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.Guarantees.Coverage;
 import io.minos.checker.check.Guarantees.Reads;
+import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Notation;
+import io.minos.checker.history.ObjectAction;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.online.OnlineJudge;
@@ -74,12 +78,12 @@ class PromisesTest {
             nonlinearizable; not-sequential; VALID;     0 w x 1 | 0 w x 2 | 0 r x 2 | 1 r x 2 | 1 r x 1
             nonlinearizable; not-sequential; VALID;     0 w x 2 | 0 r x 2 | 0 r y - | 1 w y 1 | 1 r x -
             nonlinearizable; not-sequential; VALID;     0 w x 1 | 0 cas x 1 2 | 1 cas x 1 3
-            nonlinearizable; not-sequential; own-write; 0 w x 1 | 0 w x 2 | 0 r x 1
-            nonlinearizable; not-sequential; own-write; 0 w x 2 | 0 r x -
-            nonlinearizable; not-sequential; own-write; 0 del x | 0 w x 2 | 0 r x -
-            nonlinearizable; not-sequential; own-write; 0 w x 2 | 0 del x 0
-            nonlinearizable; not-sequential; own-write; 1 w x 1 | 0 r x 1 | 0 w x 2 | 0 r x 1
-            nonlinearizable; not-sequential; own-write; 0 w x 1 | 1 w x 2 | 0 r x 2 | 1 r x 1
+            nonlinearizable; own-write;      own-write; 0 w x 1 | 0 w x 2 | 0 r x 1
+            nonlinearizable; own-write;      own-write; 0 w x 2 | 0 r x -
+            nonlinearizable; own-write;      own-write; 0 del x | 0 w x 2 | 0 r x -
+            nonlinearizable; own-write;      own-write; 0 w x 2 | 0 del x 0
+            nonlinearizable; own-write;      own-write; 1 w x 1 | 0 r x 1 | 0 w x 2 | 0 r x 1
+            nonlinearizable; own-write;      own-write; 0 w x 1 | 1 w x 2 | 0 r x 2 | 1 r x 1
             nonlinearizable; own-write;      own-write; 0 w x 1 | 0 r x - | 1 del x
             VALID;           VALID;          VALID;     1? del x | 0 w x 1 | 0 r x - | 0 w x 2
             VALID;           VALID;          VALID;     1? w x 1 | 0 w x 3 | 0 r x 1 | 0 w x 2
@@ -215,6 +219,41 @@ class PromisesTest {
         assertThat(judged(linearizable(true, "power-cut"), cut + "9:n2 sfinal * y=1").skipped())
                 .extracting(SkippedCheck::check).contains("convergence");
         assertThat(outcome(linearizable(true, "power-cut"), "convergence", cut + "9:n2 sfinal *")).isEqualTo("diverged");
+    }
+
+    @Test
+    void the_keys_of_a_counter_bound_its_excuse_too() {
+        var promises = linearizable(true, "power-cut");
+        List<Event> events = events(promises, "fault f1 power-cut n1 | healed f1 true");
+        for (String key : List.of("c/old", "c/new")) {
+            long nanos = key.equals("c/old") ? 500_000_000L : 5_000_000_000L;
+            for (Event.Type type : List.of(Event.Type.INVOKE, Event.Type.OK)) {
+                events.add(new Event(events.size(), nanos, "0", "n1", type, F.COUNTER_READ,
+                        new ObjectAction.CounterRead(key, type == Event.Type.OK ? 7L : null), null, null));
+            }
+        }
+
+        assertThat(excusing(promises, 3).check(History.of(events), Budget.unlimited()).facts())
+                .containsKey(ExcusingCheck.WHOLLY_EXCUSED);
+        assertThat(excusing(promises, 5).check(History.of(events), Budget.unlimited()).verdict())
+                .isEqualTo(Verdict.INVALID);
+    }
+
+    /** Returns a check that blames this operation, behind the excuses of the promises. */
+    private static Check excusing(Guarantees promises, long operation) {
+        return ExcusingCheck.around(new Check() {
+            @Override
+            public String name() {
+                return "counter";
+            }
+
+            @Override
+            public CheckResult check(History history, Budget budget) {
+                Ruling ruling = new Ruling(name(), "", history);
+                ruling.anomaly("out-of-bounds", "It read 7.", null, List.of(operation), List.of());
+                return ruling.result("");
+            }
+        }, ExcusingCheck.Scope.WHOLE_HISTORY, true, promises);
     }
 
     @Test
