@@ -155,7 +155,7 @@ final class UnversionedWatches {
         }
         for (Delivery delivery : candidates) {
             if (change.value() == null ? delivery.event().delete() : change.value().equals(delivery.event().kv().value())) {
-                due++;
+                if (change.value() != null) due++;
                 return;
             }
             if (change.value() == null && isOf(delivery, write -> write.index() > operation.completed())) break;

@@ -3,7 +3,12 @@ package io.minos.client.operation;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.LeaseAction;
 
-/** What a client does with a lease. */
+/**
+ * What a client does with a lease.
+ *
+ * @deprecated use {@link Operation#of} with a {@link LeaseAction}
+ */
+@Deprecated
 public sealed interface LeaseOperation extends Operation {
     long lease();
 

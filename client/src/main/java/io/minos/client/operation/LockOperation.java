@@ -3,7 +3,12 @@ package io.minos.client.operation;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.LockAction;
 
-/** What a contender for a lock does, in etcd's recipe: see {@link LockAction}. */
+/**
+ * What a contender for a lock does, in etcd's recipe: see {@link LockAction}.
+ *
+ * @deprecated use {@link Operation#of} with a {@link LockAction}
+ */
+@Deprecated
 public sealed interface LockOperation extends Operation {
     /** @param lock the prefix of all contenders' keys */
     record Try(String lock, String key, long lease) implements LockOperation {

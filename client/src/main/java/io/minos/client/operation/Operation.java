@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Only what an action cannot express has a record here: the second names {@code add}, {@code members} and
  * {@code final-read}, and the URL of a new member, which the history does not keep.
  */
+@SuppressWarnings("deprecation")
 public sealed interface Operation
         permits Operation.Asked, Operation.Read, Operation.Write, Operation.Delete, Operation.Cas, Operation.Txn, Operation.Range, Operation.Add, Operation.Members, Operation.FinalRead, Operation.Compact, Operation.ReadAt, Operation.Administration,
                 LeaseOperation, LockOperation {
@@ -37,6 +38,8 @@ public sealed interface Operation
     /** Any action: one that is new needs no record here. */
     record Asked(Action asked) implements Operation {}
 
+    /** @deprecated use {@link Operation#of} with an {@link Action.Read} */
+    @Deprecated
     record Read(String key, boolean serializable) implements Operation {
         public Read(String key) {
             this(key, false);
@@ -48,6 +51,8 @@ public sealed interface Operation
         }
     }
 
+    /** @deprecated use {@link Operation#of} with an {@link Action.Write} */
+    @Deprecated
     record Write(String key, String value) implements Operation {
         @Override
         public Action asked() {
@@ -55,6 +60,8 @@ public sealed interface Operation
         }
     }
 
+    /** @deprecated use {@link Operation#of} with an {@link Action.Delete} */
+    @Deprecated
     record Delete(String key) implements Operation {
         @Override
         public Action asked() {
@@ -62,7 +69,8 @@ public sealed interface Operation
         }
     }
 
-    /** @param expect the value that must be there; null: the key must be absent */
+    /** @deprecated use {@link Operation#of} with an {@link Action.Cas} */
+    @Deprecated
     record Cas(String key, @Nullable String expect, String value) implements Operation {
         @Override
         public Action asked() {
@@ -70,7 +78,8 @@ public sealed interface Operation
         }
     }
 
-    /** All or nothing, in the order given, each seeing the writes before it. etcd forbids two writes of one key in one transaction. */
+    /** @deprecated use {@link Operation#of} with an {@link Action.Txn} */
+    @Deprecated
     record Txn(List<MicroOp> ops) implements Operation {
         public Txn {
             ops = List.copyOf(ops);
@@ -88,7 +97,8 @@ public sealed interface Operation
         }
     }
 
-    /** A part of a transaction. */
+    /** @deprecated use {@link Operation#of} with an {@link Action.Micro} */
+    @Deprecated
     sealed interface MicroOp {
         String key();
 
@@ -116,6 +126,8 @@ public sealed interface Operation
         }
     }
 
+    /** @deprecated use {@link Operation#of} with an {@link Action.Range} */
+    @Deprecated
     record Range(String prefix) implements Operation {
         @Override
         public Action asked() {
@@ -160,6 +172,8 @@ public sealed interface Operation
         }
     }
 
+    /** @deprecated use {@link Operation#of} with an {@link Action.Compact} */
+    @Deprecated
     record Compact(long revision) implements Operation {
         public Compact {
             if (revision < 1) {
@@ -173,7 +187,8 @@ public sealed interface Operation
         }
     }
 
-    /** The key as it was at an old revision. */
+    /** @deprecated use {@link Operation#of} with an {@link Action.ReadAt} */
+    @Deprecated
     record ReadAt(String key, long revision, boolean serializable) implements Operation {
         public ReadAt {
             if (revision < 1) {
@@ -189,6 +204,8 @@ public sealed interface Operation
 
     /** What operators ask of the cluster, apart from its keys. */
     sealed interface Administration extends Operation {
+        /** @deprecated use {@link Operation#of} with an {@link Action.Administration.MemberList} */
+        @Deprecated
         record MemberList() implements Administration {
             @Override
             public Action asked() {
@@ -204,7 +221,8 @@ public sealed interface Operation
             }
         }
 
-        /** @param id in hex */
+        /** @deprecated use {@link Operation#of} with an {@link Action.Administration.MemberRemove} */
+        @Deprecated
         record MemberRemove(String id) implements Administration {
             @Override
             public Action asked() {
@@ -212,7 +230,8 @@ public sealed interface Operation
             }
         }
 
-        /** @param id in hex */
+        /** @deprecated use {@link Operation#of} with an {@link Action.Administration.MemberPromote} */
+        @Deprecated
         record MemberPromote(String id) implements Administration {
             @Override
             public Action asked() {
@@ -220,6 +239,8 @@ public sealed interface Operation
             }
         }
 
+        /** @deprecated use {@link Operation#of} with an {@link Action.Administration.Alarms} */
+        @Deprecated
         record Alarms() implements Administration {
             @Override
             public Action asked() {
@@ -227,6 +248,8 @@ public sealed interface Operation
             }
         }
 
+        /** @deprecated use {@link Operation#of} with an {@link Action.Administration.Disarm} */
+        @Deprecated
         record Disarm(Action.Alarm alarm) implements Administration {
             @Override
             public Action asked() {
@@ -234,6 +257,8 @@ public sealed interface Operation
             }
         }
 
+        /** @deprecated use {@link Operation#of} with an {@link Action.Administration.Defragment} */
+        @Deprecated
         record Defragment() implements Administration {
             @Override
             public Action asked() {
@@ -241,6 +266,8 @@ public sealed interface Operation
             }
         }
 
+        /** @deprecated use {@link Operation#of} with an {@link Action.Administration.Leases} */
+        @Deprecated
         record Leases() implements Administration {
             @Override
             public Action asked() {

@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import io.minos.checker.check.RevisionMonotonic;
+import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
+import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.Recorder;
 import io.minos.client.CallError;
 import io.minos.client.Endpoint;
@@ -13,7 +15,6 @@ import io.minos.client.EtcdClient;
 import io.minos.client.HttpTransport;
 import io.minos.client.Rpc;
 import io.minos.client.operation.EtcdStore;
-import io.minos.client.operation.LeaseOperation;
 import io.minos.client.operation.Namespace;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
@@ -173,11 +174,11 @@ public class ExistingCluster implements SystemUnderTest {
     @Override
     public void start(Recorder recorder, ProcessIds ids) throws IOException {
         for (String node : nodes()) {
-            serve(node, new Operation.Read(OWN_PREFIX + node));
+            serve(node, Operation.of(new Action.Read(OWN_PREFIX + node)));
             var value = JsonNodeFactory.instance.objectNode().put("node", node).put("state", "ready").put("detail", endpoints.url(node).toString());
             recorder.record(Event.RUNNER, null, Event.Type.INFO, F.NODE_STATE, value, null, null);
         }
-        serve("n1", new LeaseOperation.Grant(0, kept.toSeconds()));
+        serve("n1", Operation.of(new LeaseAction.Grant(0, kept.toSeconds())));
         entered = true;
     }
 

@@ -2,6 +2,7 @@ package io.minos.scenarios.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.RevisionMonotonic;
+import io.minos.checker.history.Action;
 import io.minos.checker.history.Recorder;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
@@ -151,7 +152,7 @@ public class ManagedCluster implements SystemUnderTest {
 
     /** Some nodes dial each other only for a request. A read changes nothing, so the history can do without it. */
     private void readAtEveryNode() {
-        var read = new Operation.Read(OWN_PREFIX + "setup");
+        var read = Operation.of(new Action.Read(OWN_PREFIX + "setup"));
         if (answers(read)) {
             nodes().stream().map(node -> connect(node, FIRST_READ_WITHIN).perform(read)).toList()
                     .forEach(CompletableFuture::join);

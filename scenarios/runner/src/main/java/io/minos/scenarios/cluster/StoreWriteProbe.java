@@ -1,5 +1,6 @@
 package io.minos.scenarios.cluster;
 
+import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
@@ -35,11 +36,11 @@ final class StoreWriteProbe implements WriteProbe {
 
     @Override
     public boolean takesWrites(String node) {
-        return journal.perform(node, connection.apply(node), write("taken-by-" + node)).join().success().isPresent();
+        return journal.perform(node, connection.apply(node), Operation.of(write("taken-by-" + node))).join().success().isPresent();
     }
 
-    private Operation.Write write(String key) {
-        return new Operation.Write(SystemUnderTest.OWN_PREFIX + key, "w" + written.getAndIncrement());
+    private Action.Write write(String key) {
+        return new Action.Write(SystemUnderTest.OWN_PREFIX + key, "w" + written.getAndIncrement());
     }
 
     @Override
@@ -61,13 +62,13 @@ final class StoreWriteProbe implements WriteProbe {
     /** A full store refuses writes, and serves reads and deletes. If it has alarms, each node must list the same. */
     private CompletableFuture<?> probeWhileFull(String node) {
         Store client = connection.apply(node);
-        Operation.Write write = write("full-" + node);
+        Action.Write write = write("full-" + node);
         CompletableFuture<?> listed = spec.program().answers(F.ALARMS)
-                ? journal.perform(node, client, new Operation.Administration.Alarms())
+                ? journal.perform(node, client, Operation.of(new Action.Administration.Alarms()))
                 : CompletableFuture.completedFuture(node);
-        return listed.thenCompose(alarms -> journal.perform(node, client, new Operation.Read(write.key())))
-                .thenCompose(read -> journal.perform(node, client, write))
-                .thenCompose(refused -> journal.perform(node, client, new Operation.Delete(write.key())));
+        return listed.thenCompose(alarms -> journal.perform(node, client, Operation.of(new Action.Read(write.key()))))
+                .thenCompose(read -> journal.perform(node, client, Operation.of(write)))
+                .thenCompose(refused -> journal.perform(node, client, Operation.of(new Action.Delete(write.key()))));
     }
 
     @Override

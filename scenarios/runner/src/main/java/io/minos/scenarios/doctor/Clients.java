@@ -46,8 +46,8 @@ final class Clients {
     }
 
     /** Returns a write of a new value to one of the doctor's own keys. */
-    Operation.Write write(String name) {
-        return new Operation.Write(key(name), nextValue());
+    Action.Write write(String name) {
+        return new Action.Write(key(name), nextValue());
     }
 
     String nextValue() {
@@ -72,7 +72,7 @@ final class Clients {
 
     /** Returns why the node has accepted no write within this time; empty once it has accepted one. */
     Optional<String> awaitWrite(String node, Duration limit) throws InterruptedException {
-        return retry(limit, () -> send(node, write(node)), outcome -> outcome.success().isPresent())
+        return retry(limit, () -> send(node, Operation.of(write(node))), outcome -> outcome.success().isPresent())
                 .problem().map(error -> "a write at " + node + " still fails with " + error + " after "
                         + limit.toSeconds() + " s");
     }

@@ -1,5 +1,6 @@
 package io.minos.scenarios.doctor;
 
+import io.minos.checker.history.Action;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
@@ -94,12 +95,12 @@ final class FaultTrials {
     }
 
     private Optional<String> crossing(String from, String to) {
-        Operation.Write write = clients.write("cut-" + from);
-        Optional<String> writer = answeredBy(clients.send(from, write), from);
+        Action.Write write = clients.write("cut-" + from);
+        Optional<String> writer = answeredBy(clients.send(from, Operation.of(write)), from);
         if (writer.isEmpty()) {
             return Optional.empty();
         }
-        Outcome<Answer> read = clients.send(to, new Operation.Read(write.key()));
+        Outcome<Answer> read = clients.send(to, Operation.of(new Action.Read(write.key())));
         return answeredBy(read, to).filter(reader -> reader.equals(victim) != writer.get().equals(victim))
                 .filter(reader -> Clients.saw(read, write.value()))
                 .map(reader -> reader + " returned a value that was written at " + writer.get() + " during the cut");

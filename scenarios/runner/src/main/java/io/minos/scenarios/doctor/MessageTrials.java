@@ -53,13 +53,13 @@ final class MessageTrials {
     }
 
     Diagnosis read() throws InterruptedException {
-        Outcome<Answer> missing = clients.send(first, new Operation.Read(Clients.key("never-written")));
+        Outcome<Answer> missing = clients.send(first, Operation.of(new Action.Read(Clients.key("never-written"))));
         if (!Clients.saw(missing, null)) {
             return Diagnosis.failed("read", "a read of a key that was never written " + Clients.describe(missing),
                     "Answer error 20 for a missing key.");
         }
-        Operation.Write write = clients.write("read");
-        clients.send(first, write);
+        Action.Write write = clients.write("read");
+        clients.send(first, Operation.of(write));
         for (String node : cluster.nodes()) {
             Outcome<Answer> read = awaitValue(node, write.key(), write.value());
             if (!Clients.saw(read, write.value())) {
@@ -73,25 +73,25 @@ final class MessageTrials {
     }
 
     private Outcome<Answer> awaitValue(String node, String key, String value) throws InterruptedException {
-        return Clients.retry(VISIBLE_WITHIN, () -> clients.send(node, new Operation.Read(key)),
+        return Clients.retry(VISIBLE_WITHIN, () -> clients.send(node, Operation.of(new Action.Read(key))),
                 outcome -> Clients.saw(outcome, value));
     }
 
     Diagnosis cas() throws InterruptedException {
-        Operation.Write write = clients.write("cas");
-        var right = new Operation.Cas(write.key(), write.value(), clients.nextValue());
-        if (!cluster.answers(right)) {
+        Action.Write write = clients.write("cas");
+        var right = new Action.Cas(write.key(), write.value(), clients.nextValue());
+        if (!cluster.answers(Operation.of(right))) {
             return Diagnosis.skipped("cas", "the store does not support it, so registers are only read and written");
         }
-        clients.send(first, write);
+        clients.send(first, Operation.of(write));
         awaitValue(first, write.key(), write.value());
         Outcome<Answer> wrong = clients.send(first,
-                new Operation.Cas(write.key(), clients.nextValue(), clients.nextValue()));
+                Operation.of(new Action.Cas(write.key(), clients.nextValue(), clients.nextValue())));
         if (!hasCompared(wrong, false)) {
             return Diagnosis.failed("cas", "a compare with another value " + Clients.describe(wrong),
                     "Answer error 22 and write nothing if the key does not hold \"from\", or error 10 to every cas.");
         }
-        Outcome<Answer> swapped = clients.send(first, right);
+        Outcome<Answer> swapped = clients.send(first, Operation.of(right));
         if (!hasCompared(swapped, true)) {
             return Diagnosis.failed("cas", "a compare with the key's value " + Clients.describe(swapped),
                     "Compare values of one type: \"from\" is a number, and the store may return a string.");
@@ -111,7 +111,7 @@ final class MessageTrials {
     /** Sends what the workload's generator asks for; each kind of request must be answered at least once. */
     Diagnosis workload(Workload.Operating workload) {
         Map<String, Outcome<Answer>> best = new LinkedHashMap<>();
-        Generator generator = workload.generator();
+        Generator generator = workload.generator(cluster::answers);
         var random = new SplittableRandom(1);
         int errors = 0;
         for (int i = 0; i < REQUESTS && errors < ERRORS_MAX; i++) {
@@ -150,7 +150,7 @@ final class MessageTrials {
         var spec = new WatchSpec(Clients.key("watched"), 0, false);
         WatchedStream stream = clients.at(first).watch(clients.nextProcess(), "w1", spec, sink);
         try (stream) {
-            Clients.retry(VISIBLE_WITHIN, () -> clients.send(first, clients.write("watched")), any -> heard.isDone());
+            Clients.retry(VISIBLE_WITHIN, () -> clients.send(first, Operation.of(clients.write("watched"))), any -> heard.isDone());
             return heard.completeOnTimeout(Diagnosis.failed(F.WATCH, "no write arrived as an event", SEE_LOGS),
                     1, TimeUnit.SECONDS).join();
         }

@@ -1,7 +1,7 @@
 package io.minos.scenarios.generator;
 
-import io.minos.client.operation.LeaseOperation;
-import io.minos.client.operation.LockOperation;
+import io.minos.checker.history.LeaseAction;
+import io.minos.checker.history.LockAction;
 import io.minos.client.operation.Operation;
 
 /**
@@ -44,16 +44,16 @@ record Contender(String lock, String data, long lease, Phase phase, boolean busy
     boolean asked(Operation operation) {
         if (lease == 0) {
             return false;
-        } else if (operation instanceof LeaseOperation ofLease) {
+        } else if (operation.asked() instanceof LeaseAction ofLease) {
             return ofLease.lease() == lease;
-        } else if (operation instanceof LockOperation.Try attempt) {
+        } else if (operation.asked() instanceof LockAction.Try attempt) {
             return attempt.lease() == lease;
-        } else if (operation instanceof LockOperation.Release release) {
+        } else if (operation.asked() instanceof LockAction.Release release) {
             return release.key().equals(key());
-        } else if (operation instanceof LockOperation.GuardedRead read) {
+        } else if (operation.asked() instanceof LockAction.GuardedRead read) {
             return read.holder().equals(key());
         }
-        return operation instanceof LockOperation.GuardedWrite write && write.holder().equals(key());
+        return operation.asked() instanceof LockAction.GuardedWrite write && write.holder().equals(key());
     }
 
     Contender begun() {
@@ -90,7 +90,7 @@ record Contender(String lock, String data, long lease, Phase phase, boolean busy
 
     /** After a grant, a read or a release that was answered. */
     Contender afterAnswer(Operation operation) {
-        Phase next = operation instanceof LeaseOperation.Grant ? Phase.WAITING : operation instanceof LockOperation.GuardedRead ? Phase.READ : Phase.RELEASED;
+        Phase next = operation.asked() instanceof LeaseAction.Grant ? Phase.WAITING : operation.asked() instanceof LockAction.GuardedRead ? Phase.READ : Phase.RELEASED;
         return new Contender(lock, data, lease, next, false, create, rounds, fenced, dozing);
     }
 }

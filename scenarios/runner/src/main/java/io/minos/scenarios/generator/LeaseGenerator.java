@@ -1,9 +1,9 @@
 package io.minos.scenarios.generator;
 
+import io.minos.checker.history.Action;
 import io.minos.checker.history.LeaseAction;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
-import io.minos.client.operation.LeaseOperation;
 import io.minos.client.operation.Operation;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,8 +59,9 @@ public record LeaseGenerator(String prefix, long ttlSeconds, int keysPerLease, i
         int index = random.nextInt(slots.size());
         Slot slot = slots.get(index);
         return switch (slot.phase()) {
-            case NEW -> step(new LeaseOperation.Grant(slot.lease(), ttlSeconds), index, new Slot(slot.lease(), Phase.ASKED_FOR, random.nextBoolean() ? EAGER_PERCENT : LAZY_PERCENT, 0));
-            case ASKED_FOR -> new Step(new Operation.Range(prefix), this);
+            case NEW -> step(Operation.of(new LeaseAction.Grant(slot.lease(), ttlSeconds)), index,
+                    new Slot(slot.lease(), Phase.ASKED_FOR, random.nextBoolean() ? EAGER_PERCENT : LAZY_PERCENT, 0));
+            case ASKED_FOR -> new Step(new Action.Range(prefix), this);
             case HELD -> held(index, slot, random);
             case REVOKED -> revoked(index, slot, random);
         };
@@ -68,30 +69,30 @@ public record LeaseGenerator(String prefix, long ttlSeconds, int keysPerLease, i
 
     private Step held(int index, Slot slot, RandomGenerator random) {
         if (slot.used() >= operationsPerLease) {
-            return random.nextBoolean() ? step(new LeaseOperation.Revoke(slot.lease()), index, slot.in(Phase.REVOKED)) : new Step(new Operation.Range(prefix), renewed(index));
+            return random.nextBoolean() ? step(Operation.of(new LeaseAction.Revoke(slot.lease())), index, slot.in(Phase.REVOKED)) : new Step(new Action.Range(prefix), renewed(index));
         }
         Slot after = new Slot(slot.lease(), Phase.HELD, slot.renewPercent(), slot.used() + 1);
         int percent = random.nextInt(100);
         if (percent < PUT_PERCENT) {
-            Operation put = new LeaseOperation.Put(slot.lease(), own(slot) + random.nextInt(keysPerLease), "v" + fresh.value());
+            Operation put = Operation.of(new LeaseAction.Put(slot.lease(), own(slot) + random.nextInt(keysPerLease), "v" + fresh.value()));
             return new Step(put, with(index, after, new Fresh(fresh.lease(), fresh.value() + 1)));
         } else if (percent < PUT_PERCENT + AGAIN_PERCENT) {
-            return step(new LeaseOperation.Grant(slot.lease(), ttlSeconds), index, after);
+            return step(Operation.of(new LeaseAction.Grant(slot.lease(), ttlSeconds)), index, after);
         } else if (percent < PUT_PERCENT + AGAIN_PERCENT + slot.renewPercent()) {
-            return step(new LeaseOperation.KeepAlive(slot.lease()), index, after);
+            return step(Operation.of(new LeaseAction.KeepAlive(slot.lease())), index, after);
         }
         return step(look(slot, random), index, after);
     }
 
     /** A renewal may be on its way, or come too late: it must not bring the lease back. */
     private Step revoked(int index, Slot slot, RandomGenerator random) {
-        Operation operation = random.nextBoolean() ? new LeaseOperation.KeepAlive(slot.lease()) : look(slot, random);
+        Operation operation = random.nextBoolean() ? Operation.of(new LeaseAction.KeepAlive(slot.lease())) : look(slot, random);
         return slot.used() + 1 < AFTERWARDS ? step(operation, index, new Slot(slot.lease(), Phase.REVOKED, 0, slot.used() + 1)) : new Step(operation, renewed(index));
     }
 
     /** At its own keys, or at all, those of leases that were let go among them. */
     private Operation look(Slot slot, RandomGenerator random) {
-        return new Operation.Range(random.nextBoolean() ? own(slot) : prefix);
+        return Operation.of(new Action.Range(random.nextBoolean() ? own(slot) : prefix));
     }
 
     private String own(Slot slot) {
@@ -100,7 +101,7 @@ public record LeaseGenerator(String prefix, long ttlSeconds, int keysPerLease, i
 
     @Override
     public Generator observe(Operation operation, Outcome<Answer> outcome) {
-        if (!(operation instanceof LeaseOperation concerned)) {
+        if (!(operation.asked() instanceof LeaseAction concerned)) {
             return this;
         }
         for (int i = 0; i < slots.size(); i++) {
@@ -112,7 +113,7 @@ public record LeaseGenerator(String prefix, long ttlSeconds, int keysPerLease, i
     }
 
     private Generator observed(int index, Slot slot, Operation operation, Outcome<Answer> outcome) {
-        if (operation instanceof LeaseOperation.Grant) {
+        if (operation.asked() instanceof LeaseAction.Grant) {
             boolean first = slot.phase() == Phase.ASKED_FOR;
             boolean granted = outcome instanceof Outcome.Ok;
             boolean refused = outcome instanceof Outcome.Fail;

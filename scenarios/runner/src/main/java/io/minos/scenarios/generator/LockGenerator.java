@@ -1,11 +1,10 @@
 package io.minos.scenarios.generator;
 
+import io.minos.checker.history.Action;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
-import io.minos.client.operation.LeaseOperation;
-import io.minos.client.operation.LockOperation;
 import io.minos.client.operation.Operation;
 import io.minos.scenarios.generator.Contender.Phase;
 import java.util.ArrayList;
@@ -68,7 +67,7 @@ public record LockGenerator(String prefix, long ttlSeconds, int dozePercent, boo
             }
         }
         if (guardsData) {
-            return new Step(new Operation.Range(prefix + "locks/"), this);
+            return new Step(new Action.Range(prefix + "locks/"), this);
         }
         // The locks cannot be read, so another contender joins. There are never more than one for each client.
         List<Contender> more = new ArrayList<>(contenders);
@@ -79,38 +78,39 @@ public record LockGenerator(String prefix, long ttlSeconds, int dozePercent, boo
     private Step step(int index, Contender contender, RandomGenerator random) {
         boolean renews = contender.phase() != Phase.OUTSIDE && contender.phase() != Phase.RELEASED && random.nextInt(100) < RENEW_PERCENT;
         if (renews) {
-            return new Step(new LeaseOperation.KeepAlive(contender.lease()), with(index, contender.begun()));
+            return new Step(new LeaseAction.KeepAlive(contender.lease()), with(index, contender.begun()));
         }
         return switch (contender.phase()) {
-            case OUTSIDE -> new Step(new LeaseOperation.Grant(nextLease, ttlSeconds), new LockGenerator(prefix, ttlSeconds, dozePercent, guardsData, with(index, contender.under(nextLease).begun()).contenders, nextLease + 1, nextValue));
-            case WAITING -> new Step(new LockOperation.Try(contender.lock(), contender.key(), contender.lease()), with(index, contender.begun()));
+            case OUTSIDE -> new Step(new LeaseAction.Grant(nextLease, ttlSeconds),
+                    new LockGenerator(prefix, ttlSeconds, dozePercent, guardsData, with(index, contender.under(nextLease).begun()).contenders, nextLease + 1, nextValue));
+            case WAITING -> new Step(new LockAction.Try(contender.lock(), contender.key(), contender.lease()), with(index, contender.begun()));
             case HOLDING -> !guardsData ? hold(index, contender, random)
                     : contender.rounds() < 1 + random.nextInt(ROUNDS_MAX) ? read(index, contender, random) : leave(index, contender, random);
             case READ -> write(index, contender);
-            case RELEASED -> new Step(new LeaseOperation.Revoke(contender.lease()), with(index, contender.begun()));
+            case RELEASED -> new Step(new LeaseAction.Revoke(contender.lease()), with(index, contender.begun()));
         };
     }
 
     private Step hold(int index, Contender contender, RandomGenerator random) {
         if (random.nextBoolean()) {
-            return new Step(new LeaseOperation.KeepAlive(contender.lease()), with(index, contender.begun()));
+            return new Step(new LeaseAction.KeepAlive(contender.lease()), with(index, contender.begun()));
         }
         return random.nextInt(100) < dozePercent ? step(index, contender.goneOutside(), random) : leave(index, contender, random);
     }
 
     private Step read(int index, Contender contender, RandomGenerator random) {
         Contender reading = contender.reading(random.nextBoolean(), random.nextInt(100) < dozePercent);
-        return new Step(new LockOperation.GuardedRead(reading.guarded(), reading.key()), with(index, reading.begun()));
+        return new Step(new LockAction.GuardedRead(reading.guarded(), reading.key()), with(index, reading.begun()));
     }
 
     private Step write(int index, Contender contender) {
-        Operation write = new LockOperation.GuardedWrite(contender.guarded(), "v" + nextValue, contender.key(), contender.create(), contender.fenced());
+        Operation write = Operation.of(new LockAction.GuardedWrite(contender.guarded(), "v" + nextValue, contender.key(), contender.create(), contender.fenced()));
         return new Step(write, new LockGenerator(prefix, ttlSeconds, dozePercent, guardsData, with(index, contender.begun()).contenders, nextLease, nextValue + 1));
     }
 
     /** The key goes, and the lease later; or the key goes with the lease. */
     private Step leave(int index, Contender contender, RandomGenerator random) {
-        Operation way = random.nextInt(100) < RELEASE_PERCENT ? new LockOperation.Release(contender.key()) : new LeaseOperation.Revoke(contender.lease());
+        Operation way = random.nextInt(100) < RELEASE_PERCENT ? Operation.of(new LockAction.Release(contender.key())) : Operation.of(new LeaseAction.Revoke(contender.lease()));
         return new Step(way, with(index, contender.begun()));
     }
 
@@ -127,7 +127,7 @@ public record LockGenerator(String prefix, long ttlSeconds, int dozePercent, boo
     private LockGenerator observed(int index, Contender contender, Operation operation, Outcome<Answer> outcome) {
         if (!(outcome instanceof Outcome.Ok<Answer> ok)) {
             // A renewal that failed may be tried again; after anything else he gives up, and what he holds runs out.
-            boolean mayGoOn = operation instanceof LeaseOperation.KeepAlive && outcome instanceof Outcome.Fail;
+            boolean mayGoOn = operation.asked() instanceof LeaseAction.KeepAlive && outcome instanceof Outcome.Fail;
             return with(index, mayGoOn ? contender : contender.goneOutside());
         }
         if (ok.value().told() instanceof LeaseAction.KeepAlive alive) {
@@ -137,7 +137,7 @@ public record LockGenerator(String prefix, long ttlSeconds, int dozePercent, boo
         } else if (ok.value().told() instanceof LockAction.GuardedWrite write) {
             boolean succeeded = Boolean.TRUE.equals(write.succeeded());
             return succeeded ? with(index, contender.afterRound()).woken(write.key()) : with(index, contender.goneOutside());
-        } else if (operation instanceof LeaseOperation.Revoke) {
+        } else if (operation.asked() instanceof LeaseAction.Revoke) {
             return with(index, contender.goneOutside());
         }
         return with(index, contender.afterAnswer(operation));

@@ -70,14 +70,14 @@ public record RegisterGenerator(String prefix, int operationsPerKey, List<Slot> 
         Slot slot = slots.get(index);
         int percent = random.nextInt(100);
         if (percent < READ_PERCENT) {
-            return step(index, new Operation.Read(slot.key()), fresh);
+            return step(index, Operation.of(new Action.Read(slot.key())), fresh);
         } else if (percent < READ_PERCENT + WRITE_PERCENT) {
-            return step(index, new Operation.Write(slot.key(), value()), fresh.afterValue());
+            return step(index, Operation.of(new Action.Write(slot.key(), value())), fresh.afterValue());
         } else if (percent < READ_PERCENT + WRITE_PERCENT + CAS_PERCENT) {
             String expect = random.nextInt(100) < INFORMED_PERCENT ? slot.known() : null;
-            return step(index, new Operation.Cas(slot.key(), expect, value()), fresh.afterValue());
+            return step(index, Operation.of(new Action.Cas(slot.key(), expect, value())), fresh.afterValue());
         }
-        return step(index, new Operation.Delete(slot.key()), fresh);
+        return step(index, Operation.of(new Action.Delete(slot.key())), fresh);
     }
 
     @Override

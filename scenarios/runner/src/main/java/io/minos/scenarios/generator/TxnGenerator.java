@@ -1,7 +1,6 @@
 package io.minos.scenarios.generator;
 
-import io.minos.client.operation.Operation;
-import io.minos.client.operation.Operation.MicroOp;
+import io.minos.checker.history.Action;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -43,7 +42,7 @@ public record TxnGenerator(String prefix, int keysPerGroup, int transactionsPerG
     public Step next(RandomGenerator random) {
         int index = random.nextInt(groups.size());
         Group group = groups.get(index);
-        List<MicroOp> ops = new ArrayList<>();
+        List<Action.Micro> ops = new ArrayList<>();
         Set<String> written = new HashSet<>();
         long value = nextValue;
         int count = 1 + random.nextInt(OPS_MAX);
@@ -52,14 +51,14 @@ public record TxnGenerator(String prefix, int keysPerGroup, int transactionsPerG
             int percent = random.nextInt(100);
             // etcd refuses a second write of a key in one transaction, so that one becomes a read
             if (percent < READ_PERCENT || !written.add(key)) {
-                ops.add(new MicroOp.Read(key));
+                ops.add(new Action.Micro.Read(key));
             } else if (percent < READ_PERCENT + DELETE_PERCENT) {
-                ops.add(new MicroOp.Delete(key));
+                ops.add(new Action.Micro.Delete(key));
             } else {
-                ops.add(new MicroOp.Write(key, "v" + value++));
+                ops.add(new Action.Micro.Write(key, "v" + value++));
             }
         }
-        return new Step(new Operation.Txn(ops), after(index, value));
+        return new Step(new Action.Txn(ops), after(index, value));
     }
 
     private TxnGenerator after(int index, long value) {

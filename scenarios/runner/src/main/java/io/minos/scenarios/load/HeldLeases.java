@@ -3,7 +3,6 @@ package io.minos.scenarios.load;
 import io.minos.checker.history.LeaseAction;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
-import io.minos.client.operation.LeaseOperation;
 import io.minos.client.operation.Operation;
 import java.time.Duration;
 import java.util.Map;
@@ -15,12 +14,12 @@ final class HeldLeases {
     private final Map<Long, Long> endNanos = new ConcurrentHashMap<>();
 
     void ended(Operation operation, Outcome<Answer> outcome, long nowNanos) {
-        if (operation instanceof LeaseOperation concerned && outcome instanceof Outcome.Ok<Answer> ok) {
+        if (operation.asked() instanceof LeaseAction concerned && outcome instanceof Outcome.Ok<Answer> ok) {
             if (ok.value().told() instanceof LeaseAction.Grant grant) {
                 held(grant.lease(), grant.granted(), nowNanos);
             } else if (ok.value().told() instanceof LeaseAction.KeepAlive alive && alive.ttl() != null) {
                 held(alive.lease(), alive.ttl(), nowNanos);
-            } else if (operation instanceof LeaseOperation.Revoke) {
+            } else if (operation.asked() instanceof LeaseAction.Revoke) {
                 endNanos.remove(concerned.lease());
             }
         }

@@ -98,7 +98,7 @@ public final class LoadPlan<C> {
         this.sessions = new Sessions<>(clients.roaming(), sessions(scenario), nowNanos);
         this.dueNanos = nowNanos;
         this.compactEveryNanos = scenario.compactEvery().toNanos();
-        boolean compacts = compactEveryNanos > 0 && answers.test(new Operation.Compact(1));
+        boolean compacts = compactEveryNanos > 0 && answers.test(Operation.of(new Action.Compact(1)));
         this.compactionDueNanos = compacts ? nowNanos + compactEveryNanos : Long.MAX_VALUE;
     }
 
@@ -133,7 +133,7 @@ public final class LoadPlan<C> {
     private Operation operation(long nowNanos) {
         if (nowNanos >= compactionDueNanos && revision > REVISIONS_KEPT) {
             compactionDueNanos = nowNanos + compactEveryNanos;
-            return new Operation.Compact(revisionToCompact());
+            return Operation.of(new Action.Compact(revisionToCompact()));
         }
         Generator.Step step = generator.next(random);
         while (!answers.test(step.operation())) {
@@ -174,7 +174,7 @@ public final class LoadPlan<C> {
             if (ok.value().told() instanceof Action.Delete delete && delete.deleted() != null && delete.deleted() > 0) {
                 deletions.add(ok.value().facts().revision());
             }
-            if (operation instanceof Operation.Compact compact) {
+            if (operation.asked() instanceof Action.Compact compact) {
                 sessions.compacted(compact.revision());
             }
         }

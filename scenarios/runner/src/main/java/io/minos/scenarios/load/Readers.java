@@ -1,5 +1,6 @@
 package io.minos.scenarios.load;
 
+import io.minos.checker.history.Action;
 import io.minos.client.operation.Operation;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,11 +45,11 @@ final class Readers<C> {
     }
 
     private static Optional<String> key(Operation operation) {
-        if (operation instanceof Operation.Write write) {
+        if (operation.asked() instanceof Action.Write write) {
             return Optional.of(write.key());
-        } else if (operation instanceof Operation.Cas cas) {
+        } else if (operation.asked() instanceof Action.Cas cas) {
             return Optional.of(cas.key());
-        } else if (operation instanceof Operation.Delete delete) {
+        } else if (operation.asked() instanceof Action.Delete delete) {
             return Optional.of(delete.key());
         }
         return Optional.empty();
@@ -60,7 +61,7 @@ final class Readers<C> {
             if (!reader.busy && reader.dueNanos <= nowNanos && !recent.isEmpty()) {
                 reader.busy = true;
                 reader.dueNanos = nowNanos + intervalNanos;
-                return Optional.of(new LoadPlan.Order<>(reader.client, new Operation.Read(recent.get(random.nextInt(recent.size())), ++reader.reads % SERIALIZABLE_ONE_IN == 0)));
+                return Optional.of(new LoadPlan.Order<>(reader.client, Operation.of(new Action.Read(recent.get(random.nextInt(recent.size())), ++reader.reads % SERIALIZABLE_ONE_IN == 0))));
             }
         }
         return Optional.empty();

@@ -1,5 +1,6 @@
 package io.minos.scenarios.load;
 
+import io.minos.checker.history.Action;
 import io.minos.client.operation.Operation;
 import java.util.random.RandomGenerator;
 
@@ -28,13 +29,13 @@ final class SessionCourse {
         long step = steps++;
         String key = prefix + step / 4 / ROUNDS_PER_KEY;
         if (step % 4 == 0) {
-            return random.nextInt(DELETED_ONE_IN) == 0 ? new Operation.Delete(key) : new Operation.Write(key, "v" + step);
+            return random.nextInt(DELETED_ONE_IN) == 0 ? Operation.of(new Action.Delete(key)) : Operation.of(new Action.Write(key, "v" + step));
         } else if (step % 4 == 1 || told == 0) {
-            return new Operation.Read(key);
+            return Operation.of(new Action.Read(key));
         } else if (step % 4 == 2) {
-            return new Operation.ReadAt(key, told, true);
+            return Operation.of(new Action.ReadAt(key, told, true));
         }
-        return new Operation.ReadAt(key, old(compacted, random), random.nextBoolean());
+        return Operation.of(new Action.ReadAt(key, old(compacted, random), random.nextBoolean()));
     }
 
     /** Most of what can go wrong goes wrong at a compaction's own revision, or next to it. */

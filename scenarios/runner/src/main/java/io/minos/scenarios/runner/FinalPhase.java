@@ -9,7 +9,6 @@ import io.minos.checker.history.Recorder;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
-import io.minos.client.operation.Operation.Administration;
 import io.minos.client.operation.RecordedStore;
 import io.minos.client.operation.Store;
 import io.minos.scenarios.cluster.ProcessIds;
@@ -92,10 +91,10 @@ final class FinalPhase implements LoadDriver {
     private void probe() {
         helpOut();
         down.removeIf(node -> {
-            var write = new Operation.Write(SystemUnderTest.OWN_PREFIX + node, "recovered-" + written++);
+            var write = Operation.of(new Action.Write(SystemUnderTest.OWN_PREFIX + node, "recovered-" + written++));
             boolean served = attempt(node, system::connect, timeout, write).isPresent();
             if (served) {
-                attempt(node, system::connect, timeout, new Operation.Read(write.key()));
+                attempt(node, system::connect, timeout, Operation.of(new Action.Read(write.asked().firstKey())));
             }
             return served;
         });
@@ -119,7 +118,7 @@ final class FinalPhase implements LoadDriver {
         long deadline = System.nanoTime() + timeToLive.plus(LEASES_END_WITHIN).toNanos();
         List<String> nodes = system.nodes();
         for (int look = 0; System.nanoTime() < deadline; look++) {
-            Optional<Answer> answer = attempt(nodes.get(look % nodes.size()), system::connect, timeout, new Operation.Range(prefix));
+            Optional<Answer> answer = attempt(nodes.get(look % nodes.size()), system::connect, timeout, Operation.of(new Action.Range(prefix)));
             if (answer.isPresent() && answer.get().told() instanceof Action.Range range && range.kvs() != null && range.kvs().stream().allMatch(kv -> kv.lease() == 0)) {
                 return;
             }
@@ -187,7 +186,7 @@ final class FinalPhase implements LoadDriver {
      */
     void list() throws InterruptedException {
         long deadline = System.nanoTime() + ALIKE_WITHIN.toNanos();
-        for (Operation list : List.of(new Administration.MemberList(), new Administration.Alarms(), new Administration.Leases())) {
+        for (Operation list : List.of(Operation.of(new Action.Administration.MemberList()), Operation.of(new Action.Administration.Alarms()), Operation.of(new Action.Administration.Leases()))) {
             while (system.answers(list.f()) && listed(list).size() > 1 && System.nanoTime() < deadline) {
                 Thread.sleep(REST_MILLIS);
             }
@@ -214,21 +213,21 @@ final class FinalPhase implements LoadDriver {
         List<String> nodes = system.nodes();
         long deadline = System.nanoTime() + HEALTHY_WITHIN.toNanos();
         for (int turn = 0; turn < 2; turn++) {
-            listed(new Administration.MemberList());
+            listed(Operation.of(new Action.Administration.MemberList()));
             Optional<Answer> added = addLearner(nodes.get(turn % nodes.size()));
             while (added.isEmpty() && System.nanoTime() < deadline) {
                 Thread.sleep(REST_MILLIS);
                 added = addLearner(nodes.get(turn % nodes.size()));
             }
-            listed(new Administration.MemberList());
+            listed(Operation.of(new Action.Administration.MemberList()));
             String remover = nodes.get((turn + 1) % nodes.size());
             added.map(answer -> ((Action.Administration.MemberAdd) answer.told()).id())
-                    .ifPresent(id -> attempt(remover, system::connectDirectly, READ_TIMEOUT, new Administration.MemberRemove(id)));
+                    .ifPresent(id -> attempt(remover, system::connectDirectly, READ_TIMEOUT, Operation.of(new Action.Administration.MemberRemove(id))));
         }
     }
 
     private Optional<Answer> addLearner(String node) {
-        return attempt(node, system::connectDirectly, READ_TIMEOUT, new Administration.MemberAdd(NOBODYS_URL, true));
+        return attempt(node, system::connectDirectly, READ_TIMEOUT, new Operation.Administration.MemberAdd(NOBODYS_URL, true));
     }
 
     /** The greatest revision at which a key that is still there was written. */

@@ -5,7 +5,6 @@ import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
-import io.minos.client.operation.Operation.Administration;
 import io.minos.node.mvcc.View;
 import io.minos.node.raft.Membership;
 import io.minos.node.sim.BrokenPromise;
@@ -78,7 +77,7 @@ final class Settling {
         Set<String> undone = new TreeSet<>();
         for (long member : survivors()) {
             undone.add(SimulatedSystem.name(member));
-            change(member, new Operation.Write(prefix + SimulatedSystem.name(member), "recovered-" + written++), undone);
+            change(member, Operation.of(new Action.Write(prefix + SimulatedSystem.name(member), "recovered-" + written++)), undone);
         }
         await("commit", () -> survivors().stream().map(SimulatedSystem::name).noneMatch(undone::contains),
                 () -> "no change was acknowledged through " + undone);
@@ -105,22 +104,18 @@ final class Settling {
         system.perform(member, TIMEOUT, operation, outcome -> {
             if (outcome.success().isPresent()) {
                 undone.remove(SimulatedSystem.name(member));
-                system.perform(member, TIMEOUT, new Operation.Read(keyOf(operation)), seen -> { });
+                system.perform(member, TIMEOUT, Operation.of(new Action.Read(operation.asked().firstKey())), seen -> { });
             } else {
                 system.agenda().after(REST_NANOS, () -> change(member, again(operation, outcome), undone));
             }
         });
     }
 
-    private static String keyOf(Operation operation) {
-        return operation instanceof Operation.Write write ? write.key() : ((Operation.Delete) operation).key();
-    }
-
     /** A full store takes deletions only: that is a condition of operation, and commits all the same. */
     private Operation again(Operation operation, Outcome<Answer> outcome) {
-        if (operation instanceof Operation.Write write) {
+        if (operation.asked() instanceof Action.Write write) {
             boolean isFull = outcome.problem().map(CallError::name).filter(NO_SPACE::equals).isPresent();
-            return isFull ? new Operation.Delete(write.key()) : new Operation.Write(write.key(), "recovered-" + written++);
+            return isFull ? Operation.of(new Action.Delete(write.key())) : Operation.of(new Action.Write(write.key(), "recovered-" + written++));
         }
         return operation;
     }
@@ -217,7 +212,7 @@ final class Settling {
 
     /** All list the same members, alarms and leases; asked again and again until they do. */
     void agree() {
-        for (Operation list : List.of(new Administration.MemberList(), new Administration.Alarms(), new Administration.Leases())) {
+        for (Operation list : List.of(Operation.of(new Action.Administration.MemberList()), Operation.of(new Action.Administration.Alarms()), Operation.of(new Action.Administration.Leases()))) {
             Map<Long, Optional<Set<?>>> answers = new TreeMap<>();
             ask(list, answers);
             await("agree", () -> areAlike(answers), () -> "by " + list.f() + " they say " + answers);

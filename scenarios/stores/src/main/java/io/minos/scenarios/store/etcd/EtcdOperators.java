@@ -1,6 +1,7 @@
 package io.minos.scenarios.store.etcd;
 
 import com.google.protobuf.ByteString;
+import io.minos.checker.history.Action;
 import io.minos.client.EtcdClient;
 import io.minos.client.Outcome;
 import io.minos.client.Rpc;
@@ -54,9 +55,9 @@ final class EtcdOperators implements Operators {
         if (revision < 2) {
             throw new IOException("there are no more than " + keep + " revisions yet, and all of them are kept");
         }
-        ok("compact", operator.ask(node, new Operation.Compact(revision)));
-        ok("read at revision " + latest, operator.ask(node, new Operation.ReadAt(READ, latest, false)));
-        if (operator.ask(node, new Operation.ReadAt(READ, revision - 1, false)).problem().filter(error -> error.name().equals("compacted")).isEmpty()) {
+        ok("compact", operator.ask(node, Operation.of(new Action.Compact(revision))));
+        ok("read at revision " + latest, operator.ask(node, Operation.of(new Action.ReadAt(READ, latest, false))));
+        if (operator.ask(node, Operation.of(new Action.ReadAt(READ, revision - 1, false))).problem().filter(error -> error.name().equals("compacted")).isEmpty()) {
             throw new IOException("revision " + (revision - 1) + " can still be read after a compaction at " + revision);
         }
         return "compacted at revision " + revision;
@@ -66,7 +67,7 @@ final class EtcdOperators implements Operators {
     public String defragment(String node) throws IOException {
         StatusResponse before = status(node);
         long startNanos = System.nanoTime();
-        ok("defragment", operator.ask(node, new Operation.Administration.Defragment()));
+        ok("defragment", operator.ask(node, Operation.of(new Action.Administration.Defragment())));
         long millis = (System.nanoTime() - startNanos) / 1_000_000;
         long after = status(node).getDbSize();
         long free = before.getDbSizeInUse() == 0 ? 0 : before.getDbSize() - before.getDbSizeInUse();

@@ -5,7 +5,6 @@ import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.EtcdStore;
 import io.minos.client.operation.Operation;
-import io.minos.client.operation.Operation.Administration;
 import io.minos.nemesis.fault.Membership;
 import io.minos.scenarios.process.Pause;
 import io.minos.scenarios.store.Journal;
@@ -40,25 +39,25 @@ final class MemberChanges implements Membership {
 
     @Override
     public Set<String> list() throws IOException {
-        return reach("", members -> true, new Administration.MemberList()).stream().map(Action.Member::toString).collect(Collectors.toCollection(TreeSet::new));
+        return reach("", members -> true, Operation.of(new Action.Administration.MemberList())).stream().map(Action.Member::toString).collect(Collectors.toCollection(TreeSet::new));
     }
 
     @Override
     public void remove(String node) throws IOException {
         String id = id(node);
-        reach(node, members -> members.stream().noneMatch(member -> member.id().equals(id)), new Administration.MemberRemove(id));
+        reach(node, members -> members.stream().noneMatch(member -> member.id().equals(id)), Operation.of(new Action.Administration.MemberRemove(id)));
     }
 
     /** The new member is the one that no node has been yet. */
     @Override
     public void add(String node, boolean learner) throws IOException {
-        reach(node, members -> members.stream().anyMatch(member -> !nodes.isKnown(member.id())), new Administration.MemberAdd(peerUrls.get(node), learner));
+        reach(node, members -> members.stream().anyMatch(member -> !nodes.isKnown(member.id())), new Operation.Administration.MemberAdd(peerUrls.get(node), learner));
     }
 
     @Override
     public void promote(String node) throws IOException {
         String id = id(node);
-        reach(node, members -> members.contains(new Action.Member(id, false)), new Administration.MemberPromote(id));
+        reach(node, members -> members.contains(new Action.Member(id, false)), Operation.of(new Action.Administration.MemberPromote(id)));
     }
 
     private String id(String node) throws IOException {
@@ -76,7 +75,7 @@ final class MemberChanges implements Membership {
         while (System.nanoTime() < deadline) {
             Optional<Member> asked = nodes.running().filter(member -> !member.name().equals(node) && nodes.serves(member.name())).findFirst();
             if (asked.isPresent()) {
-                Outcome<Answer> list = ask(asked.get(), new Administration.MemberList());
+                Outcome<Answer> list = ask(asked.get(), Operation.of(new Action.Administration.MemberList()));
                 Optional<List<Action.Member>> members = list.success().map(answer -> ((Action.Administration.MemberList) answer.told()).members());
                 if (members.filter(goal).isPresent()) {
                     return members.get();

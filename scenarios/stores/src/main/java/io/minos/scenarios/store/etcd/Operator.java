@@ -8,7 +8,6 @@ import io.minos.client.Rpc;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.EtcdStore;
 import io.minos.client.operation.Operation;
-import io.minos.client.operation.Operation.Administration;
 import io.minos.etcd.api.DeleteRangeRequest;
 import io.minos.scenarios.process.Pause;
 import io.minos.scenarios.store.Journal;
@@ -42,7 +41,7 @@ final class Operator {
 
     /** As the first node that answers says; alarms are the cluster's, not a node's. Empty: no node answers. */
     private Optional<List<Action.Alarm>> alarms() {
-        return nodes.running().flatMap(member -> ask(member, member.status(), new Administration.Alarms()).success().stream()).findFirst()
+        return nodes.running().flatMap(member -> ask(member, member.status(), Operation.of(new Action.Administration.Alarms())).success().stream()).findFirst()
                 .map(answer -> ((Action.Administration.Alarms) answer.told()).alarms());
     }
 
@@ -84,14 +83,15 @@ final class Operator {
     }
 
     private Optional<String> compact(Member member, long revision) {
-        return ask(member, member.operator(), new Operation.Compact(revision)).problem()
+        return ask(member, member.operator(), Operation.of(new Action.Compact(revision))).problem()
                 .filter(error -> !error.name().equals("compacted"))
                 .map(error -> "compact: " + error);
     }
 
     private Optional<String> defragment() {
         return nodes.running()
-                .flatMap(member -> ask(member, member.operator(), new Administration.Defragment()).problem().map(error -> "defragment " + member.name() + ": " + error).stream())
+                .flatMap(member -> ask(member, member.operator(), Operation.of(new Action.Administration.Defragment()))
+                        .problem().map(error -> "defragment " + member.name() + ": " + error).stream())
                 .findFirst();
     }
 
@@ -101,7 +101,7 @@ final class Operator {
             return Optional.of("no node lists its alarms");
         }
         return alarms.get().stream()
-                .flatMap(alarm -> ask(member, member.operator(), new Administration.Disarm(alarm)).problem().map(error -> "disarm: " + error).stream())
+                .flatMap(alarm -> ask(member, member.operator(), Operation.of(new Action.Administration.Disarm(alarm))).problem().map(error -> "disarm: " + error).stream())
                 .findFirst();
     }
 

@@ -1,5 +1,6 @@
 package io.minos.scenarios.store.zookeeper;
 
+import io.minos.checker.history.Action;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
@@ -44,13 +45,13 @@ final class ZooKeeperNodes implements StoreNodes {
 
     @Override
     public boolean answers(Operation operation) {
-        return !(operation instanceof Operation.Txn txn && txn.ops().stream().anyMatch(Operation.MicroOp.Delete.class::isInstance));
+        return !(operation.asked() instanceof Action.Txn txn && txn.micros().stream().anyMatch(Action.Micro.Delete.class::isInstance));
     }
 
     /** Whether a linearizable read works. */
     @Override
     public boolean serves(String node) {
-        return connect(node, servers, SOON).perform(new Operation.Read("any/key")).join() instanceof Outcome.Ok;
+        return connect(node, servers, SOON).perform(Operation.of(new Action.Read("any/key"))).join() instanceof Outcome.Ok;
     }
 
     @Override
