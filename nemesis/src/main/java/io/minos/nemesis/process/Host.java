@@ -26,7 +26,8 @@ public record Host(List<String> prefix, boolean parsesAgain, Duration heartbeatT
     private static final Duration WITHIN = Duration.ofSeconds(10);
     private static final Duration FETCH_WITHIN = Duration.ofMinutes(5);
     /** How runc, crun, nsenter, env and shells say that a program is missing. */
-    private static final Pattern NO_PROGRAM = Pattern.compile("\\b(printf|sh)\\b.*(not found|[Nn]o such file)");
+    private static final Pattern NO_PROGRAM =
+            Pattern.compile("\\b(printf|sh)\\W{1,4}(executable file |command )?(not found|[Nn]o such file)");
     /** Arguments: a directory of this machine, and a command that prints an archive after the first marker. */
     private static final String UNPACK = """
             to=$1; shift

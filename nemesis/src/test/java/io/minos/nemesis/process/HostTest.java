@@ -102,7 +102,12 @@ class HostTest {
 
     @Test
     void an_image_without_a_shell_is_refused_with_a_remedy() {
-        assertThatThrownBy(() -> Host.through(List.of("env", "PATH=/nowhere")))
+        assertThatThrownBy(() -> Host.through(List.of("env", "LC_ALL=C", "env", "PATH=/nowhere")))
                 .hasMessageContainingAll("No such file", "debug container");
+        String runc = "exec: \"printf\": executable file not found in $PATH: unknown";
+        assertThatThrownBy(() -> Host.through(List.of("sh", "-c", "echo \"$0\" >&2; exit 126", runc)))
+                .hasMessageContaining("debug container");
+        assertThatThrownBy(() -> Host.through(List.of("sh", "-c", "echo 'sh: 1: docker: not found' >&2; exit 127")))
+                .hasMessageNotContaining("debug container");
     }
 }

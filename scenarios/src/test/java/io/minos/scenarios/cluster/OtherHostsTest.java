@@ -32,6 +32,7 @@ class OtherHostsTest {
     private static final String STAND_IN = """
             #!/bin/sh
             echo "$1 $2 $3 $4" >>"$0.told"
+            echo 'Defaulted container "etcd" out of: etcd, debug' >&2; echo 'Last login: 42'
             [ "$2" = -i ] || exec </dev/null
             while [ "$1" != there ]; do shift; done
             shift; [ "$1" != -- ] || shift
