@@ -63,6 +63,7 @@ class ManualCommandsTest {
             "ETCDCTL_API=3 etcdctl ", "needs the server of the line before; EtcdctlTest",
             "./minos (init|doctor|run mystore/)", "writes a store, or needs that one; InitAndDoctorTest",
             "curl ", "needs the server of the line before; NodeTest, MembersTest",
+            "kubectl ", "needs Kubernetes",
             "mvn ", "is Maven, which runs this test",
             "PIT=", "is Maven, for an hour",
             "\\$PIT ", "is Maven, for an hour");

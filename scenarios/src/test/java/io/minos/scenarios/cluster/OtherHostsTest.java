@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -55,7 +56,6 @@ class OtherHostsTest {
 
                 heal(nemesis, nemesis.inject(FaultSpec.of(FaultKind.KILL, new Target.Named(List.of("n1", "n2")))));
                 heal(nemesis, nemesis.inject(FaultSpec.of(FaultKind.PAUSE, new Target.Named(List.of("n1", "n3")))));
-                assertThat(cluster.missing(FaultKind.PARTITION)).hasValueSatisfying(what -> assertThat(what).contains("an address of its own"));
                 cluster.stop();
                 cluster.keepData();
             }
@@ -80,6 +80,13 @@ class OtherHostsTest {
         assertThatThrownBy(() -> cluster(new Hosts(List.of(place("env"), place("env PATH=/bin:/nowhere false"))))).hasMessageStartingWith("n2 (env PATH=/bin:/nowhere false): ");
     }
 
+    @Test
+    void hosts_that_share_an_address_cannot_be_partitioned() throws Exception {
+        var hosts = new Hosts(List.of(place("env"), place("env")));
+
+        assertThatThrownBy(() -> cluster(hosts, FaultKind.PARTITION)).hasMessageContaining("an address of its own");
+    }
+
     private Hosts.Place place(String prefix) throws IOException {
         return new Hosts.Place(prefix, Optional.of("127.0.0.1"), Files.createDirectories(directory.resolve("there")).toString());
     }
@@ -90,9 +97,9 @@ class OtherHostsTest {
         return program;
     }
 
-    private ClusterUnderTest cluster(Hosts hosts) throws IOException {
+    private ClusterUnderTest cluster(Hosts hosts, FaultKind... faults) throws IOException {
         assumeThatCode(() -> Stores.program("etcd")).as("etcd is on the PATH").doesNotThrowAnyException();
         var plan = new Scenario.Cluster("etcd", hosts.places().size(), Map.of(), 192 << 20, Optional.of(hosts));
-        return new ClusterUnderTest(new ClusterUnderTest.Plan(Stores.program("etcd"), plan, directory.resolve("nodes"), Optional.empty(), new SplittableRandom(1)));
+        return new ClusterUnderTest(new ClusterUnderTest.Plan(Stores.program("etcd"), plan, directory.resolve("nodes"), Optional.empty(), new SplittableRandom(1), Set.of(faults)));
     }
 }
