@@ -87,33 +87,40 @@ final class UnversionedWatches {
             for (WatchStream.WatchEvent event : response.events()) {
                 String key = event.kv().key();
                 if (!key.startsWith(prefix)) {
-                    anomaly("filter", stream, key, response, "delivered a change of " + key + ", which it does not cover");
+                    anomaly("filter", stream, key, response,
+                            "delivered a change of " + key + ", which it does not cover");
                 } else if (areas.contains(ForeignWrites.area(key))) {
                     received(stream, response, event, byKey.computeIfAbsent(key, absent -> new ArrayList<>()));
                 }
             }
         }
-        Optional<WatchStream.Response> created = stream.responses().stream().filter(WatchStream.Response::created).findFirst();
+        Optional<WatchStream.Response> created =
+                stream.responses().stream().filter(WatchStream.Response::created).findFirst();
         if (created.isEmpty() || !haveOneOrder(history)) return;
         changes.subMap(prefix, prefix + Character.MAX_VALUE).forEach((key, ofKey) -> {
             List<Delivery> deliveries = byKey.getOrDefault(key, List.of());
             inOrder(stream, key, deliveries);
-            ofKey.stream().filter(change -> change.operation().ok() && change.operation().index() > created.get().index())
+            ofKey.stream()
+                    .filter(change -> change.operation().ok() && change.operation().index() > created.get().index())
                     .forEach(change -> delivered(stream, change, deliveries));
         });
     }
 
-    private void received(WatchStream stream, WatchStream.Response response, WatchStream.WatchEvent event, List<Delivery> before) {
+    private void received(WatchStream stream, WatchStream.Response response, WatchStream.WatchEvent event,
+            List<Delivery> before) {
         events++;
         String key = event.kv().key();
         String value = event.delete() ? null : event.kv().value();
         List<Operation> writers = changes.getOrDefault(key, List.of()).stream()
-                .filter(change -> Objects.equals(change.value(), value) && change.operation().index() < response.index())
+                .filter(change -> Objects.equals(change.value(), value)
+                        && change.operation().index() < response.index())
                 .map(Change::operation).toList();
         if (writers.isEmpty()) {
-            anomaly("phantom", stream, key, response, "delivered " + words(event) + ", which no request can have made by then");
+            anomaly("phantom", stream, key, response,
+                    "delivered " + words(event) + ", which no request can have made by then");
         } else if (before.stream().filter(other -> other.event().equals(event)).count() >= writers.size()) {
-            anomaly("unique", stream, key, response, "delivered " + words(event) + " more often than it was requested", writers.get(0));
+            anomaly("unique", stream, key, response, "delivered " + words(event) + " more often than it was requested",
+                    writers.get(0));
         } else {
             before.add(new Delivery(response, event, value != null && writers.size() == 1 ? writers.get(0) : null));
         }
@@ -138,7 +145,8 @@ final class UnversionedWatches {
     private void agrees(WatchStream stream, String key, Operation previous, Delivery delivery) {
         Successor other = successors.putIfAbsent(previous.index() + " " + key, new Successor(stream, delivery));
         if (other == null || other.delivery().event().equals(delivery.event())) return;
-        anomaly("contradiction", stream, key, delivery.response(), "delivered " + words(delivery.event()) + " next after the event of #"
+        anomaly("contradiction", stream, key, delivery.response(),
+                "delivered " + words(delivery.event()) + " next after the event of #"
                 + previous.index() + ", where watch #" + other.stream().request().index() + " delivered "
                 + words(other.delivery().event()), previous, other.stream().request());
     }
@@ -154,19 +162,22 @@ final class UnversionedWatches {
             candidates = deliveries.subList(last + 1, deliveries.size());
         }
         for (Delivery delivery : candidates) {
-            if (change.value() == null ? delivery.event().delete() : change.value().equals(delivery.event().kv().value())) {
+            if (change.value() == null ? delivery.event().delete()
+                    : change.value().equals(delivery.event().kv().value())) {
                 if (change.value() != null) due++;
                 return;
             }
             if (change.value() == null && isOf(delivery, write -> write.index() > operation.completed())) break;
         }
-        Optional<Delivery> later = candidates.stream().filter(one -> isOf(one, write -> write.index() > operation.completed())).findFirst();
+        Optional<Delivery> later = candidates.stream()
+                .filter(one -> isOf(one, write -> write.index() > operation.completed())).findFirst();
         long dueSince = Math.max(operation.completedNanos(), healedNanos);
         if (later.isPresent()) {
             anomaly("reliable", stream, change.key(), later.get().response(), "delivered " + words(later.get().event())
                     + " without the earlier change #" + operation.index(), operation);
         } else if (stream.request().ok() && stream.request().completedNanos() - liveBoundNanos > dueSince) {
-            anomaly("live", stream, change.key(), null, "had not delivered the change #" + operation.index() + " of " + change.key() + " after "
+            anomaly("live", stream, change.key(), null,
+                    "had not delivered the change #" + operation.index() + " of " + change.key() + " after "
                     + (stream.request().completedNanos() - dueSince) / 1_000_000 + " ms without a fault", operation);
         }
     }
@@ -179,10 +190,12 @@ final class UnversionedWatches {
         return event.delete() ? "the deletion of " + event.kv().key() : event.kv().toString();
     }
 
-    private void anomaly(String kind, WatchStream stream, String key, WatchStream.@Nullable Response response, String what, Operation... others) {
+    private void anomaly(String kind, WatchStream stream, String key, WatchStream.@Nullable Response response,
+            String what, Operation... others) {
         List<Operation> operations = Stream.concat(Stream.of(others), Stream.of(stream.request())).toList();
         long watch = stream.request().index();
-        ruling.anomaly(kind, "Watch #" + watch + " " + what + ".", key, operations.stream().map(Operation::index).toList(),
+        ruling.anomaly(kind, "Watch #" + watch + " " + what + ".", key,
+                operations.stream().map(Operation::index).toList(),
                 operations.stream().map(operation -> operation.describe() + ".").toList(),
                 new Impossible(watch, response == null ? null : response.index(), null));
     }

@@ -7,8 +7,10 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
+import io.minos.checker.verdict.Anomaly;
 import io.minos.node.sim.WorldOptions;
 import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -129,5 +131,31 @@ class SimulatedRunTest {
         crash.setStackTrace(Stream.of(classes.split(" ")).map(type -> new StackTraceElement(type, "run", null, 1)).toArray(StackTraceElement[]::new));
 
         assertThat(Crashes.isOfNode(crash)).isEqualTo(ofNode);
+    }
+
+    @Test
+    void no_workload_shares_its_keys_with_another_or_with_the_simulators_own_clients() {
+        Stream<String> ofWorkloads = ScenarioFile.workloads().stream().filter(Workload.Writing.class::isInstance)
+                .map(workload -> ((Workload.Writing) workload).prefix());
+
+        assertThat(Stream.concat(ofWorkloads, Stream.of(Anomaly.PROBE_PREFIX, LeaseHolders.PREFIX, UserAdministrator.PREFIX)))
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void banks_lists_counters_and_long_forks_are_valid_under_faults_and_every_check_decides() {
+        Played played = SimulatedRun.play(SimulatedScenarioFile.parse("test", """
+                name: transactions
+                workloads: [{kind: bank}, {kind: list-append}, {kind: counter}, {kind: long-fork}, {kind: watch}]
+                rate: 150
+                timeout: 500ms
+                duration: 9s
+                faults: [{kind: partition, target: leader, at: 2s, for: 2s}, {kind: kill, target: leader, at: 6s, for: 1s}]
+                """), 1);
+
+        assertThat(played.history())
+                .anyMatch(event -> event.f().equals(F.GUARDED_TXN) && event.type() == Event.Type.INFO);
+        assertThat(played.violation()).isEmpty();
+        assertThat(played.doubts()).isEmpty();
     }
 }

@@ -73,7 +73,8 @@ final class BankWorkload extends WorkloadCheck {
             } else if (one.action() instanceof ObjectAction.Balances read) {
                 Map<String, Datum> balances = balances(read);
                 ofBank.add(one.recorded("read", null, Datum.NIL, new Datum.Fields(balances)));
-                balances.forEach((account, balance) -> ofAccounts.add(one.recorded("read", account, Datum.NIL, balance)));
+                balances.forEach((account, balance) ->
+                        ofAccounts.add(one.recorded("read", account, Datum.NIL, balance)));
                 opened.keys().stream().filter(account -> !balances.containsKey(account))
                         .forEach(account -> missing(account, bank.get(0).operation(), one.operation(), ruling));
             }

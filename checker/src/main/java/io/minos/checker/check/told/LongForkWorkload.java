@@ -29,7 +29,8 @@ final class LongForkWorkload extends WorkloadCheck {
             Datum micros = new Datum.Items(txn.micros().stream().map(LongForkWorkload::micro).toList());
             txns.add(WorkloadOperations.recorded(operation, "txn", null, micros, micros));
             if (operation.ok() && txn.writes()) writes++;
-            if (txn.micros().stream().map(micro -> value(micro).equals(Datum.NIL)).distinct().count() > 1) partialReads++;
+            long missing = txn.micros().stream().filter(micro -> value(micro).equals(Datum.NIL)).count();
+            if (missing > 0 && missing < txn.micros().size()) partialReads++;
         }
         String judged = new LongFork(WorkloadOperations.recording(txns, List.of())).judge(ruling);
         ruling.fact("writes", require(writes, "write", ruling));

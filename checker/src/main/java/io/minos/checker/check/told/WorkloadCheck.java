@@ -91,12 +91,15 @@ public abstract class WorkloadCheck implements Check {
         return reads.size();
     }
 
-    static long requireWrites(List<Performed> performed, Class<? extends ObjectAction> kind, String what, Ruling ruling) {
+    static long requireWrites(List<Performed> performed, Class<? extends ObjectAction> kind, String what,
+            Ruling ruling) {
         return require(performed.stream().filter(one -> one.operation().ok() && kind.isInstance(one.action())
                 && one.action().writes()).count(), what, ruling);
     }
 
-    /** Returns whether an update that Minos builds from a read and a write is sure to be atomic, and doubts it if not. */
+    /**
+     * Returns whether an update that Minos builds from a read and a write is sure to be atomic, and doubts it if not.
+     */
     static boolean updatesAreAtomic(WorkloadOperations operations, Guarantees guarantees, Ruling ruling) {
         boolean atomic = !operations.usesGuards() || guarantees.isolation().forbids(Phenomenon.LOST_UPDATE);
         if (!atomic) {

@@ -94,7 +94,8 @@ final class WorkloadOperations {
     List<Performed> counters() {
         return performed(txn -> txn.readOnly()
                 ? values(txn).entrySet().stream().<ObjectAction>map(read ->
-                        new ObjectAction.CounterRead(read.getKey(), StoredValues.number(read.getValue().value()))).toList()
+                        new ObjectAction.CounterRead(read.getKey(), StoredValues.number(read.getValue().value())))
+                                .toList()
                 : differences(txn).entrySet().stream().<ObjectAction>map(change ->
                         new ObjectAction.CounterAdd(change.getKey(), change.getValue())).toList());
     }

@@ -33,7 +33,8 @@ public record BankGenerator(String prefix, int accounts, int balance, int maxTra
     public Step next(RandomGenerator random) {
         List<String> open = state.accounts();
         if (open.isEmpty() || needsBank() && !state.opening()) {
-            List<String> keys = IntStream.range(0, accounts).mapToObj(i -> prefix + state.nextBank() + "/" + i).toList();
+            List<String> keys =
+                    IntStream.range(0, accounts).mapToObj(i -> prefix + state.nextBank() + "/" + i).toList();
             return new Step(new ObjectAction.OpenAccounts(keys, balance),
                     in(new State(open, state.used(), true, state.nextBank() + 1)));
         }

@@ -20,7 +20,8 @@ public record ListAppendGenerator(String prefix, int keysPerGroup, int maxTxnLen
         int length = 1 + random.nextInt(maxTxnLength);
         for (int i = 0; i < length; i++) {
             String key = prefix + issued / transactionsPerGroup + "/" + random.nextInt(keysPerGroup);
-            ops.add(new ObjectAction.ListOp(key, random.nextBoolean() ? null : Long.toString(issued * maxTxnLength + i)));
+            ops.add(new ObjectAction.ListOp(key, random.nextBoolean() ? null
+                    : Long.toString(issued * maxTxnLength + i)));
         }
         return new Step(new ObjectAction.ListTxn(ops),
                 new ListAppendGenerator(prefix, keysPerGroup, maxTxnLength, transactionsPerGroup, issued + 1));

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a generator of {@link ObjectAction}s on a store that only has keys, as Jepsen's etcd tests do. It first reads the
- * keys that an operation changes, and then writes their new values in a transaction that succeeds only if they are
+ * Runs a generator of {@link ObjectAction}s on a store that only has keys, as Jepsen's etcd tests do. It first reads
+ * the keys that an operation changes, and then writes their new values in a transaction that succeeds only if they are
  * unchanged. Both requests are ordinary operations of the history. A conflict is not retried.
  *
  * @param objects it observes the outcome of the first request of each of its operations, without the response's content
@@ -50,7 +50,8 @@ public record ReadThenWrite(Generator objects, List<Sent> sent, List<Action.Txn>
         Step step = objects.next(random);
         ObjectAction purpose = (ObjectAction) step.operation().asked();
         Action request = new Action.Txn(firstRequest(purpose));
-        return new Step(request, new ReadThenWrite(step.next(), plus(sent, new Sent(request, purpose)), ready, nextTag));
+        return new Step(request,
+                new ReadThenWrite(step.next(), plus(sent, new Sent(request, purpose)), ready, nextTag));
     }
 
     private static List<Action.Micro> firstRequest(ObjectAction purpose) {
@@ -83,7 +84,8 @@ public record ReadThenWrite(Generator objects, List<Sent> sent, List<Action.Txn>
                 guards.put(read.key(), new Action.Guard(read.key(), read.seen().value(), read.seen().mod()));
             }
         }
-        if (purpose.readOnly() || !firstRequest(purpose).stream().map(Action.Micro::key).allMatch(guards::containsKey)) {
+        if (purpose.readOnly()
+                || !firstRequest(purpose).stream().map(Action.Micro::key).allMatch(guards::containsKey)) {
             return Optional.empty();
         }
         List<Action.Micro> changes;
@@ -105,7 +107,8 @@ public record ReadThenWrite(Generator objects, List<Sent> sent, List<Action.Txn>
         } else if (purpose instanceof ObjectAction.Transfer transfer) {
             long from = StoredValues.number(values.apply(transfer.from())) - transfer.amount();
             long to = StoredValues.number(values.apply(transfer.to())) + transfer.amount();
-            return from < 0 ? List.of() : List.of(write(transfer.from(), from, nextTag), write(transfer.to(), to, nextTag));
+            return from < 0 ? List.of()
+                    : List.of(write(transfer.from(), from, nextTag), write(transfer.to(), to, nextTag));
         }
         return appends((ObjectAction.ListTxn) purpose, values);
     }

@@ -229,7 +229,7 @@ public sealed interface Workload {
 
         @Override
         public String prefix() {
-            return "a/";
+            return "e/";
         }
 
         @Override

@@ -56,11 +56,13 @@ class AdapterWorkloadsTest {
         History played = run("register bank list-append counter long-fork lease lock watch", "15s", Bug.NONE, seed)
                 .withGuards(guards).withTimeouts().play(Guarantees.UNSTATED);
         History history = History.of(played.events().stream().map(event -> new Event(event.index(), event.timeNanos(),
-                event.process(), event.node(), event.type(), event.f(), event.value(), event.error(), event.facts())).toList());
+                event.process(), event.node(), event.type(), event.f(), event.value(), event.error(), event.facts()))
+                        .toList());
 
         assertThat(history.operations()).isEqualTo(played.operations()).anyMatch(Operation::indefinite);
         assertThat(CheckSelection.forRun(history, CheckContext.NONE).checks().stream()
-                .filter(check -> !check.name().equals("recovery")).map(check -> check.check(history, Budget.unlimited())))
+                .filter(check -> !check.name().equals("recovery"))
+                .map(check -> check.check(history, Budget.unlimited())))
                 .satisfies(results -> assertThat(results.stream().map(CheckResult::check)).containsAll(CHECKS))
                 .allSatisfy(result -> assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.VALID));
     }
@@ -129,7 +131,8 @@ class AdapterWorkloadsTest {
     void an_eventual_counter_must_reach_its_sum() {
         Guarantees eventual = promising(Guarantees.Reads.EVENTUAL, ConsistencyModel.READ_UNCOMMITTED);
 
-        assertThat(result("counter", run("counter", "4s", Bug.NONE, 1).play(eventual)).verdict()).isEqualTo(Verdict.VALID);
+        assertThat(result("counter", run("counter", "4s", Bug.NONE, 1).play(eventual)).verdict())
+                .isEqualTo(Verdict.VALID);
         assertThat(result("counter", run("counter", "4s", Bug.LOSES_ADDITIONS, 1).play(eventual)).anomalies())
                 .extracting(Anomaly::kind).containsOnly("wrong-sum");
     }

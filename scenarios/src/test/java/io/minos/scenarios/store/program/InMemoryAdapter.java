@@ -91,12 +91,14 @@ final class InMemoryAdapter {
             case "txn" -> answer.set("txn", txn(node, request.get("txn").deepCopy()));
             case "add" -> add(key, request.get("delta").asLong()
                     * (sometimes(Bug.ADDS_TWICE) ? 2 : sometimes(Bug.LOSES_ADDITIONS) ? 0 : 1));
-            case "transfer" -> transfer(request.get("from").asText(), request.get("to").asText(), request.get("amount").asLong());
+            case "transfer" ->
+                    transfer(request.get("from").asText(), request.get("to").asText(), request.get("amount").asLong());
             case "balances" -> request.get("accounts").forEach(account ->
                     answer.withObjectProperty("value").set(account.asText(), data.get(account.asText())));
             case "list" -> {
                 ObjectNode found = answer.putObject("value").setAll(data);
-                found.retain(data.keySet().stream().filter(one -> one.startsWith(request.get("prefix").asText())).toList());
+                found.retain(data.keySet().stream().filter(one -> one.startsWith(request.get("prefix").asText()))
+                        .toList());
             }
             case "watch" -> watchers.add(event -> {
                 if (event.get("key").asText().startsWith(request.get("prefix").asText())) events.accept(event);
@@ -160,7 +162,8 @@ final class InMemoryAdapter {
                 put(request.get("key").asText(), request.get("value"));
             }
             case "lock" -> {
-                require(sometimes(Bug.SHARES_LOCKS) || holders.getOrDefault(lock, lease).equals(lease), ErrorCode.PRECONDITION_FAILED);
+                require(sometimes(Bug.SHARES_LOCKS)
+                        || holders.getOrDefault(lock, lease).equals(lease), ErrorCode.PRECONDITION_FAILED);
                 holders.put(lock, lease);
                 answer.put("token", sometimes(Bug.REUSES_TOKENS) ? 1 : ++tokens);
             }

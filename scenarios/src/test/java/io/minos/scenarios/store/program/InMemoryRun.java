@@ -105,7 +105,8 @@ public final class InMemoryRun implements Recorder {
     }
 
     private void phase(String name) {
-        record(Event.RUNNER, null, Event.Type.INFO, F.PHASE, JsonNodeFactory.instance.objectNode().put("name", name), null, null);
+        record(Event.RUNNER, null, Event.Type.INFO, F.PHASE, JsonNodeFactory.instance.objectNode().put("name", name),
+                null, null);
     }
 
     private boolean supports(String f) {
@@ -113,15 +114,19 @@ public final class InMemoryRun implements Recorder {
     }
 
     private void load() {
-        var plan = new LoadPlan<>(scenario, new LoadPlan.Clients<>(List.of(0, 1, 2, 3), List.of(), List.of()), this::supports,
-                operation -> supports(operation.f()) && Requests.hasMessage(operation.asked(), written), random.split(), 0);
+        var plan = new LoadPlan<>(scenario, new LoadPlan.Clients<>(List.of(0, 1, 2, 3), List.of(), List.of()),
+                this::supports,
+                operation -> supports(operation.f())
+                        && Requests.hasMessage(operation.asked(), written), random.split(), 0);
         for (; now < scenario.duration().toNanos() || !agenda.isEmpty(); now += MILLI) {
             while (!agenda.isEmpty() && agenda.peek().nanos() <= now) {
                 agenda.remove().what().run();
             }
-            (now < scenario.duration().toNanos() ? plan.next(now) : Optional.<LoadPlan.Order<Integer>>empty()).ifPresent(order -> {
+            (now < scenario.duration().toNanos() ? plan.next(now) : Optional.<LoadPlan.Order<Integer>>empty())
+                    .ifPresent(order -> {
                 String node = NODES.get(order.client() % NODES.size());
-                new RecordedStore(this, operation -> send(node, operation), node).perform("p" + numbers++, order.operation())
+                new RecordedStore(this, operation -> send(node, operation), node)
+                        .perform("p" + numbers++, order.operation())
                         .thenAccept(outcome -> plan.ended(order.client(), order.operation(), outcome, now));
             });
         }
@@ -152,8 +157,10 @@ public final class InMemoryRun implements Recorder {
             if (!(operation.asked() instanceof Action.Txn txn) || txn.guards().isEmpty()) {
                 return Outcome.ok(new Answer(requests.told(operation)));
             }
-            List<Action.Micro> reads = ((Action.Txn) requests.told(Operation.of(new Action.Txn(txn.branch(false))))).micros();
-            boolean hold = bug == Bug.IGNORES_GUARDS || txn.guards().stream().allMatch(guard -> reads.stream().anyMatch(read ->
+            List<Action.Micro> reads =
+                    ((Action.Txn) requests.told(Operation.of(new Action.Txn(txn.branch(false))))).micros();
+            boolean hold = bug == Bug.IGNORES_GUARDS
+                    || txn.guards().stream().allMatch(guard -> reads.stream().anyMatch(read ->
                     read.key().equals(guard.key()) && guard.holds(((Action.Micro.Read) read).seen())));
             Action performed = requests.told(Operation.of(new Action.Txn(txn.branch(hold))));
             return Outcome.ok(new Answer(txn.response(hold, ((Action.Txn) performed).micros())));
@@ -180,7 +187,8 @@ public final class InMemoryRun implements Recorder {
                 return () -> sink.end(new WatchEnd.Closed());
             }
         };
-        return new RecordedStore(this, watching, node).watch("p" + numbers++, "w" + numbers, new WatchSpec(prefix, 0, true), new WatchSink() {
+        return new RecordedStore(this, watching, node)
+                .watch("p" + numbers++, "w" + numbers, new WatchSpec(prefix, 0, true), new WatchSink() {
             @Override
             public void response(WatchStream.Message response, Event.Facts facts) {}
 

@@ -14,8 +14,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A watch through an adapter that does nothing else. After {@code watch_ok} the adapter prints an {@code event} for each
- * change, until it prints an error or Minos ends it.
+ * A watch through an adapter that does nothing else. After {@code watch_ok} the adapter prints an {@code event} for
+ * each change, until it prints an error or Minos ends it.
  */
 final class AdapterWatch implements WatchedStream {
     private static final Duration POLL = Duration.ofMillis(50);
@@ -59,7 +59,8 @@ final class AdapterWatch implements WatchedStream {
         }
         String key = body.get("key").asText();
         boolean deleted = body.get("value").isNull();
-        var event = new WatchStream.WatchEvent(deleted, deleted ? new Kv(key, "") : written.told(key, body.get("value")), null);
+        var event = new WatchStream.WatchEvent(deleted, deleted ? new Kv(key, "")
+                : written.told(key, body.get("value")), null);
         sink.response(new WatchStream.Message(name, 0, false, false, 0, "", false, List.of(event)), NO_FACTS);
     }
 

@@ -61,7 +61,8 @@ interface Conversation {
     default JsonNode valueByKey(ObjectNode body) throws Unanswered {
         JsonNode value = value(body);
         if (!value.isObject()) {
-            throw complaint("answered " + body + " with the value " + value + ", which is no object of keys and values");
+            throw complaint("answered " + body + " with the value " + value
+                    + ", which is no object of keys and values");
         }
         return value;
     }

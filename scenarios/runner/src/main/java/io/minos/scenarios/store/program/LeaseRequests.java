@@ -34,7 +34,8 @@ record LeaseRequests(Conversation adapter, Written written) {
         } else if (request instanceof LeaseAction.Put put) {
             written.by(Programs.LEASE, put.key());
             written.attach(put.key(), put.lease());
-            ask(body("lease_put", put.lease()).put("key", put.key()).set("value", written.sent(put.key(), put.value())));
+            ask(body("lease_put", put.lease()).put("key", put.key())
+                    .set("value", written.sent(put.key(), put.value())));
             return put;
         } else if (request instanceof LockAction.Try attempt) {
             return lock(attempt);
@@ -94,7 +95,8 @@ record LeaseRequests(Conversation adapter, Written written) {
     }
 
     private Written.Lease granted(long lease) {
-        return written.lease(lease).orElseThrow(() -> new IllegalArgumentException("lease " + lease + " was never granted"));
+        return written.lease(lease)
+                .orElseThrow(() -> new IllegalArgumentException("lease " + lease + " was never granted"));
     }
 
     private ObjectNode ask(ObjectNode body) throws Unanswered {
