@@ -87,7 +87,7 @@ final class OwnTraffic {
             } while (isPending() && System.nanoTime() - endNanos < 0 && Deadline.pause(LOOK_MILLIS));
             giveUp(seen, isOfClients() ? "no client sent anything through the proxy that was cut; let clients use only"
                     + " the address that Minos gives them" : "the nodes sent nothing on " + ways + " during the fault;"
-                    + " aim it at links that they use, or, if they bypass the proxies, run with --hosts namespaces");
+                    + " aim it at links that they use, or, if their TCP bypasses the proxies, run with --hosts namespaces");
         } catch (IOException | RuntimeException e) {
             giveUp(seen, "cannot count it: " + e.getMessage());
         }

@@ -58,7 +58,8 @@ public final class NamespacePrivileges {
                 }
                 return Optional.empty();
             } catch (IOException e) {
-                return Optional.of("needs root, since this machine allows no user namespace (" + e.getMessage() + ")");
+                String said = String.valueOf(e.getMessage()).replaceFirst("(?s)^.* failed with status \\d+: ", "");
+                return Optional.of("needs root, since this machine allows no user namespace (" + said + ")");
             }
         });
     }

@@ -106,7 +106,8 @@ final class InNamespaces extends LocalNodes {
         facts.put("hosts", names.stream().map(node -> node + ": a network namespace, " + address(node))
                 .collect(Collectors.joining("; ")));
         facts.putAll(super.facts());
-        facts.put("network", "between namespaces, with nftables; all TCP through " + fabric().describe());
+        facts.put("network", "between namespaces, with nftables; all TCP through " + fabric().describe()
+                + "; other protocols are cut, but never delayed");
         return facts;
     }
 
