@@ -96,7 +96,7 @@ class AttachedHostsTest {
     void the_network_between_its_members_is_broken_and_left_as_it_was() throws IOException {
         assertThat(run("right", 0)).as(out::toString).isZero();
 
-        assertThat(out.toString()).contains("its hosts are reached through: nsenter", "has not started these nodes: kill");
+        assertThat(out.toString()).contains("its hosts are reached through: nsenter", "Skipped faults: kill");
         assertThat(JudgementFile.read(directory.resolve("right/result.json")).faults()).hasSize(2).allMatch(Judgement.FaultRecord::effective);
         for (int i = 0; i < 3; i++) {
             assertThat(hosts.host(i).run("nft list tables; tc qdisc")).doesNotContain("minos", "htb");
