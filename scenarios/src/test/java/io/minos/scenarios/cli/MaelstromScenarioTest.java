@@ -60,6 +60,9 @@ class MaelstromScenarioTest {
                 .containsExactlyInAnyOrder("kill", "pause");
         assertThat(run.resolve("nodes/n1.data")).doesNotExist();
         assertThat(minos("recheck", run)).isZero();
+        Path policy = directory.resolve("policy.yaml");
+        assertThat(minos("gate", "--init", directory.resolve("all"), "--out", policy)).as(out.toString()).isZero();
+        assertThat(minos("gate", policy, directory.resolve("all"))).as(out.toString()).isZero();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.minos.scenarios.policy;
 
+import io.minos.checker.judge.ModelSpec;
 import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Measure;
@@ -141,11 +142,16 @@ public final class PolicyFile {
         return runs;
     }
 
+    /** The check of a Maelstrom run is called after its workload's model. */
+    private static List<String> checkNames() {
+        return Stream.concat(CheckRegistry.names().stream(), ModelSpec.names().stream()).distinct().sorted().toList();
+    }
+
     private static Map<String, Integer> checks(Fields top) {
         Map<String, Integer> checks = runs(top, CHECKS);
         checks.keySet().forEach(check -> {
-            if (CheckRegistry.names().stream().noneMatch(check::equalsIgnoreCase)) {
-                throw top.unknown(CHECKS, check, CheckRegistry.names());
+            if (checkNames().stream().noneMatch(check::equalsIgnoreCase)) {
+                throw top.unknown(CHECKS, check, checkNames());
             }
         });
         return checks;
@@ -189,8 +195,8 @@ public final class PolicyFile {
 
     private static Waiver waiver(Fields fields) {
         Fingerprint fingerprint = fields.optional("fingerprint", "promise/operation/what, as reports have it", Fingerprint::of).orElseThrow(() -> missing(fields, "fingerprint"));
-        if (!CheckRegistry.names().contains(fingerprint.promise())) {
-            throw fields.unknown("fingerprint", fingerprint.promise(), CheckRegistry.names());
+        if (!checkNames().contains(fingerprint.promise())) {
+            throw fields.unknown("fingerprint", fingerprint.promise(), checkNames());
         }
         if (said(fields, "reason").equals("WHY") || said(fields, "owner").equals("WHO")) {
             throw fields.complaint(fields.pathOf("owner"), "and the reason must be filled in, in place of WHO and WHY");

@@ -119,6 +119,9 @@ public final class ScenarioFile {
         String yaml = text(file);
         return ScenarioException.located(yaml, () -> {
             Fields top = fields(file.toString(), yaml);
+            if (top.section("cluster", CLUSTER).has(MAELSTROM)) {
+                throw new ScenarioException(file + " names a Maelstrom program: write maelstrom:" + file);
+            }
             return Programs.read(top.text("name"), file, top.section("cluster", CLUSTER));
         });
     }

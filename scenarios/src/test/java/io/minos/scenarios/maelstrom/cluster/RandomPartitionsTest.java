@@ -41,7 +41,7 @@ class RandomPartitionsTest {
 
         @Override
         public void healAll() {}
-    }, NODES, network, Duration.ofDays(1), new Random(1));
+    }, NODES, network, new Random(1));
 
     @AfterEach
     void closeNetwork() {
@@ -72,8 +72,9 @@ class RandomPartitionsTest {
     }
 
     @Test
-    void each_partition_cuts_a_link_that_is_in_use() {
+    void each_partition_waits_for_a_message_and_cuts_its_link() {
         for (int i = 0; i < 30; i++) {
+            assertThat(faults.hasTarget(SCHEDULE.get(0))).isFalse();
             gossip();
             assertThat(faults.hasTarget(SCHEDULE.get(0))).isTrue();
             faults.inject(SCHEDULE.get(0));
@@ -91,5 +92,18 @@ class RandomPartitionsTest {
         gossip();
 
         assertThat(faults.missed(SCHEDULE)).hasSize(1);
+    }
+
+    @Test
+    void a_message_that_no_partition_followed_arrives_at_the_heal() {
+        List<Message> arrived = new ArrayList<>();
+        network.join("n1", arrived::add);
+        faults.hasTarget(SCHEDULE.get(0));
+        gossip();
+        assertThat(arrived).isEmpty();
+
+        faults.healAll();
+
+        assertThat(arrived).hasSize(1);
     }
 }

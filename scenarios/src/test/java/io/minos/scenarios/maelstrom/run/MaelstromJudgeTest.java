@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.judge.Judge;
+import io.minos.checker.judge.ModelSpec;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;
@@ -59,6 +60,7 @@ class MaelstromJudgeTest {
         List<Event> events = history(workload, timeouts);
         Judgement truth = MaelstromJudge.judge(events, JUDGE);
         assertThat(truth.verdict()).as(truth.reason()).isEqualTo(Verdict.VALID);
+        assertThat(ModelSpec.names()).as("the names that a policy may ask for").contains(truth.checks().get(0).check());
 
         List<Event> responses = events.stream().filter(event -> event.type() == Event.Type.OK).toList();
         int tried = 0;

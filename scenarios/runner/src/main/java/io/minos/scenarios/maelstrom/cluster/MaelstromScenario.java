@@ -134,7 +134,7 @@ public record MaelstromScenario(Plan plan, MaelstromProgram program, Optional<Ra
         private Faults faults(Recorder recorder, RandomGenerator random) {
             Faults nemesis = Faults.of(new Nemesis(cluster.capabilities(), recorder, random));
             return scenario.partitions.map(drawn -> drawn.aim(nemesis, cluster.nodes(), cluster.network(),
-                    scenario.plan.scenario().duration(), new Random(random.nextLong()))).orElse(nemesis);
+                    new Random(random.nextLong()))).orElse(nemesis);
         }
 
         @Override

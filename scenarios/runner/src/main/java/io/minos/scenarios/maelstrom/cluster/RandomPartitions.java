@@ -12,14 +12,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * The partitions of {@code minos maelstrom}, whose command line says only how long they last. They come on the ordinary
- * schedule from the ordinary nemesis; this draws the sides of each, among those that cut a link which is in use.
+ * schedule from the ordinary nemesis. To the nodes, a partition that drops no message is the same as none; so each
+ * waits for a message between two nodes, and its sides are drawn among those that drop that message.
  *
  * @param interval how long a partition lasts, and the time between two
  * @param asInMaelstrom whether they have Maelstrom's shapes and random times, of which the interval is the mean
@@ -29,8 +29,6 @@ public record RandomPartitions(Duration interval, boolean asInMaelstrom) {
     private static final int TIMES_MAX = 16;
     /** A ring names each of its links, of which there are half the square of this. */
     private static final int RING_NODES_MAX = 100;
-    /** A partition that begins later than this before the end of the load may meet no message. */
-    private static final Duration LAST_BEFORE_END = Duration.ofSeconds(3);
 
     /** Returns the faults of the scenario. */
     public List<FaultSpec> schedule(long seed) {
@@ -91,51 +89,43 @@ public record RandomPartitions(Duration interval, boolean asInMaelstrom) {
     }
 
     /** Returns the faults that carry out the {@link #schedule}, for a load that begins now. */
-    Faults aim(Faults nemesis, List<String> nodes, Network network, Duration load, Random random) {
-        Duration margin = Collections.min(List.of(LAST_BEFORE_END, load.dividedBy(2)));
-        network.takeUsedLinks();
-        return new Aimed(this, nemesis, nodes, network, System.nanoTime() + load.minus(margin).toNanos(), random);
+    Faults aim(Faults nemesis, List<String> nodes, Network network, Random random) {
+        return new Aimed(nemesis, network, () -> draw(nodes, random), nodes);
     }
 
     private static final class Aimed implements Faults {
-        private final RandomPartitions partitions;
         private final Faults nemesis;
-        private final List<String> nodes;
         private final Network network;
-        private final long lastNanos;
-        private final Random random;
+        private final Supplier<FaultSpec> shapes;
+        private final List<String> nodes;
         private final long sentBeforeLoad;
-        private Optional<FaultSpec> next = Optional.empty();
         private boolean injected;
 
-        Aimed(RandomPartitions partitions, Faults nemesis, List<String> nodes, Network network, long lastNanos,
-                Random random) {
-            this.partitions = partitions;
+        Aimed(Faults nemesis, Network network, Supplier<FaultSpec> shapes, List<String> nodes) {
             this.nemesis = nemesis;
-            this.nodes = nodes;
             this.network = network;
-            this.lastNanos = lastNanos;
-            this.random = random;
+            this.shapes = shapes;
+            this.nodes = nodes;
             this.sentBeforeLoad = network.toOtherNodes();
         }
 
         @Override
         public boolean hasTarget(FaultSpec spec) {
-            Set<Way> used = network.takeUsedLinks();
-            boolean tooLate = injected && System.nanoTime() - lastNanos > 0;
-            // Each draw cuts a given link with a chance of at least 1 in 12.
-            next = used.isEmpty() || tooLate ? Optional.empty()
-                    : Stream.generate(() -> partitions.draw(nodes, random)).limit(1_000)
-                            .filter(shape -> !Collections.disjoint(used,
-                                    shape.ways(nodes, shape.target().named().toList())))
-                            .findFirst();
-            return next.isPresent();
+            return network.trap().catchNext().isPresent();
         }
 
         @Override
         public Injected inject(FaultSpec spec) {
+            Way link = network.trap().catchNext().orElseThrow();
             injected = true;
-            return nemesis.inject(next.orElseThrow());
+            try {
+                // At least one draw in ten cuts a given link.
+                return nemesis.inject(Stream.generate(shapes)
+                        .filter(shape -> shape.ways(nodes, shape.target().named().toList()).contains(link))
+                        .findFirst().orElseThrow());
+            } finally {
+                network.trap().release();
+            }
         }
 
         /** The command line asks for partitions, not for each of them; and silent nodes cannot notice any. */
@@ -153,6 +143,7 @@ public record RandomPartitions(Duration interval, boolean asInMaelstrom) {
         @Override
         public void healAll() {
             nemesis.healAll();
+            network.trap().release();
         }
     }
 }

@@ -38,7 +38,7 @@ public final class Network implements Closeable {
     private final LongAdder toOtherNodes = new LongAdder();
     private final AtomicLong ids = new AtomicLong();
     private final LinkRules rules = new LinkRules(this::chance);
-    private final Set<Way> used = ConcurrentHashMap.newKeySet();
+    private final MessageTrap trap = new MessageTrap();
     private final Set<String> pastFaults = ConcurrentHashMap.newKeySet();
     /** Those of {@link #cut}. */
     private final List<Messages.Rule> cuts = new CopyOnWriteArrayList<>();
@@ -66,16 +66,28 @@ public final class Network implements Closeable {
     public void send(String from, Message unnumbered) {
         Message message = unnumbered.numbered(ids.getAndIncrement());
         Traffic.Letter letter = traffic.sends(from, message);
+        if (nodes.contains(from) && nodes.contains(message.dest())) {
+            betweenNodes.increment();
+            if (!from.equals(message.dest())) {
+                toOtherNodes.increment();
+                if (trap.holds(new Way(from, message.dest()), () -> route(from, message, letter))) {
+                    return;
+                }
+            }
+        }
+        route(from, message, letter);
+    }
+
+    private void route(String from, Message message, Traffic.Letter letter) {
         String to = message.dest();
         if (Services.NAMES.contains(from) || Services.NAMES.contains(to)) {
             carry(message, letter, weather.delaysServices() ? latencyNanos() : 0);
             return;
         }
         boolean amongNodes = nodes.contains(from) && nodes.contains(to);
-        LinkRules.Fate fate = fate(from, to, amongNodes);
+        LinkRules.Fate fate = fate(from, to);
         int copies = fate.copies();
         if (amongNodes) {
-            betweenNodes.increment();
             copies = copies == 0 || happens(weather.loss()) ? 0 : copies + (happens(weather.duplication()) ? 1 : 0);
         }
         for (int copy = 0; copy < copies; copy++) {
@@ -83,18 +95,13 @@ public final class Network implements Closeable {
         }
     }
 
-    private LinkRules.Fate fate(String from, String to, boolean amongNodes) {
+    private LinkRules.Fate fate(String from, String to) {
         String sender = nodes.contains(from) ? from : Way.CLIENTS;
         String receiver = nodes.contains(to) ? to : Way.CLIENTS;
         if (sender.equals(receiver) || pastFaults.contains(from) || pastFaults.contains(to)) {
             return LinkRules.Fate.UNTOUCHED;
         }
-        Way way = new Way(sender, receiver);
-        if (amongNodes) {
-            toOtherNodes.increment();
-            used.add(way);
-        }
-        return rules.fateOn(way);
+        return rules.fateOn(new Way(sender, receiver));
     }
 
     private long latencyNanos() {
@@ -146,11 +153,8 @@ public final class Network implements Closeable {
         parties.remove(name, party);
     }
 
-    /** Returns the links between nodes that a message was sent on since the last call. */
-    public Set<Way> takeUsedLinks() {
-        Set<Way> taken = Set.copyOf(used);
-        used.removeAll(taken);
-        return taken;
+    public MessageTrap trap() {
+        return trap;
     }
 
     /**
