@@ -112,7 +112,8 @@ public final class Backups implements Check {
         return Stream.concat(original.keys().keySet().stream(), copy.keys().keySet().stream()).distinct().sorted()
                 .filter(key -> !Objects.equals(original.keys().get(key), copy.keys().get(key)))
                 .map(key -> "differs at revision " + original.revision() + ": " + key + " was "
-                        + original.keys().getOrDefault(key, MISSING) + " and is " + copy.keys().getOrDefault(key, MISSING));
+                        + original.keys().getOrDefault(key, MISSING) + " and is "
+                        + copy.keys().getOrDefault(key, MISSING));
     }
 
     /** Returns the details of all evidence of this kind. A fault may repeat its evidence. */

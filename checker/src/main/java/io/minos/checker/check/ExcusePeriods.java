@@ -103,16 +103,19 @@ final class ExcusePeriods {
     /** An operation that completes after the end is left open, which makes it indeterminate. */
     private History part(long fromNanos, long toNanos) {
         Predicate<String> isNew = key -> firstUseNanos.getOrDefault(key, Long.MIN_VALUE) >= fromNanos;
-        List<Event> events = new ArrayList<>(history.notes().stream().filter(note -> note.timeNanos() < toNanos).toList());
+        List<Event> events =
+                new ArrayList<>(history.notes().stream().filter(note -> note.timeNanos() < toNanos).toList());
         Values values = new Values();
         List<Operation> all = history.operations();
         for (Operation operation : all.subList(Sorted.firstNotBelow(fromNanos, all, Operation::invokedNanos),
                 Sorted.firstNotBelow(toNanos, all, Operation::invokedNanos))) {
             Value completed = operation.f().equals(F.WATCH) ? null : KeyProjection.onto(isNew, operation.action());
             if (completed == null) continue;
-            Event invocation = history.events().get(Sorted.firstNotBelow(operation.index(), history.events(), Event::index));
+            Event invocation =
+                    history.events().get(Sorted.firstNotBelow(operation.index(), history.events(), Event::index));
             events.add(new Event(operation.index(), operation.invokedNanos(), operation.process(), operation.node(),
-                    Event.Type.INVOKE, operation.f(), KeyProjection.onto(isNew, values.action(invocation, null)), null, null));
+                    Event.Type.INVOKE, operation.f(), KeyProjection.onto(isNew, values.action(invocation, null)),
+                    null, null));
             if (!operation.indefinite() && operation.completedNanos() < toNanos) {
                 events.add(new Event(operation.completed(), operation.completedNanos(), operation.process(),
                         operation.answeredBy(), operation.outcome(), operation.f(), operation.ok() ? completed : null,

@@ -34,7 +34,8 @@ public record ExcusingCheck(Check check, Scope scope, boolean violatedByLoss) im
 
     /** Returns the check itself if no fault can excuse it. */
     public static Check around(Check check, Scope scope, boolean violatedByLoss, Guarantees guarantees) {
-        boolean excuses = !guarantees.faults().equals(Guarantees.Coverage.ALL) || violatedByLoss && !guarantees.durable();
+        boolean excuses = !guarantees.faults().equals(Guarantees.Coverage.ALL)
+                || violatedByLoss && !guarantees.durable();
         return excuses ? new ExcusingCheck(check, scope, violatedByLoss) : check;
     }
 

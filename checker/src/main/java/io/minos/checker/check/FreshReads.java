@@ -58,8 +58,8 @@ public final class FreshReads implements Check {
                         List<Operation> involved = List.of(write.operation(), read, later);
                         ruling.anomaly("stale", "A stale read: #" + read.index() + " observed " + key + " as "
                                 + RegisterAccess.inWords(access.expected()) + " after the write of " + write.written()
-                                + " was acknowledged. That write was not lost, since #" + later.index() + " observed it.",
-                                key, involved.stream().map(Operation::index).toList(),
+                                + " was acknowledged. That write was not lost, since #" + later.index()
+                                + " observed it.", key, involved.stream().map(Operation::index).toList(),
                                 involved.stream().map(operation -> operation.describe() + ".").toList(),
                                 new Impossible(read.index(), null, write.written() + ", or a later value"));
                     });

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -110,8 +111,9 @@ final class OwnWrites {
             }
             ready = waiting;
         }
+        Optional<Node> unplaced = nodes.values().stream().filter(node -> !node.placed).findFirst();
         if (!ready.isEmpty()) reportMissing(ready.get(0), ruling);
-        else nodes.values().stream().filter(node -> !node.placed).findFirst().ifPresent(node -> reportCycle(node, ruling));
+        else unplaced.ifPresent(node -> reportCycle(node, ruling));
     }
 
     private boolean isExplained(Operation foundMissing) {

@@ -43,7 +43,8 @@ final class SequentialSearch {
     private record Step(RegisterAccess access, int key, int expected, int written, boolean optional,
             long nextWriteCompleted) {
         boolean fits(int value) {
-            return access.condition() == Condition.NONE || (value == expected) == (access.condition() == Condition.EQUAL);
+            return access.condition() == Condition.NONE
+                    || (value == expected) == (access.condition() == Condition.EQUAL);
         }
 
         boolean needsValue() {

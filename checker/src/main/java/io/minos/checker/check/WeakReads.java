@@ -42,7 +42,8 @@ public final class WeakReads implements Check {
             case SEQUENTIAL -> "One order of all operations on registers keeps each process's own order and explains"
                     + " every response, and a process keeps seeing the elements that it has added or seen.";
             case READ_YOUR_WRITES -> "A process never reads anything older than its own acknowledged writes.";
-            default -> "Every read shows a value that was written, and all nodes show the same once the store has settled.";
+            default -> "Every read shows a value that was written, and all nodes show the same once the store"
+                    + " has settled.";
         };
     }
 
@@ -128,8 +129,8 @@ public final class WeakReads implements Check {
                 String difference = one.read().answeredBy() + " and " + other.read().answeredBy() + " differ on " + key;
                 if (finals.isDue(write, one.read()) && finals.isDue(write, other.read())) {
                     ruling.anomaly("diverged", "After the store had time to settle, " + difference + ": "
-                            + RegisterAccess.inWords(one.value()) + " and " + RegisterAccess.inWords(other.value()) + ".",
-                            key, one.read(), other.read());
+                            + RegisterAccess.inWords(one.value()) + " and " + RegisterAccess.inWords(other.value())
+                            + ".", key, one.read(), other.read());
                 } else {
                     ruling.doubt(difference + ", and the final reads came before the store had to settle");
                 }

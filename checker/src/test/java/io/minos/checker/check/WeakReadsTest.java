@@ -133,7 +133,8 @@ class WeakReadsTest {
                 String operation;
                 if (kind < 60) {
                     applied[client] = Math.min(log.size() - 1, applied[client] + random.nextInt(3));
-                    int at = goesBack && round > 900 ? Math.max(0, applied[client] - random.nextInt(9)) : applied[client];
+                    int at = goesBack && round > 900 ? Math.max(0, applied[client] - random.nextInt(9))
+                            : applied[client];
                     operation = "r " + key + " " + log.get(at).getOrDefault(key, "-");
                 } else {
                     Map<String, String> state = new HashMap<>(log.get(log.size() - 1));

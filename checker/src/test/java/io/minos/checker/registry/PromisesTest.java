@@ -195,7 +195,8 @@ class PromisesTest {
             UNKNOWN;         CUT | 0 w x 1 | 0 r x -
             """)
     void an_uncovered_fault_excuses_only_what_it_can_have_caused(String expected, String history) {
-        String cut = history.replace("CUT", "fault f1 power-cut n1 | healed f1 true").replaceFirst("f1(.*?)f1", "f0$1f0");
+        String cut = history.replace("CUT", "fault f1 power-cut n1 | healed f1 true")
+                .replaceFirst("f1(.*?)f1", "f0$1f0");
 
         assertThat(outcome(linearizable(true, "power-cut"), "linearizable-register", cut)).isEqualTo(expected);
     }
@@ -207,7 +208,8 @@ class PromisesTest {
 
         assertThat(judgement.checks()).noneMatch(check -> check.verdict() == Verdict.INVALID);
         assertThat(judgement.run().get(Judge.EXCUSED_VIOLATIONS).toString()).contains("durable-writes: 1 violation "
-                + "excused; the first came after fault f1 (power-cut of n1), which the promises do not cover: A lost write");
+                + "excused; the first came after fault f1 (power-cut of n1), which the promises do not cover: "
+                + "A lost write");
         assertThat(judgement.skipped()).extracting(SkippedCheck::check).contains("durable-writes");
         assertThat(outcome(linearizable(true, "power-cut"), "responses", cut + "0 r x 7")).isEqualTo("unwritten");
     }
