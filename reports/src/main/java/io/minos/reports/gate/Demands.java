@@ -2,8 +2,8 @@ package io.minos.reports.gate;
 
 import static java.util.stream.Collectors.joining;
 
-import io.minos.checker.verdict.Distribution;
 import io.minos.checker.judge.Judge;
+import io.minos.checker.verdict.Distribution;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Measure;
 import io.minos.checker.verdict.Verdict;
