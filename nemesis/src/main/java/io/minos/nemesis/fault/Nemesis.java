@@ -34,6 +34,7 @@ public final class Nemesis {
     private Optional<String> leaderSeen = Optional.empty();
     private Optional<String> leaderToHit = Optional.empty();
     private int nodesMax = Integer.MAX_VALUE;
+    private boolean commandsOnly;
 
     /** @deprecated Use {@link #Nemesis(Capabilities, Recorder, RandomGenerator)}. */
     @Deprecated
@@ -47,10 +48,15 @@ public final class Nemesis {
         this(cluster.capabilities(network), recorder, random);
     }
 
-    /** @deprecated Use {@link #Nemesis(Capabilities, Recorder, RandomGenerator)}. */
+    /**
+     * Creates the nemesis of a cluster that somebody else has started. It injects only commands.
+     *
+     * @deprecated Use {@link #Nemesis(Capabilities, Recorder, RandomGenerator)}.
+     */
     @Deprecated
     public Nemesis(ClusterControl cluster, Recorder recorder, RandomGenerator random) {
         this(cluster.capabilities(), recorder, random);
+        commandsOnly = true;
     }
 
     /** @param random chooses targets */
@@ -89,6 +95,9 @@ public final class Nemesis {
         try {
             // It may have stepped down since hasTarget() found it: then that one is hit.
             leaderSeen = cluster.leader().or(() -> leaderToHit);
+            if (commandsOnly && spec.kind() != FaultKind.COMMAND) {
+                throw new IllegalStateException(spec.kind().text() + " needs nodes that Minos has started");
+            }
             List<String> hit = targets.choose(spec, leaderSeen, random);
             Fault fault = new Injection(id, spec, hit, cluster, random, overlapOfNext()).fault();
             active = new ActiveFault(id, spec, hit, fault);
