@@ -4,6 +4,7 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.doctor.Diagnosis;
 import io.minos.scenarios.doctor.Doctor;
+import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Passwords;
@@ -44,13 +45,19 @@ final class DoctorCommand extends Subcommand {
     private @Nullable Path out;
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
         try (var stores = new ClassPath(classpath)) {
             Scenario scenario = Catalogue.find(file,
                     Overrides.none().on(Optional.ofNullable(hosts).map(text -> Hosts.parse("--hosts", text))));
             StoreProgram program = RunCommand.program(scenario.cluster().target());
+            Plan.of(scenario, program, true); // refuses what a run would refuse
             String name = LocalDateTime.now().format(RunCommand.STAMP) + "-doctor-" + scenario.name();
             Path directory = out != null ? Destination.empty(out) : Destination.fresh(Path.of("runs"), name);
+            if (RootlessRun.isNeededFor(scenario.cluster())) {
+                RunLine line = new RunLine("doctor", file).with("--hosts", hosts)
+                        .with("--classpath", classpath.isEmpty() ? null : classpath);
+                return RootlessRun.repeat(line.toString(), "", directory, terminal());
+            }
             boolean healthy = examine(new Doctor(scenario, program, this::print), directory);
             terminal().println();
             terminal().println((healthy ? "Everything that was tried works." : "Something does not work.")

@@ -11,7 +11,7 @@ import java.util.Optional;
 final class LauncherProcess {
     /** Property with its pid. Without it nobody translates, and exit codes are what they mean. */
     static final String PROPERTY = "minos.launcher";
-    private static final int VERDICTS = 100;
+    static final int VERDICTS = 100;
 
     private LauncherProcess() {}
 

@@ -58,7 +58,7 @@ record PlannedRun(Plan plan, long seed, String again, StoreProgram program, Opti
     }
 
     private Judgement perform(ClusterSpec spec, Options options, PrintWriter terminal) throws Exception {
-        return RootlessRun.isNeededFor(spec) ? RootlessRun.perform(spec, options, terminal)
+        return RootlessRun.isNeededFor(spec.cluster()) ? RootlessRun.perform(spec, options, terminal)
                 : BypassRestart.perform(spec, terminal::println, cluster -> perform(cluster, options, terminal),
                         again -> perform(again, options, terminal));
     }

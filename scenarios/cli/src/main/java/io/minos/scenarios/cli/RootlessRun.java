@@ -9,6 +9,7 @@ import io.minos.scenarios.cluster.ClusterSpec;
 import io.minos.scenarios.installation.Launcher;
 import io.minos.scenarios.runner.Options;
 import io.minos.scenarios.scenario.Hosts;
+import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.suite.CampaignDirectory;
 import java.io.IOException;
@@ -46,8 +47,8 @@ final class RootlessRun {
         return bypass.isEmpty() ? spec : spec.afterBypass(bypass);
     }
 
-    static boolean isNeededFor(ClusterSpec spec) {
-        return spec.cluster().hosts().filter(Hosts::areNamespaces).isPresent() && !isChild()
+    static boolean isNeededFor(Scenario.Cluster cluster) {
+        return cluster.hosts().filter(Hosts::areNamespaces).isPresent() && !isChild()
                 && !NamespacePrivileges.areHeld();
     }
 
@@ -58,8 +59,20 @@ final class RootlessRun {
             throw new ScenarioException("--toxiproxy needs root together with namespaces, since an ordinary user's"
                     + " namespaces cannot reach this machine's network: leave it out");
         }
-        Files.deleteIfExists(options.directory().resolve(Destination.LOG)); // the child claims the directory anew
-        Process child = new ProcessBuilder(NamespacePrivileges.granting(command(spec, options)))
+        repeat(options.command() + (options.keepData() ? " --keep" : ""), spec.bypass().orElse(""),
+                options.directory(), terminal);
+        return JudgementFile.read(options.directory().resolve(Reports.RESULT));
+    }
+
+    /**
+     * Repeats a command of Minos in the second JVM, and returns its exit code: 0, 1 or 2.
+     *
+     * @param line as {@link RunLine} writes it, without {@code --out}
+     */
+    static int repeat(String line, String bypass, Path directory, PrintWriter terminal)
+            throws IOException, InterruptedException {
+        Files.deleteIfExists(directory.resolve(Destination.LOG)); // the child claims the directory anew
+        Process child = new ProcessBuilder(NamespacePrivileges.granting(command(line, bypass, directory)))
                 .redirectInput(ProcessBuilder.Redirect.INHERIT).start();
         Thread atShutdown = new Thread(() -> stop(child), "rootless-shutdown");
         Runtime.getRuntime().addShutdownHook(atShutdown);
@@ -67,7 +80,7 @@ final class RootlessRun {
             var errors = new FutureTask<>(() -> child.errorReader(StandardCharsets.UTF_8).lines().toList());
             new Thread(errors, "rootless-errors").start();
             child.inputReader(StandardCharsets.UTF_8).lines().forEach(terminal::println);
-            return judgement(child.waitFor(), errors.get(), options.directory());
+            return exitCode(child.waitFor(), errors.get(), directory);
         } catch (ExecutionException e) {
             throw new IOException(e.getCause());
         } finally {
@@ -81,21 +94,21 @@ final class RootlessRun {
     }
 
     /** The run's command line is quoted for a shell, so a shell appends its words to those that start Java. */
-    private static List<String> command(ClusterSpec spec, Options options) {
-        String arguments = options.command().substring(Launcher.command("").length())
-                + (options.keepData() ? " --keep" : "") + " --out=" + RunFacts.quoted(options.directory().toString());
+    private static List<String> command(String line, String bypass, Path directory) {
+        String arguments = line.substring(Launcher.command("").length())
+                + " --out=" + RunFacts.quoted(directory.toString());
         List<String> words = new ArrayList<>(List.of("sh", "-c", "exec \"$@\" " + arguments, "minos",
                 Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         words.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
         words.addAll(List.of("-D" + LauncherProcess.PROPERTY + "=" + ProcessHandle.current().pid(),
-                "-D" + PROPERTY + "=" + spec.bypass().orElse(""),
+                "-D" + PROPERTY + "=" + bypass,
                 "-cp", System.getProperty("java.class.path"), Main.class.getName()));
         return words;
     }
 
-    private static Judgement judgement(int status, List<String> errors, Path directory) throws IOException {
+    private static int exitCode(int status, List<String> errors, Path directory) throws IOException {
         if (LauncherProcess.isVerdict(status)) {
-            return JudgementFile.read(directory.resolve(Reports.RESULT));
+            return status - LauncherProcess.VERDICTS;
         }
         String said = errors.stream().filter(line -> line.startsWith(SAYS)).reduce((first, last) -> last)
                 .map(line -> line.substring(SAYS.length()).replaceAll("^the harness failed: |; details in .*", ""))

@@ -70,7 +70,7 @@ public final class Doctor {
         attempt("read", messages::read);
         attempt("cas", messages::cas);
         for (Workload workload : ScenarioFile.workloads()) {
-            if (workload instanceof Workload.Operating operating && workload.asks().stream().allMatch(cluster::answers)) {
+            if (workload instanceof Workload.Operating operating && workload.missing(cluster::answers).isEmpty()) {
                 attempt(workload.kind(), () -> messages.workload(operating));
             }
         }

@@ -143,7 +143,7 @@ class DescribedProgramTest {
 
     private LeaderCommand leaderCommand(Function<String, Question.Ended> answers) {
         return new LeaderCommand(List.of(place(1), place(2), place(3)), node -> true,
-                node -> new CommandResult("leader", Duration.ofSeconds(2), answers.apply(node)));
+                node -> new CommandResult("leader", Duration.ofSeconds(2), answers.apply(node.name())));
     }
 
     @Test

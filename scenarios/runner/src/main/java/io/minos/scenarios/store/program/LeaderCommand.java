@@ -31,7 +31,7 @@ final class LeaderCommand {
 
     private final List<NodePlace> nodes;
     private final Predicate<String> runs;
-    private final Function<String, CommandResult> command;
+    private final Function<NodePlace, CommandResult> command;
     /** The nodes whose command has not ended yet. A paused node must not collect more and more of them. */
     private final Set<String> pending = ConcurrentHashMap.newKeySet();
     private final Map<String, String> failures = new ConcurrentHashMap<>();
@@ -40,7 +40,7 @@ final class LeaderCommand {
     private long term;
 
     /** @param command asks one node, and returns within its time limit */
-    LeaderCommand(List<NodePlace> nodes, Predicate<String> runs, Function<String, CommandResult> command) {
+    LeaderCommand(List<NodePlace> nodes, Predicate<String> runs, Function<NodePlace, CommandResult> command) {
         this.nodes = nodes;
         this.runs = runs;
         this.command = command;
@@ -75,7 +75,8 @@ final class LeaderCommand {
     /** Asks all nodes at once, and waits for no more of them when a majority agrees. */
     private Optional<String> poll() {
         BlockingQueue<Optional<String>> answers = new LinkedBlockingQueue<>();
-        List<String> asked = nodes.stream().map(NodePlace::name).filter(runs).filter(pending::add).toList();
+        List<NodePlace> asked = nodes.stream().filter(node -> runs.test(node.name()) && pending.add(node.name()))
+                .toList();
         asked.forEach(node -> askInBackground(node, answers));
         Map<String, Integer> votes = new HashMap<>();
         try {
@@ -88,22 +89,23 @@ final class LeaderCommand {
         return votes.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey);
     }
 
-    private void askInBackground(String node, BlockingQueue<Optional<String>> answers) {
+    private void askInBackground(NodePlace node, BlockingQueue<Optional<String>> answers) {
         Thread thread = new Thread(() -> {
             Optional<String> named = Optional.empty();
             try {
                 named = askAt(node);
             } finally {
-                pending.remove(node);
+                pending.remove(node.name());
                 answers.add(named);
             }
-        }, "leader-command-" + node);
+        }, "leader-command-" + node.name());
         thread.setDaemon(true);
         thread.start();
     }
 
-    private Optional<String> askAt(String node) {
-        CommandResult result = command.apply(node);
+    private Optional<String> askAt(NodePlace place) {
+        String node = place.name();
+        CommandResult result = command.apply(place);
         Optional<String> named = result.failure().isEmpty() ? namedIn(result.lastLine(), nodes) : Optional.empty();
         boolean gibberish = named.isEmpty() && !result.lastLine().matches("\"\"|null|None|");
         Optional<String> failure = result.failure().or(() -> Optional.of(

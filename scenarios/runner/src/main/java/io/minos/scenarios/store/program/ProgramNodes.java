@@ -15,7 +15,6 @@ import io.minos.nemesis.network.DirectAccess;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.maelstrom.ErrorCode;
 import io.minos.scenarios.scenario.Programs;
-import io.minos.scenarios.scenario.Template;
 import io.minos.scenarios.store.DateHeader;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.Leader;
@@ -23,7 +22,6 @@ import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreNodes;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -44,16 +42,12 @@ import java.util.stream.Stream;
 final class ProgramNodes implements StoreNodes {
     private static final Duration TRY_WITHIN = Duration.ofSeconds(3);
     private static final Duration PUT_WITHIN = Duration.ofMillis(2500);
-    private static final int CONNECT_MILLIS = 500;
     /** What is written at once, whether the adapter reads it or not. */
     private static final int PUT_BYTES_MAX = 32 * 1024;
     /** How long a node that listens is tried, by what its adapter does: whoever wrote it waits for the reason. */
     private static final Duration ENDS_MAX = Duration.ofSeconds(5);
     private static final Duration HANGS_MAX = Duration.ofSeconds(15);
     private static final Duration FAILS_MAX = Duration.ofSeconds(30);
-
-    /** How long the leader command may fail at the start, while all nodes serve. */
-    private static final Duration LEADER_FAILS_MAX = Duration.ofSeconds(10);
 
     /** How long followers must refuse before that counts as the store's habit, and not as a slow start. */
     private static final Duration REFUSES_MIN = Duration.ofSeconds(5);
@@ -62,7 +56,7 @@ final class ProgramNodes implements StoreNodes {
     private final Map<String, NodePlace> places;
     private final Journal journal;
     private final Adapters adapters;
-    private final LeaderCommand leader;
+    private final NodeCommands commands;
     private final Written written = new Written();
     private final Set<String> unsupported = ConcurrentHashMap.newKeySet();
     private final Map<String, String> reasons = new ConcurrentHashMap<>();
@@ -73,8 +67,6 @@ final class ProgramNodes implements StoreNodes {
     private volatile boolean leaderOnly;
     /** The nodes that have ever passed a trial. */
     private final Set<String> served = ConcurrentHashMap.newKeySet();
-    private volatile boolean setUp;
-    private volatile boolean leaderWorks;
     private volatile DirectAccess direct = DirectAccess.UNWATCHED;
 
     ProgramNodes(Programs programs, List<NodePlace> places, Predicate<String> runs, Journal journal, Path directory) throws IOException {
@@ -82,19 +74,13 @@ final class ProgramNodes implements StoreNodes {
         this.places = places.stream().collect(Collectors.toMap(NodePlace::name, place -> place, (one, other) -> one, LinkedHashMap::new));
         this.journal = journal;
         this.adapters = new Adapters(programs, directory.resolve("adapters"));
-        this.leader = new LeaderCommand(places, runs,
-                node -> direct.during(() -> run("leader", programs.leader().orElseThrow(), node)));
+        this.commands = new NodeCommands(programs, places, runs, () -> direct);
         this.leaderOnly = programs.leaderOnly();
-        this.setUp = programs.setup().isEmpty();
     }
 
     @Override
     public void announceDirectAccess(Supplier<DirectAccess> to) {
         direct = to.get();
-    }
-
-    private CommandResult run(String field, Template command, String node) {
-        return CommandResult.run(programs, field, command, NodeValues.of(programs.layout(), place(node)));
     }
 
     private NodePlace place(String node) {
@@ -112,7 +98,7 @@ final class ProgramNodes implements StoreNodes {
     }
 
     private List<String> leaderFirst() {
-        return Stream.concat(leader.last().map(Leader::node).stream(), places.keySet().stream()).distinct().toList();
+        return Stream.concat(commands.lastLeader().map(Leader::node).stream(), places.keySet().stream()).distinct().toList();
     }
 
     private Store connect(String node, InetSocketAddress entrance, Duration timeout) {
@@ -138,45 +124,14 @@ final class ProgramNodes implements StoreNodes {
 
     @Override
     public boolean serves(String node) {
-        Optional<String> awaited = direct.during(this::setUpOnce);
+        return isOver(node, commands.awaitSetup()) && servesClients(node)
+                && isOver(node, commands.awaitLeaderCommand(place(node)));
+    }
+
+    /** Returns whether nothing is awaited any more, and else keeps it as the reason why the node does not serve. */
+    private boolean isOver(String node, Optional<String> awaited) {
         awaited.ifPresent(reason -> reasons.put(node, reason));
-        return awaited.isEmpty() && servesClients(node) && leaderCommandWorks(node);
-    }
-
-    /**
-     * Runs the setup command when all nodes listen, unless it has run. Some stores open the port for clients only then.
-     *
-     * @return what the command still waits for
-     */
-    private synchronized Optional<String> setUpOnce() {
-        if (setUp) {
-            return Optional.empty();
-        }
-        for (NodePlace place : places.values()) {
-            if (!listens(place.client()) && place.peerPorts().stream().noneMatch(ProgramNodes::listens)) {
-                return Optional.of("the command setup waits for " + place.name() + " to listen at "
-                        + NodeValues.text(place.client()));
-            }
-        }
-        run("setup", programs.setup().orElseThrow(), places.keySet().iterator().next()).failure().ifPresent(failure -> {
-            throw new HarnessFailure(failure);
-        });
-        setUp = true;
-        return Optional.empty();
-    }
-
-    /** Tries the leader command when the last node serves: one that never works would misdirect every fault. */
-    private boolean leaderCommandWorks(String node) {
-        if (leaderWorks || programs.leader().isEmpty() || !node.equals(List.copyOf(places.keySet()).get(places.size() - 1))) {
-            return true;
-        }
-        Optional<String> failure = leader.ask().isPresent() ? Optional.empty() : leader.failure();
-        if (failure.isPresent() && troubledFor("leader").compareTo(LEADER_FAILS_MAX) > 0) {
-            throw new HarnessFailure("all nodes serve, but " + failure.get());
-        }
-        failure.ifPresent(reason -> reasons.put(node, reason));
-        leaderWorks = failure.isEmpty();
-        return leaderWorks;
+        return awaited.isEmpty();
     }
 
     private boolean servesClients(String node) {
@@ -215,16 +170,9 @@ final class ProgramNodes implements StoreNodes {
 
     private Optional<String> problem(String node) {
         refusing.remove(node);
-        if (!listens(place(node).client())) {
-            return Optional.of("nothing listens at " + NodeValues.text(place(node).client()));
-        }
-        if (programs.ready().isPresent()) {
-            CommandResult ready = run("ready", programs.ready().get(), node);
-            if (ready.couldNotRun()) {
-                throw new HarnessFailure(ready.failure().orElseThrow());
-            } else if (ready.failure().isPresent()) {
-                return ready.failure();
-            }
+        Optional<String> awaited = commands.awaitReady(place(node));
+        if (awaited.isPresent()) {
+            return awaited;
         }
         Optional<CallError> error = tryOut(node);
         if (error.isEmpty()) {
@@ -233,15 +181,6 @@ final class ProgramNodes implements StoreNodes {
             refusing.add(node);
         }
         return error.map(failure -> told(node, failure));
-    }
-
-    private static boolean listens(InetSocketAddress address) {
-        try (Socket socket = new Socket()) {
-            socket.connect(address, CONNECT_MILLIS);
-            return true;
-        } catch (IOException e) {
-            return false;
-        }
     }
 
     /** Asks for a bit of everything, so that an adapter which cannot speak is found out before the load. */
@@ -279,7 +218,7 @@ final class ProgramNodes implements StoreNodes {
     /** Only what listens can answer: an adapter may well have an error to tell of a node that is dead. */
     @Override
     public boolean answers(String node, Duration within) {
-        if (!direct.during(() -> listens(place(node).client()))) {
+        if (!commands.listens(place(node).client())) {
             return false;
         }
         Outcome<?> outcome = connect(node, place(node).client(), within).perform(Operation.of(new Action.Read(SystemUnderTest.OWN_PREFIX + "first-" + node))).join();
@@ -294,7 +233,7 @@ final class ProgramNodes implements StoreNodes {
 
     @Override
     public Optional<Leader> leader() {
-        return programs.leader().isPresent() ? leader.ask() : Optional.empty();
+        return commands.leader();
     }
 
     @Override

@@ -1,0 +1,116 @@
+package io.minos.scenarios.store.program;
+
+import io.minos.checker.history.HarnessFailure;
+import io.minos.nemesis.network.DirectAccess;
+import io.minos.scenarios.scenario.Programs;
+import io.minos.scenarios.scenario.Template;
+import io.minos.scenarios.store.Leader;
+import io.minos.scenarios.store.NodePlace;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Runs a scenario's {@code setup}, {@code ready} and {@code leader} commands for one cluster. The methods that await
+ * something return what is still wrong, and throw {@link HarnessFailure} if waiting cannot help. Thread-safe.
+ */
+final class NodeCommands {
+    private static final int CONNECT_MILLIS = 500;
+    /** How long the leader command may fail at the start, while all nodes serve. */
+    private static final Duration LEADER_FAILS_MAX = Duration.ofSeconds(10);
+
+    private final Programs programs;
+    private final List<NodePlace> places;
+    private final Supplier<DirectAccess> direct;
+    private final LeaderCommand leader;
+    private boolean setUp;
+    private boolean leaderWorks;
+    private Optional<Long> leaderTriedNanos = Optional.empty();
+
+    /** @param direct is told when a command runs, since it may dial the nodes past the proxies */
+    NodeCommands(Programs programs, List<NodePlace> places, Predicate<String> runs, Supplier<DirectAccess> direct) {
+        this.programs = programs;
+        this.places = List.copyOf(places);
+        this.direct = direct;
+        leader = new LeaderCommand(this.places, runs, node -> run("leader", programs.leader().orElseThrow(), node));
+        setUp = programs.setup().isEmpty();
+        leaderWorks = programs.leader().isEmpty();
+    }
+
+    private CommandResult run(String field, Template command, NodePlace node) {
+        return direct.get().during(
+                () -> CommandResult.run(programs, field, command, NodeValues.of(programs.layout(), node)));
+    }
+
+    /** Returns whether something accepts connections at the address. */
+    boolean listens(InetSocketAddress address) {
+        return direct.get().during(() -> {
+            try (Socket socket = new Socket()) {
+                socket.connect(address, CONNECT_MILLIS);
+                return true;
+            } catch (IOException e) {
+                return false;
+            }
+        });
+    }
+
+    /** Runs the setup once, when every node listens on some port: that for clients may open only afterwards. */
+    synchronized Optional<String> awaitSetup() {
+        if (setUp) {
+            return Optional.empty();
+        }
+        for (NodePlace place : places) {
+            if (!listens(place.client()) && place.peerPorts().stream().noneMatch(this::listens)) {
+                return Optional.of("the command setup waits for " + place.name() + " to listen at "
+                        + NodeValues.text(place.client()));
+            }
+        }
+        run("setup", programs.setup().orElseThrow(), places.get(0)).failure().ifPresent(failure -> {
+            throw new HarnessFailure(failure);
+        });
+        setUp = true;
+        return Optional.empty();
+    }
+
+    /** Looks whether the node listens for clients and its ready command succeeds. */
+    Optional<String> awaitReady(NodePlace node) {
+        if (!listens(node.client())) {
+            return Optional.of("nothing listens at " + NodeValues.text(node.client()));
+        }
+        Optional<CommandResult> ready = programs.ready().map(command -> run("ready", command, node));
+        ready.filter(CommandResult::couldNotRun).flatMap(CommandResult::failure).ifPresent(failure -> {
+            throw new HarnessFailure(failure);
+        });
+        return ready.flatMap(CommandResult::failure);
+    }
+
+    /** Tries the leader command when the last node serves: one that never works would misdirect every fault. */
+    synchronized Optional<String> awaitLeaderCommand(NodePlace serving) {
+        if (leaderWorks || !serving.equals(places.get(places.size() - 1))) {
+            return Optional.empty();
+        }
+        Optional<String> failure = leader.ask().isPresent() ? Optional.empty() : leader.failure();
+        long firstNanos = leaderTriedNanos.orElseGet(System::nanoTime);
+        leaderTriedNanos = Optional.of(firstNanos);
+        if (failure.isPresent() && System.nanoTime() - firstNanos > LEADER_FAILS_MAX.toNanos()) {
+            throw new HarnessFailure("all nodes serve, but " + failure.get());
+        }
+        leaderWorks = failure.isEmpty();
+        return failure;
+    }
+
+    /** Returns the leader as the command names it now; empty if there is no such command. */
+    Optional<Leader> leader() {
+        return programs.leader().isPresent() ? leader.ask() : Optional.empty();
+    }
+
+    /** Returns the last leader without running the command. */
+    Optional<Leader> lastLeader() {
+        return leader.last();
+    }
+}
