@@ -52,7 +52,7 @@ record MaelstromFront(MaelstromProgram program, int concurrency, double rate, Du
         }
     }
 
-    /** Built from what was parsed, since the command may have been reached through {@code run --target maelstrom:…}. */
+    /** Uses what was parsed, since {@code run --target maelstrom:…} leads to this command too. */
     private static String again(CommandLine command, long seed) {
         CommandLine.ParseResult parsed = command.getParseResult();
         List<String> words = new ArrayList<>(List.of(command.getCommandSpec().qualifiedName().split(" ")));

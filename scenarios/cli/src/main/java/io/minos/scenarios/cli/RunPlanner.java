@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Turns a scenario into runs on nodes that Minos starts, for {@code run}, {@code campaign} and {@code compare}. Whatever
- * is wrong with a run is found here, before a {@link RunSeries} starts any.
+ * Turns a scenario into runs on nodes that Minos starts, for {@code run}, {@code campaign} and {@code compare}.
+ * Whatever is wrong with a run is found here, before a {@link RunSeries} starts any.
  */
 final class RunPlanner {
     /** Creates the run for a seed and for the command line that repeats it. */

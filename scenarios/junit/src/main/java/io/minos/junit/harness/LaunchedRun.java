@@ -28,8 +28,8 @@ final class LaunchedRun {
      */
     static Judgement perform(String command, Path directory) throws IOException, InterruptedException {
         Path output = Files.createTempFile("minos-run-", ".log");
-        var builder = new ProcessBuilder("sh", "-c", "exec " + command + " --out=" + RunFacts.quoted(directory.toString()))
-                .redirectErrorStream(true).redirectOutput(output.toFile());
+        String line = "exec " + command + " --out=" + RunFacts.quoted(directory.toString());
+        var builder = new ProcessBuilder("sh", "-c", line).redirectErrorStream(true).redirectOutput(output.toFile());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         try {
             return judgement(await(TiedProcess.start(builder)), output, directory);
@@ -54,7 +54,8 @@ final class LaunchedRun {
         if (status <= 2 && Files.exists(result)) {
             return JudgementFile.read(result);
         }
-        List<String> complaints = Files.readAllLines(output).stream().filter(line -> line.startsWith(COMPLAINT)).toList();
+        List<String> complaints =
+                Files.readAllLines(output).stream().filter(line -> line.startsWith(COMPLAINT)).toList();
         String why = complaints.isEmpty() ? "minos run ended with exit status " + status
                 : complaints.get(complaints.size() - 1).substring(COMPLAINT.length());
         if (status == USAGE) {

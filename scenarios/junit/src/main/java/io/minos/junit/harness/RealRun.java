@@ -60,7 +60,8 @@ final class RealRun {
 
     private String again(long seed) {
         RunPlan plan = wishes.plan();
-        return installation.again("run", wishes.mutant()).with(plan.of("scenario")).with("--target", plan.of("target")).with("--nodes", plan.of("nodes")).with("--hosts", plan.of("hosts")).with("--time-limit", plan.of("timeLimit"))
+        return installation.again("run", wishes.mutant()).with(plan.of("scenario")).with("--target", plan.of("target")).with("--nodes", plan.of("nodes"))
+                .with("--hosts", plan.of("hosts")).with("--time-limit", plan.of("timeLimit"))
                 .with("--workload", plan.of("workloads")).with("--rate", plan.of("rate")).with("--seed", Optional.of(seed)).text();
     }
 

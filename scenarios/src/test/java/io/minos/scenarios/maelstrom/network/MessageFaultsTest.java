@@ -39,7 +39,8 @@ class MessageFaultsTest {
             return true;
         }
     }).with(Messages.class, network.faults()),
-            (process, node, type, f, value, error, facts) -> new Event(0, 0, process, node, type, f, value, error, facts),
+            (process, node, type, f, value, error, facts) ->
+                    new Event(0, 0, process, node, type, f, value, error, facts),
             new Random(1));
 
     @BeforeEach

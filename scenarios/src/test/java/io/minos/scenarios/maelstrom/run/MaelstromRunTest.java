@@ -21,7 +21,8 @@ class MaelstromRunTest {
     private static final String ECHO = """
             import json, sys
             for message in map(json.loads, sys.stdin):
-                body = dict(message["body"], type=message["body"]["type"] + "_ok", in_reply_to=message["body"]["msg_id"])
+                body = message["body"]
+                body.update(type=body["type"] + "_ok", in_reply_to=body["msg_id"])
                 print(json.dumps({"src": message["dest"], "dest": message["src"], "body": body}), flush=True)
             """;
 

@@ -32,7 +32,7 @@ public final class MaelstromFile {
     public static MaelstromProgram of(Scenario.Cluster cluster) {
         Path file = Path.of(cluster.target().substring(Scenario.Cluster.MAELSTROM.length()));
         if (!Files.isRegularFile(file) || (Files.isExecutable(file) && !file.toString().matches(".*\\.ya?ml"))) {
-            throw new ScenarioException("there is no scenario file " + file + "; --target maelstrom: takes a scenario file with"
+            throw new ScenarioException("there is no scenario file " + file + "; --target maelstrom: takes one with"
                     + " cluster.maelstrom, or a command if a Maelstrom workload stands in place of the scenario");
         }
         String yaml = ScenarioFile.text(file);

@@ -58,7 +58,8 @@ public record MaelstromScenario(Plan plan, MaelstromProgram program, Optional<Ra
     public static MaelstromScenario of(Scenario asked, MaelstromProgram program,
             Optional<RandomPartitions> partitions) {
         if (asked.cluster().hosts().isPresent()) {
-            throw new ScenarioException(asked.name() + ": a Maelstrom program has its network in memory; leave out hosts");
+            throw new ScenarioException(asked.name()
+                    + ": a Maelstrom program has its network in memory; leave out hosts");
         }
         if (!asked.checks().isEmpty() || !asked.limits().isEmpty() || !asked.promises().equals(Guarantees.UNSTATED)) {
             throw new ScenarioException(asked.name() + ": a Maelstrom program is judged by the checks of its workload;"
@@ -155,7 +156,8 @@ public record MaelstromScenario(Plan plan, MaelstromProgram program, Optional<Ra
                 if (test.availability() > 0) {
                     facts.put(MaelstromChecks.AVAILABILITY, test.availability());
                 }
-                scenario.partitions.ifPresent(drawn -> facts.put(MaelstromChecks.PARTITIONS, drawn.interval().toMillis()));
+                scenario.partitions.ifPresent(
+                        drawn -> facts.put(MaelstromChecks.PARTITIONS, drawn.interval().toMillis()));
             }
 
             @Override
