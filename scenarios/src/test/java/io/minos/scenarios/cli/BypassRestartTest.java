@@ -40,7 +40,8 @@ class BypassRestartTest {
     private List<String> run(String listens, String seeksN1) throws IOException {
         Files.writeString(directory.resolve("node.sh"), """
                 [ "$1" != n1 ] || echo "SEEKS:$4" >n1.address
-                until [ -s n1.address ] && [ "$(cut -c-3 n1.address)" = "$(echo SEEKS | cut -c-3)" ]; do sleep 0.05; done
+                # The file of the first start names another network.
+                until grep -qs "^$(echo SEEKS | cut -d. -f1)" n1.address; do sleep 0.05; done
                 exec python3 "$6/store.py" --name "$1" --host LISTENS --port "$3" --peer-port "$4" \\
                   --cluster "n1=$(cat n1.address)" --data "$5"
                 """.replace("LISTENS", listens).replace("SEEKS", seeksN1));
@@ -56,7 +57,8 @@ class BypassRestartTest {
                 duration: 2s
                 faults: [{kind: partition, target: n2, at: 300ms, for: 1s}]
                 """.replace("EXAMPLE", EXAMPLE));
-        return new ArrayList<>(List.of("run", scenario.toString(), "--out", directory.resolve("it's a run").toString()));
+        Path out = directory.resolve("it's a run");
+        return new ArrayList<>(List.of("run", scenario.toString(), "--out", out.toString()));
     }
 
     @Test

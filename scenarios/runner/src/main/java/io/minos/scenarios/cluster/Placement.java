@@ -30,7 +30,8 @@ interface Placement extends Closeable {
      * @param log gets its output
      * @param onExit see {@link NodeProcess}
      */
-    NodeProcess process(NodePlace place, StartLine start, Set<String> unset, Path log, BiConsumer<Integer, Boolean> onExit);
+    NodeProcess process(NodePlace place, StartLine start, Set<String> unset, Path log,
+            BiConsumer<Integer, Boolean> onExit);
 
     /** Where clients reach the node, on the way that faults can hit. */
     InetSocketAddress entrance(String node);
