@@ -51,7 +51,7 @@ final class OwnCluster implements DrivenCluster {
      * by the checks of the values, which know the final reads too.
      */
     private static final List<String> NOT_JUDGED = List.of("revision", "serializable-reads", "durability");
-    private static final String ROOTLESS = "unshare --user --map-current-user --keep-caps --net sh -c 'ip link set lo up && mvn -o test'";
+    private static final String ROOTLESS = "unshare --user --map-current-user --keep-caps --net sh -c 'PATH=$PATH:/usr/sbin; ip link set lo up && mvn -o test'";
 
     private final Path directory;
     private final ManagedCluster cluster;
