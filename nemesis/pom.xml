@@ -3,8 +3,6 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>io.minos</groupId><artifactId>minos</artifactId><version>0.2.0</version></parent>
   <artifactId>nemesis</artifactId>
-  <!-- no test runs long enough for the optimizing compiler to pay -->
-  <properties><surefire.flags>-XX:TieredStopAtLevel=1</surefire.flags></properties>
 
   <dependencies>
     <dependency><groupId>io.minos</groupId><artifactId>checker</artifactId></dependency>

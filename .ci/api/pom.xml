@@ -6,7 +6,6 @@
   <description>Fails the build if a public type is incompatible with a release.</description>
   <properties>
     <javassist.version>3.30.2-GA</javassist.version>
-    <surefire.flags>-XX:TieredStopAtLevel=1</surefire.flags>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>

@@ -4,8 +4,7 @@
   <parent><groupId>io.minos</groupId><artifactId>minos</artifactId><version>0.2.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>node</artifactId>
   <description>The reference node: its core behind a log on disk and etcd's API.</description>
-  <!-- no test runs long enough for the optimizing compiler to pay -->
-  <properties><surefire.flags>${chronicle.flags} -XX:TieredStopAtLevel=1</surefire.flags></properties>
+  <properties><surefire.flags>${chronicle.flags}</surefire.flags></properties>
   <dependencies>
     <dependency><groupId>io.minos</groupId><artifactId>node-core</artifactId></dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>

@@ -6,7 +6,6 @@
   <name>Minos for JUnit</name>
   <description>Tests that judge a key-value store.</description>
   <properties>
-    <surefire.flags>-XX:TieredStopAtLevel=1</surefire.flags> <!-- its tests take seconds -->
     <package>${project.basedir}/../distribution/target/minos-${project.version}</package>
     <inside>${project.build.outputDirectory}/io/minos/junit</inside>
   </properties>
