@@ -39,7 +39,7 @@ final class InNamespaces extends LocalNodes {
         try {
             if (!NamespacePrivileges.areHeld()) {
                 throw new IOException("this JVM may not make them: run it as root, or start it with 'unshare --user"
-                        + " --map-current-user --keep-caps --net' as docs/hosts.md shows");
+                        + " --map-current-user --keep-caps --net' as docs/namespaces.md shows");
             }
             made = Namespaces.open(names.size());
             namespaces = made;
