@@ -1,6 +1,7 @@
 package io.minos.scenarios.load;
 
 import io.minos.checker.history.Action;
+import io.minos.checker.history.F;
 import io.minos.client.operation.Operation;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +46,7 @@ final class Readers<C> {
     }
 
     private static Optional<String> key(Operation operation) {
-        if (operation.asked() instanceof Action.Write write) {
+        if (operation.asked() instanceof Action.Write write && !operation.f().equals(F.ADD)) {
             return Optional.of(write.key());
         } else if (operation.asked() instanceof Action.Cas cas) {
             return Optional.of(cas.key());
