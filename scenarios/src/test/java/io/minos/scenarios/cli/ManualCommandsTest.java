@@ -1,6 +1,7 @@
 package io.minos.scenarios.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.minos.node.config.Invocation;
 import io.minos.node.config.NodeConfig;
@@ -77,6 +78,7 @@ class ManualCommandsTest {
             "^sim (?!mutants)", "sim --seconds-simulated 2 ",
             "--until-failure --time-limit 10m", "--until-failure --seed 1 --time-limit 300ms",
             "1\\.\\.1000", "1..2",
+            "/opt/etcd-3\\.\\d/etcd", "/bin/true",
             "examples/", "../examples/",
             "path/to/my\\.yaml|mine\\.yaml|smaller\\.yaml", "DIR/small.yaml",
             "store/\\*/history\\.edn", "DIR/lists.edn",
@@ -153,6 +155,7 @@ class ManualCommandsTest {
 
         int code = Main.execute(words(line.replace("DIR/", directory + "/")), new PrintWriter(out), new PrintWriter(err));
 
+        assumeFalse(code == Main.USAGE && err.toString().matches("(?s).*(install it|apt install|needs root).*"), err::toString);
         assertThat(code).as(line + "\n" + out + err).isIn(NOTHING_BROKEN);
         assertThat(out.toString()).isNotBlank();
         assertThat(err.toString()).isEmpty();
