@@ -16,5 +16,5 @@ cluster:
 promises: {reads: linearizable, durable: true} # with write concern majority and read concern linearizable
 workloads: [{kind: register}]
 rate: 50
-duration: 36s
-faults: [{kind: partition, target: leader, at: 3s, every: 17s, for: 9s}]
+duration: 46s
+faults: [{kind: partition, target: leader, at: 3s, every: 22s, for: 16s}] # long enough for a new primary to serve

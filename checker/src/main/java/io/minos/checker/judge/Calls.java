@@ -8,6 +8,7 @@ import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Impasse;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.LongStream;
 
@@ -35,7 +36,7 @@ final class Calls {
     private static Call of(Operation operation) {
         boolean ended = !operation.indefinite();
         Call.Outcome outcome = operation.ok() ? Call.Outcome.OK : operation.failed() ? Call.Outcome.FAIL : Call.Outcome.INFO;
-        return new Call(operation.index(), ended ? operation.completed() : null, operation.process(), operation.node() == null ? "" : operation.node(),
+        return new Call(operation.index(), ended ? operation.completed() : null, operation.process(), Objects.requireNonNullElse(operation.answeredBy(), ""),
                 operation.says(), outcome, operation.invokedNanos(), ended ? operation.completedNanos() : null, operation.revision());
     }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param index of the invocation in the history: its name, and its place among the other calls and completions
  * @param completed the index of the completion; null: it has none, or one that says nothing
- * @param node empty: none is known
+ * @param node the one that answered, or else the one that was asked; empty: none is known
  * @param says what was asked and answered, in words
  * @param invokedNanos since the start of the run, as is {@code completedNanos}
  * @param revision of the answer's header; 0: not known

@@ -319,6 +319,14 @@ class PromisesTest {
         assertThat(result(redirected(reads, "n2"), "convergence").reason()).contains("n1 and n3 differ on x");
     }
 
+    @Test
+    void a_counterexample_names_the_node_that_answered() {
+        Judgement judgement = redirected("0:n2 w x 1 | 1:n2 w x 2 | 2:n3 r x 1", "n2");
+
+        assertThat(result(judgement, "linearizable-register").anomalies().get(0).calls())
+                .extracting(call -> call.node()).containsOnly("n1", "n3");
+    }
+
     /** Judges a history in which n1 answered for these nodes. */
     private static Judgement redirected(String line, String... followers) {
         List<Event> events = events(Guarantees.UNSTATED, line);

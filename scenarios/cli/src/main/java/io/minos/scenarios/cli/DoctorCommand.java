@@ -49,6 +49,10 @@ final class DoctorCommand extends Subcommand {
         try (var stores = new ClassPath(classpath)) {
             Scenario scenario = Catalogue.find(file,
                     Overrides.none().on(Optional.ofNullable(hosts).map(text -> Hosts.parse("--hosts", text))));
+            if (scenario.cluster().isMaelstrom()) {
+                throw new ScenarioException(file + " describes a Maelstrom program, which has no adapter, ports or"
+                        + " proxies to try; judge it with 'minos run'");
+            }
             StoreProgram program = RunCommand.program(scenario.cluster().target());
             Plan.of(scenario, program, true); // refuses what a run would refuse
             String name = LocalDateTime.now().format(RunCommand.STAMP) + "-doctor-" + scenario.name();

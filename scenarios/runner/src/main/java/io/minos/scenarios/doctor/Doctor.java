@@ -58,7 +58,7 @@ public final class Doctor {
             if (report(start(cluster, history, ids))) {
                 examineRunning(cluster, history, new Clients(cluster, history, ids, scenario.timeout()));
             } else {
-                report(Diagnosis.skipped("the rest", "requests, the leader and faults need a cluster that serves"));
+                report(Diagnosis.skipped("the rest", "it can be tried only after the start works"));
             }
         }
         return healthy;
