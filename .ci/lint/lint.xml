@@ -51,7 +51,9 @@ ${added}</fail>
        classes, so that it gets a JVM to itself, which ends too soon for the optimizing compiler to pay. -->
   <target name="bugs">
     <mkdir dir=".ci/lint/target/classes"/>
-    <javac srcdir="${basedir}" sourcepath="" includes="*/src/**/*.java,*/*/src/**/*.java" excludesfile="${older}"
+    <!-- the findings go into the failure's message, since `mvn -q` hides what the compiler prints -->
+    <record name=".ci/lint/target/findings.txt" action="start" loglevel="warn" emacsmode="true"/>
+    <javac failonerror="false" errorProperty="bugs" srcdir="${basedir}" sourcepath="" includes="*/src/**/*.java,*/*/src/**/*.java" excludesfile="${older}"
         excludes="examples/**,**/target/**,**/resources/**,**/package-info.java" destdir=".ci/lint/target/classes"
         includeDestClasses="false" includeantruntime="false" release="17" encoding="UTF-8" nowarn="true" fork="true">
       <classpath>
@@ -69,5 +71,8 @@ ${added}</fail>
       <compilerarg line="-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED -J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED"/>
       <compilerarg line="-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED -J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED"/>
     </javac>
+    <record name=".ci/lint/target/findings.txt" action="stop"/>
+    <loadfile property="findings" srcFile=".ci/lint/target/findings.txt" quiet="true"/>
+    <fail if="bugs" message="Error Prone or the compiler found errors in new source files.${line.separator}${findings}"/>
   </target>
 </project>
