@@ -241,10 +241,23 @@ class MaelstromJudgeTest {
             }
             recorder.record(event.process(), event.node(), event.type(), event.f(), event.value(), null, null);
             if (event.index() == 0) {
+                Phase.SETUP.record(recorder);
                 journal.injecting("f1", FaultSpec.of(FaultKind.PARTITION, new Target.Any()), List.of("n0"));
             }
         }
+        Phase.DONE.record(recorder);
         return events;
+    }
+
+    @Test
+    void a_run_that_broke_off_is_unknown() {
+        List<Event> whole = underPartition(true);
+
+        Judgement judgement = MaelstromJudge.judge(whole.subList(0, whole.size() - 1), JUDGE);
+
+        assertThat(MaelstromJudge.judge(whole, JUDGE).verdict()).isEqualTo(Verdict.VALID);
+        assertThat(judgement.verdict()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(judgement.reason()).contains("the run broke off in the phase final");
     }
 
     @Test
