@@ -57,6 +57,12 @@ public final class Caveats {
                 ? " " + (checks.size() == 1 ? "1 check" : checks.size() + " checks") + " found violations that these promises excuse." : "";
     }
 
+    /** Returns a sentence, with a space before it, that names the faults which were skipped; empty if none was. */
+    static String skippedFaults(Judgement judgement) {
+        String kinds = RunFacts.text(judgement.run().getOrDefault("faultsLeftOut", ""));
+        return kinds.isEmpty() ? "" : " Not injected: " + kinds + ".";
+    }
+
     /** Returns a sentence, with a space before it, that counts the excused crashes; empty if there were none. */
     static String excusedCrashes(Judgement judgement) {
         int crashes = judgement.checks().stream().filter(check -> check.check().equals(NodeLogs.NAME))

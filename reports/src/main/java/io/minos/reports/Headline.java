@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 public record Headline(Verdict verdict, String sentence) {
     public static Headline of(Judgement judgement) {
         String sentence = switch (judgement.verdict()) {
-            case VALID -> valid(judgement) + Caveats.weakerPromises(judgement) + Caveats.excusedViolations(judgement) + skipped(judgement) + Caveats.excusedCrashes(judgement);
+            case VALID -> valid(judgement) + Caveats.skippedFaults(judgement) + Caveats.weakerPromises(judgement) + Caveats.excusedViolations(judgement) + skipped(judgement) + Caveats.excusedCrashes(judgement);
             case INVALID -> invalid(judgement) + Caveats.weakerPromises(judgement);
             case UNKNOWN -> unknown(judgement);
         };

@@ -44,6 +44,9 @@ public record CandidateSummary(Candidate candidate, String files, Optional<Perio
         tested.map(period -> Duration.between(period.first(), now))
                 .filter(age -> policy.runLimits().maxAge().isEmpty() && age.compareTo(OLD) > 0).ifPresent(age ->
                         notes.add("The oldest counted run is " + Times.span(age) + " old; the policy has no maxAge."));
+        runs.counted().stream().filter(run -> !run.provenance().skippedFaults().isEmpty())
+                .map(run -> run.run().scenario() + " ran without these faults, which the cluster cannot have: "
+                        + run.provenance().skippedFaults() + ".").distinct().forEach(notes::add);
         if (!runs.counted().isEmpty() && coverage.faults().isEmpty()) {
             notes.add("No counted run had a fault that took effect.");
         }

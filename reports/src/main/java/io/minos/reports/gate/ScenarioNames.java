@@ -37,7 +37,7 @@ record ScenarioNames(Map<String, BuiltInScenario> builtIn) {
             return false;
         }
         if (!demand.contains("@")) {
-            return !isImpostor(run);
+            return !isImpostor(run) && new Provenance(run).skippedFaults().isEmpty();
         }
         String pinned = demand.substring(demand.indexOf('@') + 1).toLowerCase(Locale.ROOT);
         String sha256 = new Provenance(run).scenarioSha256();

@@ -22,6 +22,8 @@ public record Provenance(Map<String, Object> facts) {
     public static final String MIXED_VERSIONS = "mixedVersions";
     /** The SHA-256 of the scenario's content. */
     public static final String SCENARIO_SHA256 = "scenarioSha256";
+    /** See {@link #skippedFaults}. */
+    public static final String SKIPPED_FAULTS = "faultsLeftOut";
 
     private static final String SIMULATOR = "simulator";
     private static final Pattern PLANTED_BUG = Pattern.compile("(?:with the planted bug|--mutant)[ =]([\\w-]+)");
@@ -61,6 +63,11 @@ public record Provenance(Map<String, Object> facts) {
     /** Returns the kinds of the faults that the scenario had, injected or not. */
     public List<String> plannedFaults() {
         return texts("plannedFaults");
+    }
+
+    /** Returns the kinds of the scenario's faults that the cluster could not have, separated by commas. */
+    public String skippedFaults() {
+        return fact(SKIPPED_FAULTS);
     }
 
     public Optional<String> plantedBug() {

@@ -81,7 +81,8 @@ class CampaignCommandTest {
     }
 
     private Judgement judged(Path place, SuiteRun run, Verdict verdict) {
-        var facts = Map.<String, Object>of("scenario", run.scenario().name(), "target", run.target(), "seed", run.seed(), "started", "moment " + clock++, "durationMillis", 1000);
+        var facts = Map.<String, Object>of("scenario", run.scenario().name(), "target", run.target(), "seed", run.seed(), "started", "moment " + clock++, "durationMillis", 1000,
+                "faultsLeftOut", run.target().equals("etcd") ? "failpoint" : "");
         var judgement = new Judgement(Judgement.FORMAT_VERSION, verdict, "as told", facts, List.of(), List.of(), new Judgement.Availability(List.of(), List.of(), List.of()),
                 new Judgement.Counts(1, 1, 0, 0, Map.of()));
         write(place.resolve("result.json"), JudgementFile.toJson(judgement));
@@ -125,6 +126,14 @@ class CampaignCommandTest {
         performed.clear();
         assertThat(campaign(Shard.WHOLE, "out")).isZero();
         assertThat(performed).isEmpty();
+    }
+
+    @Test
+    void skipped_faults_are_named_in_the_reports_of_the_campaign() throws Exception {
+        assertThat(campaign(Shard.WHOLE, "one")).isZero();
+
+        assertThat(file("one/summary.md")).contains("- smoke on etcd: failpoint").doesNotContain("on reference:");
+        assertThat(file("one/junit.xml")).contains("<system-out>Skipped faults: failpoint</system-out>");
     }
 
     @Test

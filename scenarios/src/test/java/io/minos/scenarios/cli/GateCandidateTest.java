@@ -144,6 +144,16 @@ class GateCandidateTest extends GateFixture {
     }
 
     @Test
+    void a_run_with_skipped_faults_counts_only_for_a_pinned_scenario_and_the_gate_names_them() throws IOException {
+        run("kills", 1).with("scenario", "mine").with("scenarioSha256", "ab".repeat(32))
+                .with("faultsLeftOut", "power-cut").in("runs/a");
+
+        assertThat(gate("scenarios: [mine]", "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("scenarios: [mine@abababababab]", "runs")).isEqualTo(SHIP);
+        assertThat(report("gate.html")).contains("mine ran without these faults, which the cluster cannot have: power-cut");
+    }
+
+    @Test
     void a_shortened_run_counts_unless_the_policy_demands_a_length() throws IOException {
         run("kills", 1).with("durationMillis", 8000).in("runs/a");
 

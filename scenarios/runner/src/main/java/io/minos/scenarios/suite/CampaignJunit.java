@@ -25,6 +25,9 @@ final class CampaignJunit {
         if (run.ending() != Ending.VALID) {
             xml.line().leaf(run.ending() == Ending.INVALID ? "failure" : "error", String.join("\n", run.fingerprints()), "message", run.sentence(), "type", run.ending().name());
         }
+        if (!run.skippedFaults().isEmpty()) {
+            xml.line().leaf("system-out", "Skipped faults: " + run.skippedFaults());
+        }
         xml.close();
     }
 

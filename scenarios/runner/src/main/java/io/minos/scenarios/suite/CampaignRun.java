@@ -3,6 +3,7 @@ package io.minos.scenarios.suite;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.Headline;
+import io.minos.reports.runs.Provenance;
 import io.minos.reports.runs.Violation;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,15 +18,24 @@ import org.jspecify.annotations.Nullable;
  * @param started the moment, as the run's history has it
  * @param loadMillis how long clients were at work
  * @param fingerprints of its violations
+ * @param skippedFaults the kinds of its scenario's faults that the target cannot have, separated by commas
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-public record CampaignRun(String name, String scenario, String target, long seed, int shard, Ending ending, String sentence, String started, long loadMillis, List<String> fingerprints) {
+public record CampaignRun(String name, String scenario, String target, long seed, int shard, Ending ending, String sentence, String started, long loadMillis, List<String> fingerprints,
+        String skippedFaults) {
     private static final String NOT_YET = "It has not been run, or its record is lost.";
 
     public CampaignRun {
         sentence = given(sentence);
         started = given(started);
         fingerprints = fingerprints == null ? List.of() : List.copyOf(fingerprints);
+        skippedFaults = given(skippedFaults);
+    }
+
+    /** Creates a run in which no fault was skipped. */
+    public CampaignRun(String name, String scenario, String target, long seed, int shard, Ending ending, String sentence,
+            String started, long loadMillis, List<String> fingerprints) {
+        this(name, scenario, target, seed, shard, ending, sentence, started, loadMillis, fingerprints, "");
     }
 
     private static String given(@Nullable String text) {
@@ -40,7 +50,7 @@ public record CampaignRun(String name, String scenario, String target, long seed
         List<String> broken = Violation.of(judgement).stream().map(violation -> violation.fingerprint().toString()).toList();
         long millis = judgement.run().get("durationMillis") instanceof Number number ? number.longValue() : 0;
         return new CampaignRun(name, scenario, target, seed, shard, Ending.of(judgement.verdict()), Headline.of(judgement).sentence(),
-                String.valueOf(judgement.run().getOrDefault("started", "")), millis, broken);
+                String.valueOf(judgement.run().getOrDefault("started", "")), millis, broken, new Provenance(judgement.run()).skippedFaults());
     }
 
     /** Without a judgement. */

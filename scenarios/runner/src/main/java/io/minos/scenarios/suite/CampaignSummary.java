@@ -32,6 +32,7 @@ final class CampaignSummary {
         line("");
         line("**" + campaign.sentence() + ".** Suite: " + escaped(campaign.suite()) + (campaign.shard().equals(Shard.WHOLE) ? "" : "; shard: " + campaign.shard()));
         table(runs);
+        skippedFaults(runs);
         violations(runs);
         notValid(runs.stream().filter(run -> run.ending() != Ending.VALID).sorted(Comparator.comparing(CampaignRun::ending).reversed()).toList());
         if (!campaign.unusable().isEmpty()) {
@@ -48,6 +49,16 @@ final class CampaignSummary {
         row("---", targets.stream().map(target -> "---").toList());
         by(runs, CampaignRun::scenario).forEach((scenario, all) ->
                 row(escaped(scenario), targets.stream().map(target -> counts(all.stream().filter(run -> run.target().equals(target)).toList())).toList()));
+    }
+
+    private void skippedFaults(List<CampaignRun> runs) {
+        List<String> lines = runs.stream().filter(run -> !run.skippedFaults().isEmpty())
+                .map(run -> "- " + escaped(run.scenario() + " on " + run.target() + ": " + run.skippedFaults()))
+                .distinct().toList();
+        if (!lines.isEmpty()) {
+            heading("Faults that the target cannot have, and that were skipped");
+            lines.forEach(this::line);
+        }
     }
 
     private static String counts(List<CampaignRun> runs) {
