@@ -45,6 +45,6 @@ public enum Capability {
 
     /** Returns the capabilities that depend on the store as well as on the place. */
     public static Set<Capability> ofStores() {
-        return EnumSet.of(CLOCKS, LEADER, MEMBERS, OPERATORS, FAILPOINTS, BACKUPS);
+        return EnumSet.of(NAMES, CLOCKS, LEADER, MEMBERS, OPERATORS, FAILPOINTS, BACKUPS);
     }
 }

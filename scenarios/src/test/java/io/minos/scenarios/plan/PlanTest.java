@@ -16,13 +16,20 @@ import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.Upgrades;
 import io.minos.scenarios.scenario.Workload;
+import io.minos.scenarios.store.Stores;
 import io.minos.scenarios.store.etcd.EtcdBinary;
 import io.minos.scenarios.store.etcd.EtcdKind;
 import io.minos.scenarios.store.redis.RedisKind;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class PlanTest {
 
@@ -119,6 +126,35 @@ class PlanTest {
                 .singleElement().asString().startsWith("Skipped checks: convergence (");
         assertThatThrownBy(() -> Plan.of(ScenarioFile.parse("f.yaml", yaml + "checks: [convergence]"), REDIS))
                 .hasMessageStartingWith("s: none of its checks can judge this cluster: convergence (");
+    }
+
+    @Test
+    void a_single_node_has_no_links_and_no_follower() {
+        var etcd = new EtcdBinary(Path.of("/bin/true"));
+        String yaml = "name: s\nworkloads: [{kind: register}]\ncluster: {nodes: 1}\nfaults: [{kind: partition}, ";
+
+        assertThat(Plan.of(ScenarioFile.parse("f.yaml", yaml + "{kind: kill}]"), etcd, false).skippedFaults())
+                .isEqualTo(Map.of("partition", "needs at least two nodes"));
+        assertThatThrownBy(() -> Plan.of(ScenarioFile.parse("f.yaml", yaml + "{kind: kill, target: follower}]"), etcd,
+                false)).hasMessageContaining("one node has none");
+    }
+
+    @Test
+    void a_store_is_not_upgraded_to_another_store() {
+        Scenario upgrade = Upgrades.over(withFaults(""), List.of("redis:/bin/true"));
+
+        assertThatThrownBy(() -> Plan.of(upgrade, new EtcdBinary(Path.of("/bin/true")), false))
+                .hasMessageStartingWith("reference cannot be upgraded to redis:/bin/true, which is another store");
+    }
+
+    @Test
+    void a_command_that_does_not_exist_is_refused(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("s.yaml"),
+                "name: s\nworkloads: [{kind: register}]\ncluster: {start: sh node.sh, adapter: ./adapter}\n");
+        Scenario scenario = ScenarioFile.read(file);
+
+        assertThatThrownBy(() -> Plan.of(scenario, Stores.program(scenario.cluster().target()), false))
+                .hasMessageStartingWith("s: cluster.adapter runs ./adapter, which is not an executable file");
     }
 
     @Test

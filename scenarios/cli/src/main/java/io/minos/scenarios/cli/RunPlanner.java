@@ -8,6 +8,7 @@ import io.minos.scenarios.maelstrom.cluster.MaelstromScenario;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.store.Executables;
 import io.minos.scenarios.store.StoreProgram;
 import java.net.URI;
 import java.util.HashMap;
@@ -73,6 +74,9 @@ final class RunPlanner {
         }
         Scenario written = Catalogue.find(source);
         MaelstromProgram program = MaelstromFile.of(chosen.cluster());
+        Executables.missing("cluster.maelstrom.command", program.command(), program.directory()).ifPresent(missing -> {
+            throw new ScenarioException(chosen.name() + ": " + missing);
+        });
         MaelstromScenario scenario = located(source, () -> MaelstromScenario.of(chosen, program, Optional.empty()));
         return new Planned(scenario.plan(), (seed, again) ->
                 new MaelstromSession(scenario, seed, again, keep, written, MaelstromSession.Logging.NONE));

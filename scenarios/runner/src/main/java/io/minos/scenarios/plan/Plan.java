@@ -5,9 +5,11 @@ import io.minos.checker.registry.CheckSelection;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.nemesis.process.Placeholders;
 import io.minos.reports.Caveats;
+import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -19,6 +21,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,6 +47,14 @@ import java.util.stream.Stream;
 public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippedWorkloads,
         Map<String, String> skippedFaults, Map<String, String> skippedChecks, boolean retargeted) {
 
+    private static final Offer SINGLE_NODE = new Offer() {
+        @Override
+        public Optional<Lack> lacks(FaultKind kind) {
+            return kind.isBetweenNodes() || kind == FaultKind.TRANSFER_LEADER
+                    ? Lack.byNature("needs at least two nodes") : Optional.empty();
+        }
+    };
+
     public Plan {
         skippedWorkloads = Collections.unmodifiableMap(new LinkedHashMap<>(skippedWorkloads));
         skippedFaults = Collections.unmodifiableMap(new LinkedHashMap<>(skippedFaults));
@@ -58,7 +69,21 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
      */
     public static Plan of(Scenario asked, StoreProgram program, boolean askHosts) {
         Upgrades.requirePrograms(asked);
-        return of(asked, offer(asked.name(), asked.cluster(), program, askHosts));
+        if (Place.of(asked.cluster()) != Place.HOSTS) {
+            program.missingExecutable().ifPresent(missing -> {
+                throw new ScenarioException(asked.name() + ": " + missing);
+            });
+        }
+        Offer offer = offer(asked.name(), asked.cluster(), program, askHosts);
+        if (asked.cluster().nodes() > 1) {
+            return of(asked, offer);
+        }
+        Plan alone = of(asked, SINGLE_NODE.and(offer));
+        if (alone.scenario().faults().stream().anyMatch(fault -> fault.target() instanceof Target.Follower)) {
+            throw new ScenarioException(asked.name() + ": a fault is aimed at a follower, and one node has none;"
+                    + " add nodes, or aim it at the leader");
+        }
+        return alone;
     }
 
     /**
@@ -225,7 +250,7 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
     public void describeIn(ObjectNode facts) {
         skippedWorkloads.keySet().forEach(kind -> facts.withArray("workloadsLeftOut").add(kind));
         if (!skippedFaults.isEmpty()) {
-            facts.put("faultsLeftOut", String.join(", ", skippedFaults.keySet()));
+            facts.put(Provenance.SKIPPED_FAULTS, String.join(", ", skippedFaults.keySet()));
         }
         if (!differences().isEmpty()) {
             facts.put(Caveats.PLAN, String.join(" ", differences()));

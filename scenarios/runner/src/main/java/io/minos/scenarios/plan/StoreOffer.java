@@ -43,6 +43,7 @@ public final class StoreOffer implements Offer {
     private static String describe(Capability capability) {
         return switch (capability) {
             case CLOCKS -> "a request that shows the node's wall clock";
+            case NAMES -> "a configuration that names its peers by host name";
             case LEADER -> "a request that names the leader";
             case MEMBERS -> "etcd's membership API";
             case FAILPOINTS -> "gofail's failpoints";

@@ -4,6 +4,7 @@ import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
+import io.minos.scenarios.store.StoreKind;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.Stores;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -79,7 +81,19 @@ public final class Upgrades {
 
     /** @throws ScenarioException one of them is not here; the message says what to do */
     public static void requirePrograms(Scenario scenario) {
-        programs(scenario).forEach(Upgrades::program);
+        String from = scenario.cluster().target();
+        programs(scenario).forEach(to -> {
+            program(to);
+            if (kind(from).isPresent() && kind(to).isPresent() && !kind(from).equals(kind(to))) {
+                throw new ScenarioException(from + " cannot be upgraded to " + to + ", which is another store;"
+                        + " name another program of " + kind(from).get());
+            }
+        });
+    }
+
+    /** Returns the name of a target's store; empty for one that is named by its class. */
+    private static Optional<String> kind(String target) {
+        return Stores.all().stream().map(StoreKind::name).filter(target.replaceFirst("(?s):.*", "")::equals).findFirst();
     }
 
     private static Stream<String> programs(Scenario scenario) {

@@ -35,6 +35,21 @@ public final class Executables {
         return Stream.concat(executable.stream(), named).distinct().toList();
     }
 
+    /**
+     * Returns why a command cannot be started. One whose first word is filled in later is not judged.
+     *
+     * @param field names the command in the sentence
+     * @param directory where the command is run
+     */
+    public static Optional<String> missing(String field, List<String> command, Path directory) {
+        String program = command.get(0);
+        boolean found = program.contains("{") || (program.contains(File.separator)
+                ? file(program, directory).filter(Files::isExecutable) : find(program)).isPresent();
+        return found ? Optional.empty() : Optional.of(field + " runs " + program + ", which is "
+                + (program.contains(File.separator) ? "not an executable file" : "not on the PATH")
+                + "; install it, or correct the command");
+    }
+
     /** Unlike a {@link Path}, a {@link File} can be made of any word. */
     private static Optional<Path> file(String word, Path directory) {
         File file = new File(word).isAbsolute() ? new File(word) : new File(directory.toFile(), word);

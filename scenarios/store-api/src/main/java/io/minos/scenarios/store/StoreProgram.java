@@ -140,6 +140,11 @@ public interface StoreProgram {
         return Capability.ofStores();
     }
 
+    /** Returns a sentence that names a program which the store needs and this machine does not have. */
+    default Optional<String> missingExecutable() {
+        return Optional.empty();
+    }
+
     /** Returns what this installation of the store lacks for one of its capabilities, as {@code needs …}. */
     default Optional<String> missing(Capability capability) {
         return capability == Capability.BACKUPS && restoreTool().isEmpty()

@@ -59,6 +59,12 @@ record DescribedProgram(Programs programs) implements StoreProgram {
     }
 
     @Override
+    public Optional<String> missingExecutable() {
+        return Executables.missing("cluster.start", programs.start().words(), programs.directory())
+                .or(() -> Executables.missing("cluster.adapter", programs.adapter().words(), programs.directory()));
+    }
+
+    @Override
     public boolean answers(String f) {
         return Requests.supports(programs.speaks(), f);
     }

@@ -31,6 +31,6 @@ public final class ProgramKind implements StoreKind {
 
     @Override
     public Set<Capability> capabilitiesOnceInstalled() {
-        return Set.of(Capability.LEADER, Capability.CLOCKS);
+        return Set.of(Capability.LEADER, Capability.CLOCKS, Capability.NAMES);
     }
 }
