@@ -23,6 +23,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -64,9 +65,7 @@ final class Demands {
                 atLeast("targets", target, counted.size(), least, "");
             }
         });
-        policy.checks().forEach((check, least) -> atLeast("checks", check, counted.stream()
-                .filter(run -> run.checks().stream().anyMatch(check::equalsIgnoreCase)).count(), least,
-                whySkipped(check)));
+        policy.checks().forEach(this::check);
         policy.least().forEach(this::amount);
         policy.limits().forEach(this::limit);
         if (policy.performance() != null) {
@@ -128,8 +127,8 @@ final class Demands {
                 .toList();
         if (!places.isEmpty()) {
             findings.add(new Finding("promises", "", Verdict.VALID, "The store states weaker promises in "
-                    + Units.count(places.size(), "counted run") + ", and was judged by those. Name a check in the "
-                    + "policy to demand more.", places));
+                    + Units.count(places.size(), "counted run") + ", and was judged by those. To demand more, name "
+                    + "linearizable-register or linearizable-txn in the policy's checks.", places));
         }
     }
 
@@ -166,6 +165,21 @@ final class Demands {
                     .sorted().collect(joining(", ")) + ".";
         }
         atLeast("scenarios", demand, meeting.size(), least, hint);
+    }
+
+    /** A check such as {@code bank} keeps its name under weaker promises, so the finding says by which it judged. */
+    private void check(String check, int least) {
+        List<WeighedRun> judged = counted.stream()
+                .filter(run -> run.checks().stream().anyMatch(check::equalsIgnoreCase)).toList();
+        Map<String, Long> weaker = judged.stream()
+                .flatMap(run -> Stream.ofNullable(run.run().judgement().run().get(Judge.WEAKER_PROMISES)))
+                .collect(Collectors.groupingBy(Object::toString, TreeMap::new, Collectors.counting()));
+        String caveats = weaker.entrySet().stream().map(promises -> " In " + Units.count(promises.getValue(), "run")
+                + " it judged by weaker promises: " + promises.getKey() + ".").collect(joining());
+        boolean tooFew = judged.size() < least;
+        findings.add(new Finding("checks", check, tooFew ? Verdict.UNKNOWN : Verdict.VALID,
+                Units.count(judged.size(), "counted run") + demands(least) + caveats
+                        + (tooFew ? whySkipped(check) : "")));
     }
 
     private String whySkipped(String check) {
