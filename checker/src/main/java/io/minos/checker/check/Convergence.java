@@ -10,7 +10,6 @@ import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Impossible;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +55,9 @@ public final class Convergence implements Check {
     public Optional<String> skipReason(History history) {
         boolean alone = history.run().path("nodes").size() <= 1 && lastReads(history).values().stream().allMatch(byNode -> byNode.size() <= 1);
         if (alone) return Optional.of(ONE_MEMBER);
-        Collection<Map<String, Operation>> reads = lastReads(history).values();
+        // A prefix without keys gives nothing to compare, whoever answered.
+        List<Map<String, Operation>> reads = lastReads(history).values().stream().filter(byNode -> byNode.values().stream()
+                .anyMatch(read -> read.redirected() || !kvs(read).isEmpty())).toList();
         boolean oneAnswered = !reads.isEmpty() && reads.stream().allMatch(byNode -> ofDistinctNodes(byNode).size() == 1)
                 && reads.stream().flatMap(byNode -> byNode.values().stream()).anyMatch(Operation::redirected);
         return oneAnswered ? Optional.of("one node answered all final reads, so there was nothing to compare it with") : Optional.empty();

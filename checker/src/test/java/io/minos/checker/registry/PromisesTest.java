@@ -314,6 +314,9 @@ class PromisesTest {
 
         assertThat(redirected(reads, "n2", "n3").skipped()).contains(new SkippedCheck("convergence",
                 "one node answered all final reads, so there was nothing to compare it with"));
+        assertThat(redirected(reads + " | 7:n1 sfinal k | 8:n2 sfinal k | 9:n3 sfinal k", "n2", "n3").skipped())
+                .as("nodes that only answered for a prefix without keys")
+                .extracting(SkippedCheck::check).contains("convergence");
         assertThat(result(redirected(reads + " x=1", "n3"), "convergence").reason())
                 .isEqualTo("2 members agree on 1 key; not compared, since other nodes answered for them: n3");
         assertThat(result(redirected(reads, "n2"), "convergence").reason()).contains("n1 and n3 differ on x");
@@ -327,10 +330,11 @@ class PromisesTest {
                 .extracting(call -> call.node()).containsOnly("n1", "n3");
     }
 
-    /** Judges a history in which n1 answered for these nodes. */
+    /** Judges a history in which n1 answered for these nodes, except for the prefix k. */
     private static Judgement redirected(String line, String... followers) {
         List<Event> events = events(Guarantees.UNSTATED, line);
-        events.replaceAll(event -> event.type() != Event.Type.OK || !List.of(followers).contains(event.node()) ? event
+        events.replaceAll(event -> event.type() != Event.Type.OK || !List.of(followers).contains(event.node())
+                || event.value().path("prefix").asText().equals("k") ? event
                 : new Event(event.index(), event.timeNanos(), event.process(), "n1", event.type(), event.f(),
                         event.said(), null, null));
         return new Judge(Runnable::run, Duration.ofMinutes(5)).judgeRun(History.of(events), CheckContext.NONE);
