@@ -11,6 +11,8 @@ import java.util.TreeMap;
 
 /** Since when, at any time, no fault was active and the same leader has led, as the notes of nemesis and runner tell. */
 final class Calm {
+    private static final long SECOND = 1_000_000_000L;
+
     /** From this time on the value holds; {@link Long#MAX_VALUE}: a fault is active. */
     private final TreeMap<Long, Long> sinceNanos = new TreeMap<>();
 
@@ -32,6 +34,18 @@ final class Calm {
             }
             sinceNanos.put(note.timeNanos(), active.isEmpty() ? note.timeNanos() : Long.MAX_VALUE);
         }
+    }
+
+    /**
+     * Returns for how long a lease should have been over at a time, or a negative number. A fault or a new leader may
+     * let every lease run anew.
+     *
+     * @param ttlSeconds 0 if it is not known
+     */
+    long overdueNanos(long renewedNanos, long ttlSeconds, long nanos) {
+        long since = sinceNanos(nanos);
+        if (ttlSeconds == 0 || since == Long.MAX_VALUE) return -1;
+        return Math.max(0, nanos - Math.max(renewedNanos, since)) - Math.min(ttlSeconds, Long.MAX_VALUE / SECOND) * SECOND;
     }
 
     /** @return nanoseconds since the start, at most {@code nanos}; {@link Long#MAX_VALUE}: it is not calm then */

@@ -12,7 +12,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** What each node showed of a key in its last final read. */
-final class FinalValues {
+public final class FinalValues {
     /** @param value null: the key was missing */
     record Shown(Operation read, @Nullable String value) {}
 
@@ -22,7 +22,7 @@ final class FinalValues {
     private final Guarantees guarantees;
     private final long healedNanos;
 
-    static FinalValues of(History history) {
+    public static FinalValues of(History history) {
         return history.derived(FinalValues.class, FinalValues::new);
     }
 
@@ -53,7 +53,7 @@ final class FinalValues {
     }
 
     /** Returns whether the store had to show the write by the time of the read. */
-    boolean isDue(Operation write, Operation read) {
+    public boolean isDue(Operation write, Operation read) {
         if (guarantees.hasLinearizableReads()) return write.completed() < read.index();
         return healedNanos != Long.MAX_VALUE
                 && read.invokedNanos() - Math.max(healedNanos, write.completedNanos()) >= guarantees.settle().toNanos();

@@ -87,9 +87,20 @@ public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durabl
         return hasLinearizableReads() && isolation == ConsistencyModel.STRICT_SERIALIZABLE;
     }
 
+    /** Returns whether a transaction that reads several keys sees each other transaction wholly or not at all. */
+    public boolean hasSnapshots() {
+        return isolation.contains(ConsistencyModel.SNAPSHOT_ISOLATION)
+                || isolation.contains(ConsistencyModel.REPEATABLE_READ);
+    }
+
+    /** Returns whether all nodes apply the writes in one order. */
+    public boolean hasOneOrder() {
+        return hasLinearizableReads() || reads == Reads.SEQUENTIAL;
+    }
+
     /** Returns how long a run must wait after its last write before final reads can prove that a write is lost. */
     public Duration waitBeforeFinalReads() {
-        return hasLinearizableReads() ? Duration.ZERO : settle;
+        return isStrictlySerializable() ? Duration.ZERO : settle;
     }
 
     /** Returns a phrase for each way in which these are weaker than {@link #UNSTATED}. */

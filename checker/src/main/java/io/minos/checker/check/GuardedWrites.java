@@ -25,11 +25,13 @@ final class GuardedWrites {
     record Account(long succeeded, long refused, List<Anomaly> overlaps) {}
 
     private final Timeline timeline;
+    private final boolean readsAreCurrent;
     /** By guarded key, all that holders did, in order of invocation. */
     private final Map<String, List<Operation>> byKey = new TreeMap<>();
 
     GuardedWrites(History history) {
         this.timeline = Timeline.of(history);
+        this.readsAreCurrent = Guarantees.of(history).hasLinearizableReads();
         for (Operation operation : history.operations(LockAction.class)) {
             String key = operation.action() instanceof GuardedRead read ? read.key() : operation.action() instanceof GuardedWrite write ? write.key() : null;
             if (key != null && !operation.failed()) byKey.computeIfAbsent(key, absent -> new ArrayList<>()).add(operation);
@@ -52,7 +54,7 @@ final class GuardedWrites {
             }
             String kind = fenced ? "fence" : "unfenced";
             outOfTurn(kind, entry.getKey(), overlaps);
-            between(kind, ofKey, overlaps);
+            if (readsAreCurrent) between(kind, ofKey, overlaps);
         }
         return new Account(succeeded, refused, List.copyOf(overlaps.values()));
     }

@@ -67,7 +67,7 @@ final class Holdings {
         for (List<Operation> ofLock : acquired.values()) {
             // By completion, the holder with the highest token so far.
             TreeMap<Long, Operation> highest = new TreeMap<>();
-            for (Operation holder : ofLock.stream().filter(one -> token(one) != 0).toList()) {
+            for (Operation holder : ofLock.stream().filter(Holdings::hasToken).toList()) {
                 tokens++;
                 Map.Entry<Long, Operation> before = highest.lowerEntry(holder.index());
                 if (before != null && token(before.getValue()) >= token(holder)) {
@@ -78,6 +78,10 @@ final class Holdings {
             }
         }
         return tokens;
+    }
+
+    private static boolean hasToken(Operation acquisition) {
+        return token(acquisition) != 0 || ((LockAction.Try) acquisition.action()).token() != null;
     }
 
     private static long token(Operation acquisition) {

@@ -29,7 +29,7 @@ import java.time.Duration;
  */
 public final class LeaseCheck implements Check {
     private static final double DRIFT = 0.01;
-    private static final Duration END_BOUND = Duration.ofSeconds(8);
+    static final Duration END_BOUND = Duration.ofSeconds(8);
 
     private final double drift;
     private final long endBoundNanos;
@@ -79,9 +79,18 @@ public final class LeaseCheck implements Check {
         ruling.fact("renewals", leases.all().stream().flatMap(lease -> lease.keepAlives.stream()).filter(Leases::renewed).count());
         ruling.fact("looksWhileCovered", lives.looksWhileCovered());
         ruling.fact("keysSeenToHaveGone", ends.keysGone());
+        ruling.fact("expiries", ends.expiries());
+        long keys = ends.keysRemaining();
+        String remaining = keys == 0 ? "" : "; " + Quantity.of(keys, "key") + " remained in the end";
+        boolean current = Guarantees.of(history).hasLinearizableReads();
         if (granted == 0) ruling.doubt("no lease was granted");
-        else if (lives.looksWhileCovered() == 0) ruling.doubt("nobody looked at a key while an answered renewal covered it");
+        else if (lives.looksWhileCovered() == 0 && current) ruling.doubt("nobody looked at a key while an answered renewal covered it");
         else if (ends.keysGone() == 0) ruling.doubt("no key was seen to have gone with its lease");
-        return ruling.result(Quantity.of(granted, "lease") + ", each there in all " + lives.looksWhileCovered() + " looks while it was covered, and gone with its keys in the end");
+        else if (ends.expiries() == 0 && !Told.hasRevisions(history)) {
+            ruling.doubt("no lease was seen to expire, so expiry is not judged" + remaining);
+        }
+        String end = ends.expiries() == 0 ? "; none was seen to expire, so expiry is not judged" + remaining
+                : keys == 0 ? ", and gone with its keys in the end" : "; " + ends.expiries() + " were seen to expire" + remaining;
+        return ruling.result(Quantity.of(granted, "lease") + ", each there in all " + lives.looksWhileCovered() + " looks while it was covered" + end);
     }
 }

@@ -3,6 +3,7 @@ package io.minos.checker.check;
 import io.minos.checker.check.Leases.Deletion;
 import io.minos.checker.check.Leases.Lease;
 import io.minos.checker.check.Looks.Look;
+import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.Operation;
@@ -19,17 +20,20 @@ final class LeaseEnds {
     private final Leases leases;
     private final Looks looks;
     private final Calm calm;
+    private final Guarantees guarantees;
     private final long boundNanos;
     private final Ruling ruling;
     private final Map<Lease, Long> touched = new HashMap<>();
     /** One anomaly a lease is enough: who looks again sees the same again. */
     private final Set<Lease> broken = new HashSet<>();
     private final Set<String> keysGone = new HashSet<>();
+    private final Set<Lease> expired = new HashSet<>();
 
     LeaseEnds(History history, long boundNanos, Ruling ruling) {
         this.leases = Leases.of(history);
         this.looks = Looks.of(history);
         this.calm = Calm.of(history);
+        this.guarantees = Guarantees.of(history);
         this.boundNanos = boundNanos;
         this.ruling = ruling;
     }
@@ -70,19 +74,14 @@ final class LeaseEnds {
     }
 
     private void outlives(Lease lease, Kv kv, Look look) {
-        long asked = look.operation().invokedNanos();
-        long calmSince = calm.sinceNanos(asked);
-        if (lease.ttlSeconds() == 0 || calmSince == Long.MAX_VALUE) return;
-        long latest = Math.max(touched.computeIfAbsent(lease, LeaseEnds::lastTouchedNanos), calmSince) + lease.ttlSeconds() * 1_000_000_000L;
-        if (latest > asked - boundNanos || look.operation().action().serializable()) return;
-        anomaly(lease, "outlives", kv.key() + " was there " + (asked - latest) / 1_000_000 + " ms after its lease " + lease.id + " of " + lease.ttlSeconds() + " s must have run out: nobody can have renewed it since, and no fault was active.", kv.key(), lease.grants.get(0), look);
-    }
-
-    /** When somebody can last have renewed it. What a request of unknown outcome did later, a fault has held up. */
-    private static long lastTouchedNanos(Lease lease) {
-        long last = lease.grants.get(0).completedNanos();
-        for (Operation alive : lease.keepAlives) if (!Leases.toldGone(alive)) last = Math.max(last, alive.completedNanos());
-        return last;
+        Operation read = look.operation();
+        if (lease.ttlSeconds() == 0 || read.action().serializable()) return;
+        // Of reads that may be stale only the final ones must show an expiry, and only after the store has settled.
+        if (!guarantees.hasLinearizableReads() && !read.f().equals(F.FINAL_READ)) return;
+        long settleNanos = guarantees.hasLinearizableReads() ? 0 : guarantees.settle().toNanos();
+        long overdue = calm.overdueNanos(touched.computeIfAbsent(lease, Lease::lastRenewedNanos), lease.ttlSeconds(), read.invokedNanos());
+        if (overdue < boundNanos + settleNanos) return;
+        anomaly(lease, "outlives", kv.key() + " was there " + overdue / 1_000_000 + " ms after its lease " + lease.id + " of " + lease.ttlSeconds() + " s must have run out: nobody can have renewed it since, and no fault was active.", kv.key(), lease.grants.get(0), look);
     }
 
     private void anomaly(Lease lease, String kind, String summary, String key, Operation before, Look look) {
@@ -94,7 +93,7 @@ final class LeaseEnds {
         lease.keys.forEach((key, put) -> {
             for (Look look : looks.since(put.completed())) {
                 if (!look.covers(key) || look.there().containsKey(key) || !look.follows(put)) continue;
-                if (!leases.mayBeDeletedBy(key, look.operation().completed())) keysGone.add(key);
+                if (!leases.mayBeDeletedBy(key, look.operation().completed())) gone(lease, key, look.operation().completed());
                 return;
             }
         });
@@ -107,7 +106,7 @@ final class LeaseEnds {
             Lease lease = deletion.lease();
             WatchStream.WatchEvent event = deletion.event();
             if (lease.until() != Long.MAX_VALUE || leases.mayBeDeletedBy(event.kv().key(), deletion.response().index())) continue;
-            keysGone.add(event.kv().key());
+            gone(lease, event.kv().key(), deletion.response().index());
             WatchStream.WatchEvent other = first.putIfAbsent(lease, event);
             if (other != null && other.revision() != event.revision() && broken.add(lease)) split(lease, other, event, deletion.stream());
         }
@@ -118,6 +117,23 @@ final class LeaseEnds {
         for (Operation revoke : lease.revokes) operations.add(revoke.index());
         ruling.anomaly("split", "The keys of lease " + lease.id + " were deleted at several revisions: " + one.kv().key() + " at " + one.revision() + ", " + other.kv().key() + " at " + other.revision() + ".", other.kv().key(), operations,
                 List.of("Watchers were told of " + one + ".", "Watchers were told of " + other + "."));
+    }
+
+    private void gone(Lease lease, String key, long index) {
+        keysGone.add(key);
+        if (index < lease.mayBeRevokedFrom()) expired.add(lease);
+    }
+
+    /** Returns how many leases were seen to lose their keys before anybody asked to revoke them. */
+    long expiries() {
+        return expired.size();
+    }
+
+    /** Returns how many leased keys the final reads show and no read has missed. */
+    long keysRemaining() {
+        return looks.all().stream().filter(look -> look.operation().f().equals(F.FINAL_READ))
+                .flatMap(look -> look.there().keySet().stream())
+                .filter(key -> leases.ofKey(key) != null && !keysGone.contains(key)).distinct().count();
     }
 
     /** How many keys were seen to have gone with their lease. */

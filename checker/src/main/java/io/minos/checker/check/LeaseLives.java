@@ -20,6 +20,8 @@ final class LeaseLives {
     private final Leases leases;
     private final Looks looks;
     private final double drift;
+    /** False if a node may answer from an old state. */
+    private final boolean current;
     private final Ruling ruling;
     /** By key: what a leased key's watchers were told first. */
     private final Map<String, Deletion> deletions = new HashMap<>();
@@ -29,6 +31,7 @@ final class LeaseLives {
         this.leases = Leases.of(history);
         this.looks = Looks.of(history);
         this.drift = drift;
+        this.current = Guarantees.of(history).hasLinearizableReads();
         this.ruling = ruling;
         for (Deletion deletion : leases.deletions()) {
             deletions.merge(deletion.event().kv().key(), deletion, (one, other) -> one.response().index() < other.response().index() ? one : other);
@@ -36,11 +39,13 @@ final class LeaseLives {
     }
 
     void judge(Lease lease) {
-        grantedTwice(lease);
-        comesBack(lease);
+        if (current) {
+            grantedTwice(lease);
+            comesBack(lease);
+        }
         Cover cover = lease.cover(drift).orElse(null);
         if (cover == null) return;
-        for (Operation refused : lease.refused) told(lease, cover, refused, "a put was told that there is no such lease");
+        for (Operation refused : lease.refused) told(lease, cover, refused, "a request was told that there is no such lease");
         for (Operation alive : lease.keepAlives) {
             if (Leases.toldGone(alive)) told(lease, cover, alive, "a keep-alive was told that it is gone");
         }
@@ -52,7 +57,7 @@ final class LeaseLives {
     /** An answer that the lease is gone. */
     private void told(Lease lease, Cover cover, Operation answer, String what) {
         boolean granted = !lease.grants.isEmpty() && lease.grants.get(0).completed() < answer.index();
-        if (granted && answer.completedNanos() < cover.untilNanos() && lives(lease, answer.completed())) gone(lease, cover, what, null, answer, List.of(answer.describe() + "."));
+        if (current && granted && answer.completedNanos() < cover.untilNanos() && lives(lease, answer.completed())) gone(lease, cover, what, null, answer, List.of(answer.describe() + "."));
     }
 
     private static boolean lives(Lease lease, long index) {

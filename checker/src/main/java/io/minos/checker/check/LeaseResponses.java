@@ -22,7 +22,9 @@ final class LeaseResponses {
             if (id != 0 && !wasRequested(leases.byId(id), operation)) {
                 ruling.anomaly("never-granted", "Lease " + id + " was never granted, but #" + operation.index() + " succeeded with it.", null, operation);
             }
-            if (id != 0 && Changes.leases(operation)) afterRevocation(operation, leases.byId(id), ruling);
+            if (id != 0 && Changes.leases(operation) && Guarantees.of(history).hasLinearizableReads()) {
+                afterRevocation(operation, leases.byId(id), ruling);
+            }
         }
     }
 

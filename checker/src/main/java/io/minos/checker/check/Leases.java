@@ -3,6 +3,7 @@ package io.minos.checker.check;
 import io.minos.checker.check.Changes.Change;
 import io.minos.checker.history.History;
 import io.minos.checker.history.LeaseAction;
+import io.minos.checker.history.LockAction;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.WatchStream;
 import java.util.ArrayList;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Every lease of a history, and what was asked of it; the same reading for every check. */
 final class Leases {
-    /** A lease by its id. Lists are in order of invocation and hold nothing that certainly failed, refused puts aside. */
+    /** A lease by its id. Lists are in order of invocation and hold nothing that certainly failed, refusals aside. */
     static final class Lease {
         final long id;
         final List<Operation> grants = new ArrayList<>();
@@ -26,7 +27,7 @@ final class Leases {
         final List<Operation> revokes = new ArrayList<>();
         /** The answered changes that hung a key on it, by key, the first of each. */
         final Map<String, Operation> keys = new TreeMap<>();
-        /** Puts that were refused because there is no such lease. */
+        /** Requests that were refused because there is no such lease: puts and, without revisions, all others. */
         final List<Operation> refused = new ArrayList<>();
 
         Lease(long id) {
@@ -41,6 +42,13 @@ final class Leases {
         /** Seconds it was granted for; 0: no answer says so. */
         long ttlSeconds() {
             return grants.isEmpty() || !grants.get(0).ok() ? 0 : granted(grants.get(0));
+        }
+
+        /** When somebody can last have renewed it. What a request of unknown outcome did later, a fault has held up. */
+        long lastRenewedNanos() {
+            long last = grants.get(0).completedNanos();
+            for (Operation alive : keepAlives) if (!toldGone(alive)) last = Math.max(last, alive.completedNanos());
+            return last;
         }
 
         /** The index from which on somebody may have revoked it. */
@@ -99,6 +107,11 @@ final class Leases {
     private Leases(History history) {
         hasRevisions = Told.hasRevisions(history);
         for (Operation operation : history.operations(LeaseAction.class)) asked(operation, (LeaseAction) operation.action());
+        for (Operation operation : history.operations(LeaseAction.Revoke.class, LockAction.Try.class)) {
+            if (hasRevisions || !operation.failed() || !NO_LEASE.equals(operation.error())) continue;
+            long id = operation.action() instanceof LeaseAction revoke ? revoke.lease() : Changes.lease(operation);
+            lease(id).refused.add(operation);
+        }
         for (Change change : Changes.of(history)) changed(change);
         for (WatchStream stream : history.watches()) watched(stream);
     }

@@ -12,6 +12,7 @@ import io.minos.checker.verdict.CheckResult;
  * <ul>
  *   <li>two-holders: two contenders had been told that they own a lock, at a time when an answered renewal covered the leases of
  *       both and neither had begun to let go of it.
+ *   <li>wrong-refusal, not-held: see {@link LockRefusals}.
  *   <li>fence: a fenced write took effect after its holder had lost the lock.
  *   <li>unfenced: an unfenced write did so. etcd does not promise otherwise: whoever is paused for longer than his lease, or whose
  *       request is, finds out too late. So this is a finding, told in the reason and the facts, and breaks the promise only where
@@ -72,8 +73,12 @@ public final class LockCheck implements Check {
     }
 
     /** Judges a store that only has locks: besides mutual exclusion, that its fencing tokens rise, if it has any. */
-    private static CheckResult withoutData(History history, Holdings holdings, long handovers, Ruling ruling) {
+    private CheckResult withoutData(History history, Holdings holdings, long handovers, Ruling ruling) {
         long tokens = holdings.risingTokens(ruling);
+        new LockRefusals(history, ruling).judge(drift);
+        if (!new LeaseCheck().concerns(history)) {
+            Leases.of(history).all().forEach(new LeaseLives(history, drift, ruling)::judge);
+        }
         long refusals = history.operations(LockAction.Try.class).stream()
                 .filter(operation -> operation.ok() && !((LockAction.Try) operation.action()).owns()).count();
         ruling.fact("holdings", holdings.count());

@@ -1,6 +1,7 @@
 package io.minos.checker.check;
 
 import io.minos.checker.history.Action;
+import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.Operation;
@@ -9,18 +10,22 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** Every answer that shows whether leased keys are there: reads and ranges (with a revision, if the store has any), in order of invocation. */
 final class Looks {
-    /** @param there the keys that were there, of those it asked for */
-    record Look(Operation operation, String asked, boolean prefix, Map<String, Kv> there) {
+    /**
+     * @param there the keys that were there, of those it asked for
+     * @param mustShow whether the store's promises make it show an acknowledged change, where no revision says
+     */
+    record Look(Operation operation, String asked, boolean prefix, Map<String, Kv> there, Predicate<Operation> mustShow) {
         boolean covers(String key) {
             return prefix ? key.startsWith(asked) : key.equals(asked);
         }
 
         /** Returns whether it must show the effect of this acknowledged change. */
         boolean follows(Operation change) {
-            return revision() == 0 ? change.completed() < operation.index() : change.revision() > 0 && change.revision() <= revision();
+            return revision() == 0 ? mustShow.test(change) : change.revision() > 0 && change.revision() <= revision();
         }
 
         long revision() {
@@ -42,11 +47,20 @@ final class Looks {
             if (operation.action() instanceof Action.Range range && range.kvs() != null && !leased.under(range.prefix()).isEmpty()) {
                 Map<String, Kv> there = new LinkedHashMap<>();
                 for (Kv kv : range.kvs()) if (leased.contains(kv.key())) there.put(kv.key(), kv);
-                looks.add(new Look(operation, range.prefix(), true, there));
+                looks.add(new Look(operation, range.prefix(), true, there, change -> mustShow(history, change, operation)));
             } else if (operation.action() instanceof Action.Read read && read.seen() != null && leased.contains(read.key())) {
-                looks.add(new Look(operation, read.key(), false, read.seen().kv() == null ? Map.of() : Map.of(read.key(), read.seen().kv())));
+                looks.add(new Look(operation, read.key(), false, read.seen().kv() == null ? Map.of() : Map.of(read.key(), read.seen().kv()),
+                        change -> mustShow(history, change, operation)));
             }
         }
+    }
+
+    /** A read that may be stale still shows its own client's changes, and in the end those of all clients. */
+    private static boolean mustShow(History history, Operation change, Operation read) {
+        Guarantees guarantees = Guarantees.of(history);
+        return change.completed() < read.index() && (guarantees.hasLinearizableReads()
+                || guarantees.reads() != Guarantees.Reads.EVENTUAL && change.process().equals(read.process())
+                || read.f().equals(F.FINAL_READ) && FinalValues.of(history).isDue(change, read));
     }
 
     List<Look> all() {

@@ -7,9 +7,11 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.history.WatchStream;
+import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Impossible;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,17 +22,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Judges the watches of a store without revisions, key by key. A value is written once, so an event identifies its
- * write, and real time orders the writes. Only keys of plain writes and transactions are judged: a store may keep its
- * sets, counters and locks in any form.
+ * write. Real time orders the writes or, in a sequential store, the order of each client. Only keys of plain writes and
+ * transactions are judged: a store may keep its sets, counters and locks in any form.
  */
 final class UnversionedWatches {
     /** @param write null for a deletion, and for a value that several requests wrote */
     private record Delivery(WatchStream.Response response, WatchStream.WatchEvent event, @Nullable Operation write) {}
+
+    /** A request to delete a key, whose event can only be between these two places among a stream's deliveries. */
+    private record Deletion(Operation request, int after, int before) {}
 
     private record Successor(WatchStream stream, Delivery delivery) {}
 
@@ -43,6 +49,8 @@ final class UnversionedWatches {
     private final Set<String> areas = new HashSet<>();
     /** For each write, the event that followed its own in the first stream that has both. */
     private final Map<String, Successor> successors = new HashMap<>();
+    /** When a store whose reads may be stale has certainly caught up; 0 for any other. */
+    private final long settledNanos;
     private long events;
     private long due;
 
@@ -59,11 +67,16 @@ final class UnversionedWatches {
             changes.computeIfAbsent(change.key(), absent -> new ArrayList<>()).add(change);
             areas.add(ForeignWrites.area(change.key()));
         }
+        Guarantees guarantees = Guarantees.of(history);
+        long quietNanos = history.operations().stream().filter(one -> one.ofLoad() && !one.action().readOnly())
+                .mapToLong(Operation::completedNanos).reduce(healedNanos, Math::max);
+        this.settledNanos = guarantees.hasLinearizableReads() ? 0
+                : quietNanos == Long.MAX_VALUE ? quietNanos : quietNanos + guarantees.settle().toNanos();
     }
 
     /** Returns whether the store promises that all nodes apply the same writes of a key in the same order. */
     static boolean haveOneOrder(History history) {
-        return Guarantees.of(history).hasLinearizableReads();
+        return Guarantees.of(history).hasOneOrder();
     }
 
     CheckResult judge() {
@@ -100,6 +113,7 @@ final class UnversionedWatches {
         changes.subMap(prefix, prefix + Character.MAX_VALUE).forEach((key, ofKey) -> {
             List<Delivery> deliveries = byKey.getOrDefault(key, List.of());
             inOrder(stream, key, deliveries);
+            explainDeletions(stream, key, ofKey, deliveries);
             ofKey.stream()
                     .filter(change -> change.operation().ok() && change.operation().index() > created.get().index())
                     .forEach(change -> delivered(stream, change, deliveries));
@@ -127,19 +141,67 @@ final class UnversionedWatches {
     }
 
     private void inOrder(WatchStream stream, String key, List<Delivery> deliveries) {
+        // The write that was requested last: of all, and of each client.
         Operation latest = null;
+        Map<String, Operation> latestOfClient = new HashMap<>();
         Operation previous = null;
         for (Delivery delivery : deliveries) {
             Operation write = delivery.write();
-            if (write != null && latest != null && write.completed() < latest.index()) {
+            Operation later = write == null || isRealTime() ? latest : latestOfClient.get(write.process());
+            if (write != null && later != null && precedes(write, later)) {
                 anomaly("ordered", stream, key, delivery.response(), "delivered " + words(delivery.event())
-                        + " after the event of #" + latest.index() + ", which was requested later", write, latest);
+                        + " after the event of #" + later.index() + ", which was requested later", write, later);
             } else if (previous != null) {
                 agrees(stream, key, previous, delivery);
             }
             if (write != null && (latest == null || write.index() > latest.index())) latest = write;
+            if (write != null && (later == null || write.index() > later.index())) {
+                latestOfClient.put(write.process(), write);
+            }
             previous = write;
         }
+    }
+
+    private boolean isRealTime() {
+        return Guarantees.of(history).hasLinearizableReads();
+    }
+
+    /** Returns whether the store must apply one change before the other. */
+    private boolean precedes(Operation one, Operation other) {
+        if (one.completed() >= other.index()) return false;
+        boolean plain = one.action() instanceof Action.OfKey && other.action() instanceof Action.OfKey;
+        return isRealTime() || one.process().equals(other.process()) && (plain
+                || Guarantees.of(history).isolation().contains(ConsistencyModel.STRONG_SESSION_READ_UNCOMMITTED));
+    }
+
+    /**
+     * Gives each deletion event a request of its own that can have taken effect at that place among the writes. Each
+     * request fits a range of places, so it is best to take the one whose range ends first.
+     */
+    private void explainDeletions(WatchStream stream, String key, List<Change> ofKey, List<Delivery> deliveries) {
+        List<Deletion> unused = ofKey.stream().filter(change -> change.value() == null)
+                .map(change -> deletion(change.operation(), deliveries))
+                .sorted(Comparator.comparingInt(Deletion::before)).collect(Collectors.toCollection(ArrayList::new));
+        if (unused.stream().anyMatch(deletion -> deletion.after() > deletion.before())) return; // writes out of order
+        for (int i = 0; i < deliveries.size(); i++) {
+            int place = i;
+            Delivery delivery = deliveries.get(i);
+            if (!delivery.event().delete()) continue;
+            unused.stream().filter(one -> one.after() < place && place < one.before()
+                    && one.request().index() < delivery.response().index()).findFirst()
+                    .ifPresentOrElse(unused::remove, () -> anomaly("phantom", stream, key, delivery.response(),
+                            "delivered " + words(delivery.event()) + (place == 0 ? " first"
+                                    : " after " + words(deliveries.get(place - 1).event()))
+                                    + ", where no request can have made it"));
+        }
+    }
+
+    private Deletion deletion(Operation request, List<Delivery> deliveries) {
+        int after = deliveries.size() - 1;
+        while (after >= 0 && !isOf(deliveries.get(after), write -> precedes(write, request))) after--;
+        int before = 0;
+        while (before < deliveries.size() && !isOf(deliveries.get(before), write -> precedes(request, write))) before++;
+        return new Deletion(request, after, before);
     }
 
     private void agrees(WatchStream stream, String key, Operation previous, Delivery delivery) {
@@ -157,7 +219,7 @@ final class UnversionedWatches {
         List<Delivery> candidates = deliveries;
         if (change.value() == null) {
             int last = deliveries.size() - 1;
-            while (last >= 0 && !isOf(deliveries.get(last), write -> write.completed() < operation.index())) last--;
+            while (last >= 0 && !isOf(deliveries.get(last), write -> precedes(write, operation))) last--;
             if (last < 0) return;
             candidates = deliveries.subList(last + 1, deliveries.size());
         }
@@ -167,15 +229,16 @@ final class UnversionedWatches {
                 if (change.value() != null) due++;
                 return;
             }
-            if (change.value() == null && isOf(delivery, write -> write.index() > operation.completed())) break;
+            if (change.value() == null && isOf(delivery, write -> precedes(operation, write))) break;
         }
         Optional<Delivery> later = candidates.stream()
-                .filter(one -> isOf(one, write -> write.index() > operation.completed())).findFirst();
+                .filter(one -> isOf(one, write -> precedes(operation, write))).findFirst();
         long dueSince = Math.max(operation.completedNanos(), healedNanos);
         if (later.isPresent()) {
             anomaly("reliable", stream, change.key(), later.get().response(), "delivered " + words(later.get().event())
                     + " without the earlier change #" + operation.index(), operation);
-        } else if (stream.request().ok() && stream.request().completedNanos() - liveBoundNanos > dueSince) {
+        } else if (stream.request().ok() && stream.request().completedNanos() - liveBoundNanos > dueSince
+                && stream.request().completedNanos() >= settledNanos) {
             anomaly("live", stream, change.key(), null,
                     "had not delivered the change #" + operation.index() + " of " + change.key() + " after "
                     + (stream.request().completedNanos() - dueSince) / 1_000_000 + " ms without a fault", operation);

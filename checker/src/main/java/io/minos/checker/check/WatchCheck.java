@@ -16,6 +16,10 @@ import java.util.Optional;
  * phantom and contradiction for events that nothing explains.
  */
 public final class WatchCheck implements Check {
+    /** Why the check is skipped for a store whose nodes may apply writes in different orders. */
+    public static final String NO_ORDER =
+            "the store has no revisions and does not promise sequential reads, so the order of events is open";
+
     private static final Duration LIVE_BOUND = Duration.ofSeconds(5);
 
     private final long liveBoundNanos;
@@ -42,7 +46,7 @@ public final class WatchCheck implements Check {
     @Override
     public Optional<String> skipReason(History history) {
         return Told.hasRevisions(history) || UnversionedWatches.haveOneOrder(history) ? Optional.empty()
-                : Optional.of("the store has no revisions and does not promise linearizability, so the order of events is open");
+                : Optional.of(NO_ORDER);
     }
 
     @Override

@@ -23,10 +23,15 @@ public sealed interface LockAction extends Action {
      * @param entered whether this created the key
      * @param create the create revision of the contender's key, which is his fence; 0 until it is answered
      * @param owner the oldest key under the lock's prefix; null until it is answered
+     * @param token the fencing token of a store without revisions, which may be 0; null if it gave none
      */
     @Name(F.LOCK_TRY)
     record Try(String lock, String key, long lease, @Answer(required = true) boolean entered, @Answer(required = true) long create,
-            @Answer(required = true) @Nullable Seen owner) implements LockAction {
+            @Answer(required = true) @Nullable Seen owner, @Answer @Nullable Long token) implements LockAction {
+
+        public Try(String lock, String key, long lease, boolean entered, long create, @Nullable Seen owner) {
+            this(lock, key, lease, entered, create, owner, null);
+        }
         public Try(String lock, String key, long lease) {
             this(lock, key, lease, false, 0, null);
         }
@@ -38,7 +43,7 @@ public sealed interface LockAction extends Action {
 
         @Override
         public String says() {
-            String outcome = owner == null ? "" : owns() ? " → owner" + (create == 0 ? "" : ", fence " + create)
+            String outcome = owner == null ? "" : owns() ? " → owner" + (create == 0 && token == null ? "" : ", fence " + create)
                     : owner.missing() && !entered ? " → held by another" : " → in the queue";
             return "try lock " + lock + " as " + key + outcome;
         }

@@ -51,7 +51,7 @@ import io.minos.checker.history.History;
 import io.minos.checker.interop.Transactions;
 import io.minos.checker.model.named.Models;
 import io.minos.checker.registry.CheckDefinition.Need;
-import io.minos.checker.txn.ConsistencyModel;
+import io.minos.checker.txn.Phenomenon;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -69,8 +69,9 @@ public final class CheckRegistry {
     private static final Need STRICT = new Need("strictly serializable transactions with linearizable reads",
             Guarantees::isStrictlySerializable);
     private static final Need SNAPSHOTS = new Need("snapshot isolation or repeatable read",
-            guarantees -> guarantees.isolation().contains(ConsistencyModel.SNAPSHOT_ISOLATION)
-                    || guarantees.isolation().contains(ConsistencyModel.REPEATABLE_READ));
+            Guarantees::hasSnapshots);
+    private static final Need NO_LOST_UPDATES = new Need("an isolation level that forbids lost updates",
+            guarantees -> guarantees.isolation().forbids(Phenomenon.LOST_UPDATE));
     private static final Need DURABLE = new Need("durable writes", Guarantees::durable);
 
     /** In the order in which reports show them. */
@@ -79,7 +80,7 @@ public final class CheckRegistry {
                     .judging(F.READ, F.WRITE).needing(LINEARIZABLE),
             of(new LinearizableTxn(), VIOLATED_BY_LOSS, ONLINE, SIMULATED).judging(F.TXN).needing(STRICT),
             of(new SerializableTxn(), VIOLATED_BY_LOSS, ONLINE, SIMULATED_IF_NAMED).judging(F.TXN).needing(STRICT),
-            of(WorkloadCheck.bank(), VIOLATED_BY_LOSS, SIMULATED).judging(F.TRANSFER).needing(SNAPSHOTS),
+            of(WorkloadCheck.bank(), VIOLATED_BY_LOSS, SIMULATED).judging(F.TRANSFER).needing(NO_LOST_UPDATES),
             of(WorkloadCheck.listAppend(), VIOLATED_BY_LOSS, SIMULATED).judging(F.LIST_TXN),
             of(WorkloadCheck.counter(), VIOLATED_BY_LOSS, SIMULATED).judging(F.COUNTER_ADD),
             of(WorkloadCheck.longFork(), VIOLATED_BY_LOSS, SIMULATED).judging("long-fork").needing(SNAPSHOTS),
@@ -92,8 +93,8 @@ public final class CheckRegistry {
             of(new WeakReads(Reads.EVENTUAL), EXCUSABLE, PER_KEY, SIMULATED, IMPLIED).judging(F.READ, F.ADD),
             of(new Isolation(), VIOLATED_BY_LOSS, ONLINE, SIMULATED, IMPLIED).judging(F.TXN),
             of(CheckRegistry::watch, VIOLATED_BY_LOSS, ONLINE, SIMULATED).judging(F.WATCH),
-            of(CheckRegistry::lease, VIOLATED_BY_LOSS, SIMULATED).judging(F.LEASE_GRANT).needing(LINEARIZABLE),
-            of(CheckRegistry::lock, VIOLATED_BY_LOSS, SIMULATED).judging(F.LOCK_TRY).needing(LINEARIZABLE),
+            of(CheckRegistry::lease, VIOLATED_BY_LOSS, SIMULATED).judging(F.LEASE_GRANT),
+            of(CheckRegistry::lock, VIOLATED_BY_LOSS, SIMULATED).judging(F.LOCK_TRY),
             of(new Durability(), EXCUSABLE, PER_KEY, SIMULATED).needing(LINEARIZABLE, DURABLE),
             of(CheckRegistry::convergence, EXCUSABLE, SIMULATED, NEEDS_TWO_NODES),
             of(new RevisionMonotonic(), VIOLATED_BY_LOSS, ONLINE, SIMULATED).needing(LINEARIZABLE),

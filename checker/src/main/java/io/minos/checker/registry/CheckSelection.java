@@ -9,6 +9,8 @@ import io.minos.checker.check.FaultsEffective;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.KeyVersions;
 import io.minos.checker.check.NodeLogs;
+import io.minos.checker.check.RevisionMonotonic;
+import io.minos.checker.check.WatchCheck;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
@@ -70,6 +72,22 @@ public record CheckSelection(List<Check> checks, List<SkippedCheck> skipped) {
                     .ifPresent(reason -> skipped.add(new SkippedCheck(check.name(), reason)));
         }
         return skipped;
+    }
+
+    /**
+     * Returns why nothing would judge what a workload is for, so that it must not count towards a pass. The keys of
+     * {@code register}, {@code set}, {@code txn} and {@code sessions} have checks for every level of promises.
+     *
+     * @param notJudged as in {@link Prospect}
+     */
+    public static Optional<String> whyUnjudged(String workload, Guarantees guarantees, Collection<String> notJudged) {
+        return switch (workload) {
+            case "bank", "long-fork" -> CheckRegistry.checks().stream().filter(check -> check.name().equals(workload))
+                    .findFirst().flatMap(check -> check.unmetNeed(guarantees));
+            case "watch" -> Optional.of(WatchCheck.NO_ORDER)
+                    .filter(reason -> !guarantees.hasOneOrder() && notJudged.contains(new RevisionMonotonic().name()));
+            default -> Optional.empty();
+        };
     }
 
     private static Optional<String> missing(CheckDefinition check, List<String> requested, Prospect run) {

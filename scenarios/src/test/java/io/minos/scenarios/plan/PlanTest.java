@@ -68,6 +68,24 @@ class PlanTest {
     }
 
     @Test
+    void a_workload_that_the_promises_leave_unjudged_is_skipped_by_name_or_refused() {
+        Offer withoutRevisions = new Offer() {
+            @Override
+            public List<String> notJudged() {
+                return List.of("revision");
+            }
+        };
+        String head = "name: s\npromises: {reads: eventual}\nworkloads: ";
+        Scenario mixed = ScenarioFile.parse("f.yaml",
+                head + "[{kind: set}, {kind: lock}, {kind: lease}, {kind: bank}, {kind: long-fork}, {kind: watch}]");
+
+        assertThat(Plan.of(mixed, withoutRevisions).skippedWorkloads()).containsOnlyKeys("bank", "long-fork", "watch");
+        assertThatThrownBy(() -> Plan.of(ScenarioFile.parse("f.yaml", head + "[{kind: bank}]"), withoutRevisions))
+                .hasMessageContaining("none of its workloads can run: bank (nothing would judge it: the store does not"
+                        + " promise an isolation level that forbids lost updates)");
+    }
+
+    @Test
     void what_the_user_can_supply_refuses_the_run_although_other_faults_are_left() {
         assertThatThrownBy(() -> Plan.of(withFaults("{kind: kill}, {kind: loss}"), REDIS))
                 .hasMessage("s: faults[1].kind cannot be loss, which needs an address for each node:"

@@ -1,5 +1,6 @@
 package io.minos.checker.check.told;
 
+import io.minos.checker.check.FinalValues;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.check.told.WorkloadOperations.Performed;
@@ -8,6 +9,7 @@ import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.interop.Recorded;
+import io.minos.checker.interop.Recording;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.model.named.Datum;
 import io.minos.checker.verdict.CheckResult;
@@ -16,10 +18,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.LongBinaryOperator;
 
 /**
  * Judges the workload {@code bank} with {@link Bank}. Under strict serializability each account is also a
- * {@link Counter}, which finds a transfer that was lost as a whole and so left the total unchanged.
+ * {@link Counter}, which finds a transfer that was lost as a whole and so left the total unchanged, and a
+ * refusal that the balance does not explain. Under weaker promises {@link FinalBalances} finds the lost transfer.
  */
 final class BankWorkload extends WorkloadCheck {
     BankWorkload() {
@@ -29,18 +33,23 @@ final class BankWorkload extends WorkloadCheck {
 
     @Override
     CheckResult judge(WorkloadOperations operations, History history, Ruling ruling, Budget budget) {
-        boolean strict = Guarantees.of(history).isStrictlySerializable();
+        Guarantees guarantees = Guarantees.of(history);
+        boolean strict = guarantees.isStrictlySerializable();
+        FinalValues finals = FinalValues.of(history);
         Map<String, List<Performed>> banks = new TreeMap<>();
         for (Performed one : operations.banks()) {
             String name = WorkloadOperations.group(one.action().firstKey());
             List<Performed> bank = banks.get(name);
             if (one.action() instanceof ObjectAction.OpenAccounts) {
                 if (one.operation().ok()) banks.put(name, new ArrayList<>(List.of(one)));
-            } else if (bank != null && concerns(one, bank.get(0), strict)) {
+            } else if (bank != null && concerns(one, bank.get(0), strict, finals)) {
                 bank.add(one);
             }
         }
-        banks.values().forEach(bank -> judge(bank, strict, ruling));
+        for (List<Performed> bank : banks.values()) {
+            judge(bank, guarantees, ruling);
+            if (!strict) FinalBalances.judge(bank.stream().filter(one -> !isRefusal(one)).toList(), history, ruling);
+        }
         List<Performed> all = banks.values().stream().flatMap(List::stream).toList();
         long transfers = requireWrites(all, ObjectAction.Transfer.class, "transfer", ruling);
         long reads = requireReads(all, ruling);
@@ -48,24 +57,33 @@ final class BankWorkload extends WorkloadCheck {
         ruling.fact("transfers", transfers);
         ruling.fact("reads", reads);
         return ruling.result(Quantity.of(reads, "read") + " of " + Quantity.of(banks.size(), "bank") + " with "
-                + Quantity.of(transfers, "transfer") + ", each with the right total");
+                + Quantity.of(transfers, "transfer")
+                + (guarantees.hasSnapshots() ? ", each with the right total" : "; only the final reads are judged")
+                + (strict ? "" : ", and the final balances show every acknowledged transfer"));
     }
 
     /** A read must ask for all accounts. Without real-time order it may show a time before they all existed. */
-    private static boolean concerns(Performed one, Performed opening, boolean strict) {
-        if (!(one.action() instanceof ObjectAction.Balances read)) return one.action().writes();
+    private static boolean concerns(Performed one, Performed opening, boolean strict, FinalValues finals) {
+        if (!(one.action() instanceof ObjectAction.Balances read)) return one.action().writes() || isRefusal(one);
         int accounts = opening.action().keys().size();
         return read.keys().size() == accounts && one.operation().index() > opening.operation().completed()
-                && (strict || balances(read).size() >= accounts);
+                && (strict || balances(read).size() >= accounts
+                        || one.isFinalRead() && finals.isDue(opening.operation(), one.operation()));
     }
 
-    private static void judge(List<Performed> bank, boolean strict, Ruling ruling) {
+    /** A guarded transaction that fails says nothing of the funds, so only a store's own transfers count. */
+    private static boolean isRefusal(Performed one) {
+        return one.operation().ok() && one.operation().action() instanceof ObjectAction.Transfer transfer
+                && !transfer.writes();
+    }
+
+    private static void judge(List<Performed> bank, Guarantees guarantees, Ruling ruling) {
         ObjectAction.OpenAccounts opened = (ObjectAction.OpenAccounts) bank.get(0).action();
         List<Recorded> ofBank = new ArrayList<>();
         List<Recorded> ofAccounts = new ArrayList<>();
         for (String account : opened.keys()) ofAccounts.add(add(bank.get(0), account, opened.balance()));
         for (Performed one : bank) {
-            if (one.action() instanceof ObjectAction.Transfer transfer) {
+            if (one.action() instanceof ObjectAction.Transfer transfer && transfer.writes()) {
                 ofBank.add(one.recorded("transfer", null, new Datum.Fields(Map.of("from", Datum.of(transfer.from()),
                         "to", Datum.of(transfer.to()), "amount", number(transfer.amount()))), Datum.NIL));
                 ofAccounts.add(add(one, transfer.from(), -transfer.amount()));
@@ -80,11 +98,25 @@ final class BankWorkload extends WorkloadCheck {
             }
         }
         var terms = new NamedCheck.Terms(opened.balance() * opened.keys().size(), false);
-        new Bank(WorkloadOperations.recording(ofBank, List.of()), terms).judge(ruling);
-        if (strict) {
-            WorkloadOperations.recording(ofAccounts, List.of()).objects()
-                    .forEach(account -> new Counter(account).judge(ruling));
+        if (guarantees.hasSnapshots()) new Bank(WorkloadOperations.recording(ofBank, List.of()), terms).judge(ruling);
+        if (!guarantees.isStrictlySerializable()) return;
+        for (Recording account : WorkloadOperations.recording(ofAccounts, List.of()).objects()) {
+            Counter counter = new Counter(account);
+            counter.judge(ruling);
+            LongBinaryOperator least = counter.least();
+            bank.stream().filter(BankWorkload::isRefusal)
+                    .filter(one -> one.action().firstKey().equals(account.operations().get(0).key()))
+                    .forEach(one -> judgeRefusal(one.operation(), least, ruling));
         }
+    }
+
+    private static void judgeRefusal(Operation refusal, LongBinaryOperator least, Ruling ruling) {
+        ObjectAction.Transfer transfer = (ObjectAction.Transfer) refusal.action();
+        long balance = least.applyAsLong(refusal.index(), refusal.completed());
+        if (balance < transfer.amount()) return;
+        ruling.anomaly("wrong-refusal", "#" + refusal.index() + " was refused a transfer of " + transfer.amount()
+                + " from " + transfer.from() + ", which held at least " + balance + ".", transfer.from(),
+                List.of(refusal.index()), List.of(refusal.describe() + "."));
     }
 
     private static void missing(String account, Operation opening, Operation read, Ruling ruling) {

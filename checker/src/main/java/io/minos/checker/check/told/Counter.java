@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.LongBinaryOperator;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -31,12 +32,11 @@ final class Counter implements Promise {
 
     @Override
     public String judge(Ruling ruling) {
-        Sums certainUp = Sums.of(additions, Addition::returned, 1);
+        LongBinaryOperator lowest = least();
         Sums certainDown = Sums.of(additions, Addition::returned, -1);
         Sums perhapsUp = Sums.of(additions, Addition::invoked, 1);
-        Sums perhapsDown = Sums.of(additions, Addition::invoked, -1);
         for (Reading read : readings) {
-            long least = certainUp.before(read.invoked()) + perhapsDown.before(read.returned());
+            long least = lowest.applyAsLong(read.invoked(), read.returned());
             long most = perhapsUp.before(read.returned()) + certainDown.before(read.invoked());
             if (read.value() >= least && read.value() <= most) continue;
             String possible = least == most ? "only " + least + " was possible" : least + " to " + most + " were possible";
@@ -45,6 +45,13 @@ final class Counter implements Promise {
         }
         finals.missing().forEach(ruling::doubt);
         return Quantity.of(readings.size(), "read") + " of " + Quantity.of(additions.size(), "addition") + ", each within its bounds";
+    }
+
+    /** Returns the lowest value that the counter can have had between two events. */
+    LongBinaryOperator least() {
+        Sums certainUp = Sums.of(additions, Addition::returned, 1);
+        Sums perhapsDown = Sums.of(additions, Addition::invoked, -1);
+        return (from, to) -> certainUp.before(from) + perhapsDown.before(to);
     }
 
     /** How much had been added by a moment, of one sign. */

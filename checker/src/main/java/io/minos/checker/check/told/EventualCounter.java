@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  */
 final class EventualCounter implements Promise {
     /** Of sums that are possible: twenty additions of unknown outcome, each of another size. */
-    private static final int SUMS_MAX = 1 << 20;
+    static final int SUMS_MAX = 1 << 20;
     private static final int SHOWN_MAX = 5;
 
     private final List<Addition> additions;
@@ -33,7 +33,7 @@ final class EventualCounter implements Promise {
     public String judge(Ruling ruling) {
         Set<Long> indices = finals.reads().stream().map(Recorded::index).collect(Collectors.toSet());
         List<Reading> last = readings.stream().filter(read -> indices.contains(read.operation())).toList();
-        TreeSet<Long> possible = possible();
+        TreeSet<Long> possible = possibleSums(additions);
         finals.missing().forEach(ruling::doubt);
         if (possible.size() > SUMS_MAX) ruling.doubt("the outcome of too many additions is unknown");
         else for (Reading read : last) judge(read, possible, ruling);
@@ -65,7 +65,8 @@ final class EventualCounter implements Promise {
         }
     }
 
-    private TreeSet<Long> possible() {
+    /** Stops at more than {@link #SUMS_MAX}. */
+    static TreeSet<Long> possibleSums(List<Addition> additions) {
         TreeSet<Long> sums = new TreeSet<>(List.of(additions.stream().filter(Addition::certain).mapToLong(Addition::amount).sum()));
         for (Addition addition : additions) {
             if (addition.certain() || sums.size() > SUMS_MAX) continue;

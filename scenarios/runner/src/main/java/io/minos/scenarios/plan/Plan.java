@@ -32,7 +32,8 @@ import java.util.stream.Stream;
  *
  * <ul>
  *   <li>What the user can supply, such as a program, a privilege or an option, refuses the run.
- *   <li>What the store or the cluster lacks by nature is skipped by name, and the verdict says so.
+ *   <li>What the store or the cluster lacks by nature is skipped by name, and the verdict says so. So is a
+ *       workload that no check would judge under the store's promises.
  *   <li>A scenario is refused if none of its writing workloads, faults or named checks is left. Only an
  *       existing cluster is also tested without faults.
  * </ul>
@@ -143,6 +144,8 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
             if (!lacking.isEmpty()) {
                 skipped.put(workload.kind(), "needs " + String.join(", ", lacking) + ", which the store does not support");
             }
+            CheckSelection.whyUnjudged(workload.kind(), asked.promises(), offer.notJudged())
+                    .ifPresent(reason -> skipped.putIfAbsent(workload.kind(), "nothing would judge it: " + reason));
         }
         if (asked.workloads(Workload.Register.class).anyMatch(register -> skipped.containsKey(register.kind()))) {
             asked.workloads(Workload.Readers.class)

@@ -1,11 +1,14 @@
 package io.minos.scenarios.store.program;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.LeaseCheck;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
+import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.linear.Budget;
@@ -16,6 +19,7 @@ import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
+import io.minos.scenarios.maelstrom.ErrorCode;
 import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.store.program.InMemoryAdapter.Bug;
 import java.time.Duration;
@@ -74,6 +78,7 @@ class AdapterWorkloadsTest {
         "READS_OLD_LISTS, list-append, list-append,",
         "CREATES_MONEY, bank, bank, wrong-total",
         "LOSES_TRANSFERS, bank, bank, out-of-bounds",
+        "REFUSES_TRANSFERS, bank, bank, wrong-refusal",
         "OVERDRAWS, bank, bank, overdrawn",
         "ADDS_TWICE, counter, counter, out-of-bounds",
         "LOSES_ADDITIONS, counter, counter, out-of-bounds",
@@ -82,12 +87,19 @@ class AdapterWorkloadsTest {
         "REPEATS_EVENTS, register watch, watch, unique",
         "SWAPS_EVENTS, register watch, watch, ordered",
         "INVENTS_EVENTS, register watch, watch, phantom",
+        "INVENTS_DELETIONS, register watch, watch, phantom",
         "STOPS_WATCHING, register watch, watch, live",
         "IGNORES_RENEWALS, lease, lease, gone",
         "NEVER_EXPIRES, lease, lease, outlives",
         "REVOKES_NO_KEYS, lease, lease, unrevoked",
         "SHARES_LOCKS, lock, lock, two-holders",
         "REUSES_TOKENS, lock, lock, fence",
+        "GIVES_TOKEN_ZERO, lock, lock, fence",
+        "REFUSES_LOCKS, lock, lock, wrong-refusal",
+        "REFUSES_UNLOCKS, lock, lock, not-held",
+        "DENIES_LEASES_OF_LOCKS, lock, lock, gone",
+        "DENIES_RENEWALS, lock, lock, gone",
+        "DENIES_REVOCATIONS, lease, lease, gone",
         "FORKS, long-fork, long-fork, long-fork"
     })
     void a_bug_is_found_by_the_check_of_its_workload(Bug bug, String kinds, String check, @Nullable String anomaly) {
@@ -135,6 +147,82 @@ class AdapterWorkloadsTest {
                 .isEqualTo(Verdict.VALID);
         assertThat(result("counter", run("counter", "4s", Bug.LOSES_ADDITIONS, 1).play(eventual)).anomalies())
                 .extracting(Anomaly::kind).containsOnly("wrong-sum");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NONE, 20s, VALID", "KEEPS_EXPIRED_LOCKS, 20s, INVALID", "KEEPS_EXPIRED_LOCKS, 7s, UNKNOWN"})
+    void expiry_must_free_a_lock(Bug bug, String duration, Verdict verdict) {
+        var run = new InMemoryRun("duration: " + duration + "\nworkloads: [{kind: lock, dozePercent: 20}]", bug, 1);
+        CheckResult result = result("lock", (bug == Bug.NONE ? run.withTimeouts() : run).play(Guarantees.UNSTATED));
+
+        assertThat(result.verdict()).as(result.reason()).isEqualTo(verdict);
+    }
+
+    @Test
+    void leases_that_outlast_the_run_leave_expiry_open() {
+        CheckResult result = result("lease", run("lease", "4s", Bug.GRANTS_LONG_LEASES, 1).play(Guarantees.UNSTATED));
+
+        assertThat(result.verdict()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(result.reason()).contains("no lease was seen to expire", "keys remained");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "LOSES_TRANSFERS, bank, bank, linearizable, snapshot-isolation",
+        "LOSES_TRANSFERS, bank, bank, sequential, strong-session-serializable",
+        "LOSES_TRANSFERS, bank, bank, eventual, cursor-stability",
+        "LOSES_APPENDS, list-append, list-append, linearizable, snapshot-isolation",
+        "LOSES_ADDITIONS, counter, counter, sequential, snapshot-isolation",
+        "LOSES_WRITES, long-fork, durable-writes, sequential, snapshot-isolation",
+        "SHARES_LOCKS, lock, lock, sequential, serializable",
+        "REUSES_TOKENS, lock, lock, eventual, read-uncommitted",
+        "NEVER_EXPIRES, lease, lease, sequential, serializable",
+        "REVOKES_NO_KEYS, lease, lease, eventual, read-uncommitted",
+        "DROPS_EVENTS, register watch, watch, sequential, serializable"
+    })
+    void weaker_promises_do_not_hide_a_bug(Bug bug, String kinds, String check, String reads, String isolation) {
+        Guarantees promises = promising(Guarantees.Reads.named(reads), ConsistencyModel.named(isolation));
+
+        assertThat(selected(check, run(kinds, "4s", bug, 1).play(promises))).containsExactly(Verdict.INVALID);
+        assertThat(selected(check, run(kinds, "4s", Bug.NONE, 1).withTimeouts().play(promises)))
+                .containsExactly(Verdict.VALID);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"READS_OLD_LEASES, lease, lease", "REFUSES_TRANSFERS, bank, bank", "REFUSES_LOCKS, lock, lock",
+        "SWAPS_EVENTS, register watch, watch"})
+    void what_staleness_explains_violates_linearizable_reads_only(Bug bug, String kinds, String check) {
+        Guarantees sequential = promising(Guarantees.Reads.SEQUENTIAL, ConsistencyModel.SERIALIZABLE);
+
+        assertThat(selected(check, run(kinds, "4s", bug, 1).play(Guarantees.UNSTATED)))
+                .containsExactly(Verdict.INVALID);
+        assertThat(selected(check, run(kinds, "4s", bug, 1).play(sequential))).hasSize(1)
+                .doesNotContain(Verdict.INVALID);
+    }
+
+    private static Stream<Verdict> selected(String name, History history) {
+        return CheckSelection.forRun(history, CheckContext.NONE).checks().stream()
+                .filter(check -> check.name().equals(name))
+                .map(check -> check.check(history, Budget.unlimited()).verdict());
+    }
+
+    @Test
+    void a_final_read_of_locks_is_not_answered_for_a_node_that_refuses() {
+        Conversation follower = new Conversation() {
+            @Override
+            public ObjectNode ask(ObjectNode body) throws Unanswered {
+                throw new Unanswered(ErrorCode.of(ErrorCode.TEMPORARILY_UNAVAILABLE.answer("")));
+            }
+
+            @Override
+            public HarnessFailure complaint(String what) {
+                return new HarnessFailure(what);
+            }
+        };
+        var requests = new Requests(follower, Set.of("lin-kv", "lock"), new Written());
+
+        assertThatThrownBy(() -> requests.told(new io.minos.client.operation.Operation.FinalRead("k/", true)))
+                .isInstanceOf(Unanswered.class);
     }
 
     @Test

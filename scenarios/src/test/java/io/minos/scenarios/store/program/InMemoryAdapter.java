@@ -9,9 +9,11 @@ import io.minos.scenarios.maelstrom.ErrorCode;
 import io.minos.scenarios.maelstrom.Message;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -22,7 +24,10 @@ final class InMemoryAdapter {
     enum Bug {
         NONE, DELETES_NOTHING, LOSES_APPENDS, READS_OLD_LISTS, CREATES_MONEY, LOSES_TRANSFERS, OVERDRAWS, ADDS_TWICE,
         LOSES_ADDITIONS, FORKS, IGNORES_GUARDS, DROPS_EVENTS, DROPS_DELETIONS, REPEATS_EVENTS, SWAPS_EVENTS,
-        INVENTS_EVENTS, STOPS_WATCHING, IGNORES_RENEWALS, NEVER_EXPIRES, REVOKES_NO_KEYS, SHARES_LOCKS, REUSES_TOKENS
+        INVENTS_EVENTS, STOPS_WATCHING, IGNORES_RENEWALS, NEVER_EXPIRES, REVOKES_NO_KEYS, SHARES_LOCKS, REUSES_TOKENS,
+        REFUSES_TRANSFERS, REFUSES_LOCKS, REFUSES_UNLOCKS, KEEPS_EXPIRED_LOCKS, DENIES_LEASES_OF_LOCKS,
+        DENIES_RENEWALS, DENIES_REVOCATIONS, GIVES_TOKEN_ZERO, GRANTS_LONG_LEASES, INVENTS_DELETIONS, LOSES_WRITES,
+        READS_OLD_LEASES
     }
 
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
@@ -37,6 +42,8 @@ final class InMemoryAdapter {
     private final Map<String, String> holders = new TreeMap<>();
     private final List<Consumer<ObjectNode>> watchers = new ArrayList<>();
     private final Map<String, ObjectNode> heldBack = new HashMap<>();
+    /** The keys for which a deletion found nothing. */
+    private final Set<String> idlyDeleted = new HashSet<>();
     private long chances;
     private long tokens;
 
@@ -85,6 +92,7 @@ final class InMemoryAdapter {
                 put(key, request.get("to"));
             }
             case "delete" -> {
+                if (!data.containsKey(key)) idlyDeleted.add(key);
                 require(data.containsKey(key), ErrorCode.KEY_DOES_NOT_EXIST);
                 if (bug != Bug.DELETES_NOTHING) put(key, JSON.nullNode());
             }
@@ -96,7 +104,9 @@ final class InMemoryAdapter {
             case "balances" -> request.get("accounts").forEach(account ->
                     answer.withObjectProperty("value").set(account.asText(), data.get(account.asText())));
             case "list" -> {
-                ObjectNode found = answer.putObject("value").setAll(data);
+                // During the load, the lists show the store as it was at first.
+                boolean old = bug == Bug.READS_OLD_LEASES && clock.getAsLong() < 3 * SECOND;
+                ObjectNode found = answer.putObject("value").setAll(old ? Map.of() : data);
                 found.retain(data.keySet().stream().filter(one -> one.startsWith(request.get("prefix").asText()))
                         .toList());
             }
@@ -114,7 +124,9 @@ final class InMemoryAdapter {
             String key = part.get(1).asText();
             JsonNode value = data.getOrDefault(key, JSON.nullNode());
             switch (part.get(0).asText()) {
-                case "w" -> put(key, part.get(2));
+                case "w" -> {
+                    if (!sometimes(Bug.LOSES_WRITES)) put(key, part.get(2));
+                }
                 case "append" -> {
                     ArrayNode list = value.isNull() ? JSON.arrayNode() : value.deepCopy();
                     if (!sometimes(Bug.LOSES_APPENDS)) put(key, list.add(part.get(2)));
@@ -138,6 +150,7 @@ final class InMemoryAdapter {
 
     private void transfer(String from, String to, long amount) throws Unanswered {
         require(bug == Bug.OVERDRAWS || data.get(from).asLong() >= amount, ErrorCode.PRECONDITION_FAILED);
+        require(!sometimes(Bug.REFUSES_TRANSFERS), ErrorCode.PRECONDITION_FAILED);
         if (!sometimes(Bug.LOSES_TRANSFERS)) {
             add(from, sometimes(Bug.CREATES_MONEY) ? 0 : -amount);
             add(to, amount);
@@ -149,12 +162,18 @@ final class InMemoryAdapter {
         String lease = (type.equals("lease_grant") ? "session-" : "") + request.get("lease").asText();
         String lock = request.path("lock").asText();
         require(type.equals("lease_grant") || expiries.containsKey(lease), ErrorCode.KEY_DOES_NOT_EXIST);
+        require(!(type.equals("lock") && sometimes(Bug.DENIES_LEASES_OF_LOCKS)
+                || type.equals("lease_renew") && sometimes(Bug.DENIES_RENEWALS)
+                || type.equals("lease_revoke") && bug == Bug.DENIES_REVOCATIONS), ErrorCode.KEY_DOES_NOT_EXIST);
+        require(!(type.equals("lock") && bug == Bug.REFUSES_LOCKS && clock.getAsLong() > SECOND
+                || type.equals("unlock") && bug == Bug.REFUSES_UNLOCKS), ErrorCode.PRECONDITION_FAILED);
         switch (type) {
             case "lease_grant", "lease_renew" -> {
+                long ttl = bug == Bug.GRANTS_LONG_LEASES ? 600 : request.get("ttl").asLong();
                 if (bug != Bug.IGNORES_RENEWALS || !expiries.containsKey(lease)) {
-                    expiries.put(lease, clock.getAsLong() + request.get("ttl").asLong() * SECOND);
+                    expiries.put(lease, clock.getAsLong() + ttl * SECOND);
                 }
-                answer.put("lease", lease);
+                answer.put("lease", lease).put("ttl", ttl);
             }
             case "lease_revoke" -> end(lease, bug != Bug.REVOKES_NO_KEYS);
             case "lease_put" -> {
@@ -165,7 +184,7 @@ final class InMemoryAdapter {
                 require(sometimes(Bug.SHARES_LOCKS)
                         || holders.getOrDefault(lock, lease).equals(lease), ErrorCode.PRECONDITION_FAILED);
                 holders.put(lock, lease);
-                answer.put("token", sometimes(Bug.REUSES_TOKENS) ? 1 : ++tokens);
+                answer.put("token", bug == Bug.GIVES_TOKEN_ZERO ? 0 : sometimes(Bug.REUSES_TOKENS) ? 1 : tokens++);
             }
             case "unlock" -> require(holders.remove(lock, lease), ErrorCode.PRECONDITION_FAILED);
             default -> require(false, ErrorCode.NOT_SUPPORTED);
@@ -173,14 +192,18 @@ final class InMemoryAdapter {
     }
 
     private void expire() {
+        if (clock.getAsLong() > 10 * SECOND) {
+            heldBack.values().forEach(event -> watchers.forEach(watcher -> watcher.accept(event)));
+            heldBack.clear();
+        }
         for (String lease : List.copyOf(expiries.keySet())) {
             if (expiries.get(lease) < clock.getAsLong() && bug != Bug.NEVER_EXPIRES) end(lease, true);
         }
     }
 
     private void end(String lease, boolean withKeys) {
-        expiries.remove(lease);
-        holders.values().removeIf(lease::equals);
+        boolean expired = expiries.remove(lease) < clock.getAsLong();
+        if (!expired || bug != Bug.KEEPS_EXPIRED_LOCKS) holders.values().removeIf(lease::equals);
         leasesOfKeys.forEach((key, attachedTo) -> {
             if (withKeys && attachedTo.equals(lease)) put(key, JSON.nullNode());
         });
@@ -193,6 +216,11 @@ final class InMemoryAdapter {
         if (sometimes(Bug.DROPS_EVENTS) || bug == Bug.DROPS_DELETIONS && value.isNull()
                 || bug == Bug.STOPS_WATCHING && clock.getAsLong() > SECOND
                 || sometimes(Bug.SWAPS_EVENTS) && heldBack.putIfAbsent(key, event) == null) {
+            return;
+        }
+        if (bug == Bug.INVENTS_DELETIONS && !value.isNull() && idlyDeleted.remove(key)) {
+            watchers.forEach(watcher -> watcher.accept(event));
+            watchers.forEach(watcher -> watcher.accept(event.deepCopy().putNull("value")));
             return;
         }
         Stream.of(event, heldBack.remove(key), sometimes(Bug.REPEATS_EVENTS) ? event : null,

@@ -66,9 +66,9 @@ record LeaseRequests(Conversation adapter, Written written) {
         written.attach(attempt.key(), attempt.lease());
         try {
             JsonNode token = ask(body("lock", attempt.lease()).put("lock", name(attempt.lock()))).path("token");
-            return new LockAction.Try(attempt.lock(), attempt.key(), attempt.lease(), true,
-                    token.isMissingNode() || token.isNull() ? 0 : adapter.integer(token, "a fencing token"),
-                    new Seen(new Kv(attempt.key(), "")));
+            Long given = token.isMissingNode() || token.isNull() ? null : adapter.integer(token, "a fencing token");
+            return new LockAction.Try(attempt.lock(), attempt.key(), attempt.lease(), true, given == null ? 0 : given,
+                    new Seen(new Kv(attempt.key(), "")), given);
         } catch (Unanswered e) {
             if (ErrorCode.PRECONDITION_FAILED.is(e.error())) {
                 return new LockAction.Try(attempt.lock(), attempt.key(), attempt.lease(), false, 0, Seen.MISSING);

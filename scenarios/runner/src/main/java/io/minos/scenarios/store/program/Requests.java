@@ -169,6 +169,9 @@ record Requests(Conversation adapter, Set<String> speaks, Written written) {
     /** Each key that was ever written, read the way it was written; what transactions wrote is read by one. */
     private List<Kv> everything(String prefix) throws Unanswered {
         List<Kv> found = new ArrayList<>();
+        if (!written.hasReadableKeys(prefix)) {
+            read(prefix + "none"); // the history must not say that a node answered which was never asked
+        }
         for (String key : written.keys(Programs.LIN_KV, prefix)) {
             add(found, read(key));
         }

@@ -3,6 +3,7 @@ package io.minos.scenarios.store.program;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.minos.checker.history.Kv;
+import io.minos.scenarios.scenario.Programs;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,6 +55,11 @@ final class Written {
     /** Those below a prefix that were written so, in order. */
     List<String> keys(String speech, String prefix) {
         return speeches.subMap(prefix, prefix + Character.MAX_VALUE).entrySet().stream().filter(key -> key.getValue().equals(speech)).map(Map.Entry::getKey).toList();
+    }
+
+    /** Returns whether a message can read something that was written below the prefix. Locks cannot be read. */
+    boolean hasReadableKeys(String prefix) {
+        return !speeches.subMap(prefix, prefix + Character.MAX_VALUE).values().stream().allMatch(Programs.LOCK::equals);
     }
 
     /** A value as it is sent. */
