@@ -20,6 +20,8 @@ record UnguaranteedField(String field, String what, String source) {
                     "It is the term of the last entry that the member applied (etcd's `server.go`, `apply`)."),
             new UnguaranteedField("response.text", "the text of an error, and the order of a set, in Maelstrom's protocol",
                     "Only an error's code has a meaning, and a set has no order (Maelstrom's `doc/protocol.md` and `doc/workloads.md`)."),
+            new UnguaranteedField("Try.token", "whether a granted lock has a `token`",
+                    "Fencing tokens are optional. One that is given is also in `create`, which is checked."),
             new UnguaranteedField("Range.kvs", "the order of keys in a range of a store without revisions",
                     "Redis's `KEYS` returns them in no order."));
 }
