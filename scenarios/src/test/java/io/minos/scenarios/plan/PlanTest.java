@@ -168,11 +168,11 @@ class PlanTest {
     @Test
     void a_command_that_does_not_exist_is_refused(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("s.yaml"),
-                "name: s\nworkloads: [{kind: register}]\ncluster: {start: sh node.sh, adapter: ./adapter}\n");
+                "name: s\nworkloads: [{kind: register}]\ncluster: {start: ./node, adapter: ./adapter}\n");
         Scenario scenario = ScenarioFile.read(file);
 
         assertThatThrownBy(() -> Plan.of(scenario, Stores.program(scenario.cluster().target()), false))
-                .hasMessageStartingWith("s: cluster.adapter runs ./adapter, which is not an executable file");
+                .hasMessageStartingWith("s: cluster.start runs ./node, which is not an executable file");
     }
 
     @Test

@@ -74,10 +74,10 @@ final class RunPlanner {
         }
         Scenario written = Catalogue.find(source);
         MaelstromProgram program = MaelstromFile.of(chosen.cluster());
+        MaelstromScenario scenario = located(source, () -> MaelstromScenario.of(chosen, program, Optional.empty()));
         Executables.missing("cluster.maelstrom.command", program.command(), program.directory()).ifPresent(missing -> {
             throw new ScenarioException(chosen.name() + ": " + missing);
         });
-        MaelstromScenario scenario = located(source, () -> MaelstromScenario.of(chosen, program, Optional.empty()));
         return new Planned(scenario.plan(), (seed, again) ->
                 new MaelstromSession(scenario, seed, again, keep, written, MaelstromSession.Logging.NONE));
     }

@@ -60,8 +60,10 @@ record DescribedProgram(Programs programs) implements StoreProgram {
 
     @Override
     public Optional<String> missingExecutable() {
+        // An adapter that is named by its path may be built by the commands start or setup.
         return Executables.missing("cluster.start", programs.start().words(), programs.directory())
-                .or(() -> Executables.missing("cluster.adapter", programs.adapter().words(), programs.directory()));
+                .or(() -> Executables.missing("cluster.adapter", programs.adapter().words(), programs.directory())
+                        .filter(missing -> !programs.adapter().words().get(0).contains("/")));
     }
 
     @Override
