@@ -131,16 +131,17 @@ class LauncherBuildTest {
 
     @Test
     void the_lint_runs_once_and_at_the_lowest_priority() throws Exception {
-        assertThat(test("case $* in *.ci/lint*) nice >niceness ;; esac").code()).isZero();
+        assertThat(test("case $* in *-o?-pl*) nice >niceness ;; esac").code()).isZero();
 
         assertThat(checkout.home().resolve("niceness")).hasContent("19");
-        assertThat(checkout.builds()).contains("-B -ntp verify -Dlint.skip");
+        assertThat(checkout.builds()).containsSubsequence("-B -q -pl .,.ci/lint verify -Dlint.skip",
+                "-B -ntp verify -Dlint.skip");
     }
 
     @Test
     void a_lint_that_fails_after_the_tests_have_passed_fails_the_command() throws Exception {
-        Ended ended = test("case $* in *.ci/lint*) timeout 20 sh -c 'until [ -e tested ]; do sleep 0.1; done'; exit 1 ;;"
-                + " *) touch tested ;; esac");
+        Ended ended = test("case $* in *-o?-pl*) timeout 20 sh -c 'until [ -e tested ]; do sleep 0.1; done'; exit 1 ;;"
+                + " *-ntp*) touch tested ;; esac");
 
         assertThat(ended.code()).isEqualTo(255);
         assertThat(ended.err()).contains("the tests passed, but the lint failed");
