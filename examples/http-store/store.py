@@ -60,6 +60,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         except (OSError, http.client.HTTPException) as e:
             status, text = 500, str(e)
         self.send_response(status)
+        self.send_header("Content-Length", str(len(text.encode())))  # or a body that a kill cuts off looks complete
         self.end_headers()
         self.wfile.write(text.encode())
 
