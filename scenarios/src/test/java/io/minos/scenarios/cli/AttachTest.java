@@ -104,13 +104,15 @@ class AttachTest {
 
     /** @param seconds of load */
     private static String scenario(String name, int seconds, String faults) throws Exception {
+        // On a member that a fault has left behind, a watch meets the known bug 20221 of etcd before 3.4.38.
+        String watch = faults.isEmpty() ? ", {kind: watch}" : "";
         return Files.writeString(directory.resolve(name + ".yaml"), """
                 name: %s
-                workloads: [{kind: register}, {kind: txn}, {kind: sessions}, {kind: watch}]
+                workloads: [{kind: register}, {kind: txn}, {kind: sessions}%s]
                 duration: %ds
                 compactEvery: 1s
                 faults: [%s]
-                """.formatted(name, seconds, faults)).toString();
+                """.formatted(name, watch, seconds, faults)).toString();
     }
 
     /** To the member that a fault is for. */
@@ -186,7 +188,7 @@ class AttachTest {
         String cacert = secured.resolve("n1.data/fixtures/client/cert.pem").toString();
         try (var member = PlainCluster.start(Stores.program("etcd"), 1, secured, true, url -> Files.exists(Path.of(cacert)) && requireUsers(url, cacert))) {
             Path run = directory.resolve("secret");
-            int exit = execute("run", scenario("secret", 2, ""), "--workload", "register", "--attach", member.endpoints().get(0), "--cacert", cacert, "--user", "root:hush", "--out", run.toString());
+            int exit = execute("run", scenario("secret", 2, ""), "--workload", "register,watch", "--attach", member.endpoints().get(0), "--cacert", cacert, "--user", "root:hush", "--out", run.toString());
 
             assertThat(exit).as(out + "" + err).isZero();
             assertThat(Files.readString(run.resolve("history.jsonl"))).contains("--user root ").doesNotContain("hush");
