@@ -188,7 +188,8 @@ class AttachTest {
         String cacert = secured.resolve("n1.data/fixtures/client/cert.pem").toString();
         try (var member = PlainCluster.start(Stores.program("etcd"), 1, secured, true, url -> Files.exists(Path.of(cacert)) && requireUsers(url, cacert))) {
             Path run = directory.resolve("secret");
-            int exit = execute("run", scenario("secret", 2, ""), "--workload", "register,watch", "--attach", member.endpoints().get(0), "--cacert", cacert, "--user", "root:hush", "--out", run.toString());
+            int exit = execute("run", scenario("secret", 2, ""), "--workload", "register,watch", "--attach", member.endpoints().get(0),
+                    "--cacert", cacert, "--user", "root:hush", "--out", run.toString());
 
             assertThat(exit).as(out + "" + err).isZero();
             assertThat(Files.readString(run.resolve("history.jsonl"))).contains("--user root ").doesNotContain("hush");
