@@ -25,7 +25,8 @@ public record RunFacts(Map<String, Object> run, String directory) {
     private static final String COMMAND = "command";
 
     /** What stands elsewhere in every report. */
-    private static final Set<String> BY_THEMSELVES = Set.of(COMMAND, Judge.HYPOTHESIS, Caveats.IMPOSED_SETTINGS, HistoryReader.CUT_OFF_LINE, EnoughEvidence.WORKLOADS,
+    private static final Set<String> BY_THEMSELVES = Set.of(COMMAND, Judge.HYPOTHESIS, Caveats.PLAN, Caveats.IMPOSED_SETTINGS,
+            HistoryReader.CUT_OFF_LINE, EnoughEvidence.WORKLOADS,
             RevisionMonotonic.SPARSE, Judge.WEAKER_PROMISES, Judge.EXCUSED_VIOLATIONS);
 
     private static final String FORMAT = "historyVersion";

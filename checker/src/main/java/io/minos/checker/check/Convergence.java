@@ -55,7 +55,7 @@ public final class Convergence implements Check {
     public Optional<String> skipReason(History history) {
         boolean alone = history.run().path("nodes").size() <= 1 && lastReads(history).values().stream().allMatch(byNode -> byNode.size() <= 1);
         if (alone) return Optional.of(ONE_MEMBER);
-        // A prefix without keys gives nothing to compare, whoever answered.
+        // A prefix without keys gives nothing to compare, whichever nodes answered.
         List<Map<String, Operation>> reads = lastReads(history).values().stream().filter(byNode -> byNode.values().stream()
                 .anyMatch(read -> read.redirected() || !kvs(read).isEmpty())).toList();
         boolean oneAnswered = !reads.isEmpty() && reads.stream().allMatch(byNode -> ofDistinctNodes(byNode).size() == 1)

@@ -91,7 +91,7 @@ public final class DurableWrites implements Check {
                 writes.stream().filter(write -> Objects.equals(write.value(), value)).map(Changes.Change::operation),
                 accesses.stream().filter(access -> value == null && access.mayDelete()).map(RegisterAccess::operation))
                 .distinct().toList();
-        if (value != null && sources.isEmpty()) return null; // nobody wrote it, which the check of responses reports
+        if (value != null && sources.isEmpty()) return null; // The check of responses reports a value that was never written.
         Guarantees guarantees = Guarantees.of(history);
         boolean realTime = guarantees.hasLinearizableReads()
                 && (guarantees.isStrictlySerializable() || !Workloads.of(history).txns().keys().contains(key));

@@ -57,7 +57,7 @@ final class LockRefusals {
         }
         byLock.values().forEach(this::judgeLock);
         if (overdue != null && !freedLate) {
-            ruling.doubt("#" + overdue.index() + " was refused a lock that should have been free, and nobody got that"
+            ruling.doubt("#" + overdue.index() + " was refused a lock that should have been free, and no client got that"
                     + " lock afterwards; a longer run shows whether it is ever freed");
         }
     }
@@ -91,7 +91,7 @@ final class LockRefusals {
         for (int i = requests.size() - 1; i >= 0 && holder == null; i--) {
             if (isGranted(requests.get(i)) && requests.get(i).index() < refusal.index()) holder = requests.get(i);
         }
-        String summary = "#" + refusal.index() + " was refused the lock " + lock + ", which nobody can have held";
+        String summary = "#" + refusal.index() + " was refused the lock " + lock + ", which no client can have held";
         if (holder == null) {
             ruling.anomaly("wrong-refusal", summary + ".", lock, refusal);
             return;

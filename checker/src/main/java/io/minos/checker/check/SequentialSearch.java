@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * <li>An access that only reads is placed as soon as it fits, since it changes nothing.
  * <li>So is a write if no access depends on what it writes or on what it overwrites.
  * <li>A value is not overwritten while an access still needs it, since it never comes back.
- * <li>An indeterminate write that nobody observed is placed only when it lets a waiting access go on. In any order it
+ * <li>An indeterminate write that no read observed is placed only when it lets a waiting access go on. In any order it
  *     can be delayed until the next access to its key, and dropped unless that access needs it.
  * </ol>
  */

@@ -17,7 +17,7 @@ import java.util.List;
 /** Judges the workload {@code counter} with {@link Counter}, or with {@link EventualCounter} if reads may be stale. */
 final class CounterWorkload extends WorkloadCheck {
     CounterWorkload() {
-        super("counter", "A counter shows every acknowledged addition once, and nothing that nobody added.");
+        super("counter", "A counter shows every acknowledged addition once, and nothing that was never added.");
     }
 
     @Override

@@ -67,7 +67,7 @@ public abstract class WorkloadCheck implements Check {
         try {
             return judge(new WorkloadOperations(history, prefix.get()), history, ruling, budget);
         } catch (NumberFormatException e) {
-            // The checks of keys name the response that shows a value which nobody wrote.
+            // The checks of keys name the response that shows a value which was never written.
             ruling.doubt("a key of the workload holds something other than a number");
             return ruling.result("");
         }
