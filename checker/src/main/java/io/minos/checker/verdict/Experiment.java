@@ -73,7 +73,7 @@ public record Experiment(@Nullable Hypothesis hypothesis, @Nullable Abort abort,
     /**
      * How busy the clients of the load were, and their JVM.
      *
-     * @param asked operations a second
+     * @param asked operations a second; 0 if the rate was {@code max}
      * @param reached of them
      * @param waiting part of the clients' time in which they waited for answers; from 0 to 1, as all parts
      * @param resting the part in which they rested, as they do after an error
@@ -92,7 +92,7 @@ public record Experiment(@Nullable Hypothesis hypothesis, @Nullable Abort abort,
 
         @JsonProperty(access = JsonProperty.Access.READ_ONLY)
         public Bound bound() {
-            if (reached >= asked * ENOUGH) return Bound.NONE;
+            if (asked > 0 && reached >= asked * ENOUGH) return Bound.NONE;
             if (processors >= ofProcessors * BUSY) return Bound.DRIVER;
             if (machine >= BUSY) return Bound.MACHINE;
             return waiting + resting >= OCCUPIED || processors < A_THREAD ? Bound.STORE : Bound.DRIVER;
@@ -101,7 +101,10 @@ public record Experiment(@Nullable Hypothesis hypothesis, @Nullable Abort abort,
         public String sentence() {
             String busy = String.format(Locale.ROOT, "%.1f of %d processors", processors, ofProcessors);
             String clients = "its clients waited for answers " + percent(waiting) + " of the time" + (resting < 0.005 ? "" : " and rested after errors " + percent(resting));
-            return String.format(Locale.ROOT, "%,.0f operations a second were asked for, and %,.0f reached", asked, reached) + switch (bound()) {
+            String rates = asked > 0
+                    ? String.format(Locale.ROOT, "%,.0f operations a second were asked for, and %,.0f reached", asked, reached)
+                    : String.format(Locale.ROOT, "At rate max, %,.0f operations a second were reached", reached);
+            return rates + switch (bound()) {
                 case NONE -> "; the driver took " + busy + ", and " + clients + ".";
                 case STORE -> ". The store was the bound: " + clients.replaceFirst("its", "the") + ", and the driver took " + busy + ". More clients may reach more.";
                 case MACHINE -> ". This machine was the bound: its processors were busy " + percent(machine) + " of the time, and the driver took " + busy + ".";

@@ -38,6 +38,13 @@ class SimCommandTest {
     }
 
     @Test
+    void rate_max_is_refused_in_one_line() {
+        assertThat(execute("sim", "smoke", "--rate", "max")).isEqualTo(254);
+
+        assertThat(err.toString().lines()).singleElement().asString().contains("rate cannot be max in the simulator");
+    }
+
+    @Test
     void a_seed_is_chosen_when_none_is_given() {
         assertThat(execute("sim", "smoke", "--seconds-simulated", "2")).isBetween(0, 2);
 

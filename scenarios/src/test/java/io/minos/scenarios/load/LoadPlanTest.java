@@ -9,6 +9,8 @@ import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,6 +54,21 @@ class LoadPlanTest {
             }
         }
         return operations;
+    }
+
+    @Test
+    void at_rate_max_a_client_gets_its_next_operation_as_soon_as_the_last_has_ended() {
+        Scenario scenario = ScenarioFile.parse("f.yaml", "name: fast\nworkloads: [{kind: register}]\nrate: max\n");
+        var clients = new LoadPlan.Clients<>(List.of("a", "b"), List.of(), List.of());
+        var plan = new LoadPlan<>(scenario, clients, new SplittableRandom(1), 0);
+
+        assertThat(plan.next(0)).isPresent();
+        for (int i = 0; i < 1_000; i++) {
+            LoadPlan.Order<String> order = plan.next(0).orElseThrow();
+            assertThat(plan.next(0)).as("both clients are busy").isEmpty();
+            plan.ended(order.client(), order.operation(), ok(order.operation(), 7), 0);
+        }
+        assertThat(ScenarioText.of(scenario).toString()).contains("rate: max\n");
     }
 
     @Test

@@ -88,7 +88,7 @@ class ScenarioFileTest {
                 Arguments.of("name: x\n", "f.yaml: workloads must name at least one"),
                 Arguments.of("workloads: [{kind: set}]\n", "f.yaml: name is missing"),
                 Arguments.of(SMALL + "colour: red\n", "f.yaml: colour is not a field; there are " + TOP),
-                Arguments.of(SMALL + "rate: fast\n", "f.yaml: rate must be a number such as 200, not \"fast\""),
+                Arguments.of(SMALL + "rate: fast\n", "f.yaml: rate must be a number such as 200, or max, not \"fast\""),
                 Arguments.of(SMALL + "rate: -1\n", "f.yaml: rate must be positive, not -1.0"),
                 Arguments.of(SMALL + "duration: 10\n", "f.yaml: duration must be a duration such as 500ms, 10s or 2m, not \"10\""),
                 Arguments.of(SMALL + "duration: 0s\n", "f.yaml: duration must be positive"),

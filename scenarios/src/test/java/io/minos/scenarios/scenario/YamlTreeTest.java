@@ -76,7 +76,7 @@ class YamlTreeTest {
                 Arguments.of(PLAIN.replace("mine", "m".repeat(3_000)), "f: name must have at most 200 characters"),
                 Arguments.of("# nothing yet\n", "f: is empty"),
                 Arguments.of(PLAIN + "timeout: 99999999999h", "f line 7, column 1: timeout must be a duration"),
-                Arguments.of(PLAIN + "rate: 1e999", "f: rate must be finite"),
+                Arguments.of(PLAIN + "rate: 1e999", "f line 7, column 1: rate must be a number such as 200, or max"),
                 Arguments.of(PLAIN + "rate: " + "x".repeat(50_000), "f line 7, column 1: rate must be a number"));
     }
 

@@ -2,6 +2,7 @@ package io.minos.scenarios.cli;
 
 import io.minos.checker.verdict.Judgement;
 import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.Rate;
 import io.minos.scenarios.scenario.YamlText;
 import io.minos.scenarios.suite.CampaignDirectory;
 import io.minos.scenarios.suite.CampaignState;
@@ -59,7 +60,7 @@ final class CampaignCommand extends Subcommand {
 
     private RunSeries.Part planned(SuiteRun run) {
         String again = new RunLine("run", run.source()).with("--target", run.target()).with("--classpath", classpath.isEmpty() ? null : classpath)
-                .with("--time-limit", YamlText.duration(run.scenario().duration())).with("--rate", YamlText.number(run.scenario().rate())).with("--seed", run.seed()).toString();
+                .with("--time-limit", YamlText.duration(run.scenario().duration())).with("--rate", Rate.text(run.scenario().rate())).with("--seed", run.seed()).toString();
         return planner.plan(run.source(), run.scenario()).run().with(run.seed(), again);
     }
 

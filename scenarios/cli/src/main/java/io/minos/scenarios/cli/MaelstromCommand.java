@@ -43,7 +43,8 @@ final class MaelstromCommand extends Subcommand {
     @Option(names = "--time-limit", paramLabel = "TIME", defaultValue = "10s", description = "Duration of the load (default: ${DEFAULT-VALUE}).")
     private String timeLimit;
 
-    @Option(names = "--rate", paramLabel = "N", defaultValue = "50", description = "Requests a second (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--rate", paramLabel = "N", defaultValue = "50", converter = RateConverter.class,
+            description = "Requests a second, or max: as fast as the nodes answer (default: ${DEFAULT-VALUE}).")
     private double rate;
 
     @Option(names = "--concurrency", paramLabel = "N", description = "Clients (default: two for each node).")

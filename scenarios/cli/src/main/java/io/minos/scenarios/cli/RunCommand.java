@@ -7,6 +7,7 @@ import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.Rate;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
@@ -92,7 +93,8 @@ final class RunCommand extends Subcommand {
             + "lease, lock, watch, readers, sessions; several with commas.")
     private List<String> workloads = List.of();
 
-    @Option(names = "--rate", paramLabel = "N", description = "Operations a second.")
+    @Option(names = "--rate", paramLabel = "N", converter = RateConverter.class,
+            description = "Operations a second, or max: as fast as the store answers.")
     private @Nullable Double rate;
 
     @Option(names = "--concurrency", paramLabel = "N", description = "Client processes.")
@@ -144,7 +146,7 @@ final class RunCommand extends Subcommand {
         Map<String, @Nullable Object> options = new LinkedHashMap<>();
         options.put("--nodes", nodes);
         options.put("--time-limit", timeLimit);
-        options.put("--rate", rate);
+        options.put("--rate", rateText());
         options.put("--concurrency", concurrency);
         options.put("--seed", seed);
         options.put("--out", out);
@@ -235,8 +237,12 @@ final class RunCommand extends Subcommand {
     private String again(String scenario, long seedUsed) {
         return attach.in(new RunLine("run", scenario)).with("--target", target).with("--classpath", classpath.isEmpty() ? null : classpath)
                 .with("--upgrade-to", upgrades.isEmpty() ? null : String.join(",", upgrades)).with("--nodes", nodes).with("--hosts", hosts).with("--time-limit", timeLimit)
-                .with("--workload", workloads.isEmpty() ? null : String.join(",", workloads)).with("--rate", rate).with("--concurrency", concurrency)
+                .with("--workload", workloads.isEmpty() ? null : String.join(",", workloads)).with("--rate", rateText()).with("--concurrency", concurrency)
                 .with("--toxiproxy", toxiproxy).flag("--fail-fast", failFast).with("--seed", seedUsed).toString();
+    }
+
+    private @Nullable String rateText() {
+        return rate == null ? null : Rate.text(rate);
     }
 
     private Overrides overrides() {

@@ -30,7 +30,8 @@ final class SimulationOptions {
     @Option(names = "--nodes", paramLabel = "K", description = "Size of the cluster.")
     private @Nullable Integer nodes;
 
-    @Option(names = "--rate", paramLabel = "R", description = "Operations a simulated second.")
+    @Option(names = "--rate", paramLabel = "R", converter = RateConverter.class,
+            description = "Operations a simulated second.")
     private @Nullable Double rate;
 
     @Option(names = "--workload", paramLabel = "KIND", split = ",",

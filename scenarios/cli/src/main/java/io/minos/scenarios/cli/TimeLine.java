@@ -9,6 +9,7 @@ import io.minos.scenarios.scenario.Abort;
 import io.minos.scenarios.scenario.BlastRadius;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Experiment;
+import io.minos.scenarios.scenario.Rate;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.scenario.Workload;
@@ -33,8 +34,10 @@ final class TimeLine {
                 : scenario.workloads().stream().map(Workload::kind).collect(Collectors.joining(", "));
         String nodes = Endpoints.of(scenario.cluster().target()).map(urls -> "the nodes at " + urls)
                 .orElseGet(() -> scenario.cluster().nodes() + " " + scenario.cluster().target() + " nodes");
-        out.printf(Locale.ROOT, "%s: %s; %d clients ask for %s operations a second: %s%n",
-                scenario.name(), nodes, scenario.concurrency(), YamlText.number(scenario.rate()), workloads);
+        String rate = scenario.rate() == Rate.MAX ? "send requests as fast as the store answers"
+                : "ask for " + YamlText.number(scenario.rate()) + " operations a second";
+        out.printf(Locale.ROOT, "%s: %s; %d clients %s: %s%n",
+                scenario.name(), nodes, scenario.concurrency(), rate, workloads);
         plan.differences().forEach(out::println);
         line(out, "0s", "the nodes serve, and the load begins");
         faults(out, scenario);

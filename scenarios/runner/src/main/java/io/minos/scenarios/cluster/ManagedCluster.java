@@ -212,12 +212,22 @@ public class ManagedCluster implements SystemUnderTest {
 
     @Override
     public Store connectDirectly(String node, Duration timeout) {
-        return store.connect(node, entrances(one -> roster.member(one).place().client()), timeout);
+        return store.connect(node, entrances(this::address), timeout);
     }
 
     /** Returns where clients reach the node, on the way that faults can hit. */
     public InetSocketAddress entrance(String node) {
         return placement.entrance(node);
+    }
+
+    /** Returns where the node itself listens for clients, past the faults. */
+    public InetSocketAddress address(String node) {
+        return roster.member(node).place().client();
+    }
+
+    /** Returns the processor time that the running nodes have taken so far, if they are on this machine. */
+    public Duration processorTime() {
+        return roster.alive().map(member -> member.process().processorTime()).reduce(Duration.ZERO, Duration::plus);
     }
 
     private Map<String, InetSocketAddress> entrances(Function<String, InetSocketAddress> of) {

@@ -6,7 +6,7 @@ import java.util.random.RandomGenerator;
  * When the next operation is due: evenly at the rate asked for, each up to half an interval early or late, so that clients do
  * not march in step.
  *
- * @param perSecond operations a second
+ * @param perSecond operations a second; infinite if every operation is due at once
  */
 public record Pace(double perSecond) {
     private static final double NANOS = 1e9;
@@ -19,6 +19,6 @@ public record Pace(double perSecond) {
 
     /** Nanoseconds from one operation to the next. */
     public long intervalNanos(RandomGenerator random) {
-        return Math.max(1, (long) (NANOS / perSecond * (0.5 + random.nextDouble())));
+        return Double.isInfinite(perSecond) ? 0 : Math.max(1, (long) (NANOS / perSecond * (0.5 + random.nextDouble())));
     }
 }

@@ -25,7 +25,7 @@ final class GeneratedLoad implements TimedLoad {
         }
 
         @Override
-        public TimedLoad open(Recorder recorder, ProcessIds ids, SplittableRandom random, Progress progress) {
+        public GeneratedLoad open(Recorder recorder, ProcessIds ids, SplittableRandom random, Progress progress) {
             return new GeneratedLoad(scenario, system, recorder, ids, random, progress);
         }
     }
@@ -70,9 +70,14 @@ final class GeneratedLoad implements TimedLoad {
         clients().workUntil(endNanos, isOver);
     }
 
+    /** Returns when every operation has ended. The load can go on afterwards. */
+    void finish() throws InterruptedException {
+        clients().finish();
+    }
+
     @Override
     public void drain() throws InterruptedException {
-        clients().finish();
+        finish();
         recorder.record(Event.RUNNER, null, Event.Type.INFO, F.RATE, clients().rate(), null, null);
     }
 

@@ -35,6 +35,10 @@ public final class Progress {
         return invoked.get();
     }
 
+    long successes() {
+        return ok.get();
+    }
+
     void completed(Outcome<Answer> outcome) {
         completed(outcome instanceof Outcome.Ok ? Event.Type.OK : outcome instanceof Outcome.Fail ? Event.Type.FAIL : Event.Type.INFO, AbortWatch.isError(outcome));
     }

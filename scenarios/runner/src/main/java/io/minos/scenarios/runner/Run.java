@@ -29,6 +29,7 @@ import io.minos.scenarios.maelstrom.run.MaelstromHistory;
 import io.minos.scenarios.maelstrom.run.MaelstromJudge;
 import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.plan.Plan;
+import io.minos.scenarios.scenario.Rate;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioContent;
 import io.minos.scenarios.scenario.Upgrades;
@@ -190,7 +191,7 @@ public final class Run {
         facts.put("java", Runtime.version().toString());
         loads.describe(facts);
         plan.describeIn(facts);
-        facts.put("rate", scenario.rate());
+        facts.set("rate", Rate.json(scenario.rate()));
         facts.put("concurrency", scenario.concurrency());
         facts.put("driver", DRIVEN.getAndSet(true) ? "warm" : "cold");
         facts.put("durationMillis", scenario.duration().toMillis());

@@ -154,6 +154,11 @@ public final class Fields {
         return optionalText(name).map(text -> parse(name, text, "a number such as 200", Double::valueOf)).orElse(otherwise);
     }
 
+    /** Reads a {@link Rate}. */
+    public double perSecond(String name, double otherwise) {
+        return optionalText(name).map(text -> parse(name, text, Rate.FORM, Rate::parse)).orElse(otherwise);
+    }
+
     /** From 0 to 1. */
     public double rate(String name, double otherwise) {
         double rate = number(name, otherwise);

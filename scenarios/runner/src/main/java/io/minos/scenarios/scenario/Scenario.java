@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * @param name letters, digits and dashes; it becomes part of the run directory's name
  * @param description one line for people
  * @param duration of the load, faults included
- * @param rate operations a second, all clients together
+ * @param rate operations a second, all clients together; or {@link Rate#MAX}
  * @param concurrency client processes
  * @param timeout of one operation; after it its outcome is unknown
  * @param compactEvery how often the history is compacted during the load; zero: never
@@ -109,7 +109,6 @@ public record Scenario(
         require(workloads.stream().map(Workload::kind).distinct().count() == workloads.size(), "workloads must not name a kind twice");
         require(!duration.isNegative() && !duration.isZero(), "duration must be positive");
         require(rate > 0 || (cluster.isMaelstrom() && rate == 0), "rate must be positive, not " + rate);
-        require(Double.isFinite(rate), "rate must be finite");
         int clientsMax = cluster.isMaelstrom() ? MAELSTROM_CONCURRENCY_MAX : CONCURRENCY_MAX;
         require(concurrency >= 1 && concurrency <= clientsMax, "concurrency must be 1 to " + clientsMax + ", not " + concurrency);
         require(!timeout.isNegative() && !timeout.isZero(), "timeout must be positive");

@@ -103,7 +103,7 @@ public final class ScenarioFile {
                 top.list("workloads", WorkloadForm::read),
                 top.list("faults", ScenarioFile::fault),
                 top.duration("duration", Duration.ofSeconds(30)),
-                top.number("rate", 200),
+                top.perSecond("rate", 200),
                 top.integer("concurrency", 6),
                 top.duration("timeout", Duration.ofSeconds(3)),
                 top.duration("compactEvery", Duration.ZERO),

@@ -21,7 +21,7 @@ public final class ScenarioText {
         text.mapping("cluster", cluster(s.cluster()));
         text.list("workloads", s.workloads().stream().map(ScenarioText::workload).toList());
         text.field("duration", YamlText.duration(s.duration()));
-        text.field("rate", YamlText.number(s.rate()));
+        text.field("rate", Rate.text(s.rate()));
         text.field("concurrency", Integer.toString(s.concurrency()));
         text.field("timeout", YamlText.duration(s.timeout()));
         text.field("compactEvery", YamlText.duration(s.compactEvery()));

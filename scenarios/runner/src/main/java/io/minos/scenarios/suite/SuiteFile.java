@@ -65,7 +65,7 @@ public final class SuiteFile {
             targets.add(Optional.empty()); // each scenario's own
         }
         Optional<Duration> duration = positive(fields, "duration", name -> fields.duration(name, Duration.ZERO), Duration::isZero);
-        Optional<Double> rate = positive(fields, "rate", name -> fields.number(name, 0), value -> !(value > 0));
+        Optional<Double> rate = positive(fields, "rate", name -> fields.perSecond(name, 0), value -> !(value > 0));
         List<Overrides> overrides = targets.stream().map(target -> new Overrides(target, Optional.empty(), duration, rate, Optional.empty())).toList();
         return new Content(sources, overrides, seeds(fields, Suite.RUNS_MAX / (sources.size() * overrides.size())));
     }

@@ -4,7 +4,9 @@ import io.minos.checker.registry.CheckSelection;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.node.sim.WorldOptions;
 import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.Rate;
 import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.YamlText;
@@ -34,6 +36,10 @@ public record SimulatedScenario(Scenario scenario, WorldOptions world, Duration 
     public SimulatedScenario {
         require(scenario.cluster().nodes() == world.members(), "nodes is " + scenario.cluster().nodes() + ", and the world has " + world.members() + " members");
         require(settleWithin.compareTo(Duration.ZERO) > 0, "settleWithin must be positive");
+        if (scenario.rate() == Rate.MAX) {
+            throw new ScenarioException("rate cannot be max in the simulator, because a simulated store computes in no "
+                    + "time; give a number with --rate");
+        }
         require(leases >= 0, "leases must not be negative");
         require(users >= 0, "users must not be negative");
         require(!askProgressEvery.isNegative(), "askProgressEvery must not be negative");

@@ -1,0 +1,60 @@
+package io.minos.scenarios.runner;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.minos.scenarios.cluster.SystemUnderTest;
+import io.minos.scenarios.scenario.Scenario;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.SplittableRandom;
+
+/**
+ * The driver of a run without its faults, final reads and judgement, for measuring it: the same clients, watchers,
+ * status probe and recording. For one thread.
+ */
+public final class DriverSession implements Closeable {
+    private final Progress progress = new Progress();
+    private final Runner runner;
+    private final GeneratedLoad load;
+
+    /**
+     * Starts the cluster, and returns when the clients are ready.
+     *
+     * @param system not started yet; the caller closes it
+     * @param directory gets the history
+     */
+    public DriverSession(Scenario scenario, SystemUnderTest system, Path directory, long seed) throws IOException {
+        var random = new SplittableRandom(seed);
+        runner = new Runner(directory, system, JsonNodeFactory.instance.objectNode(), progress);
+        try {
+            runner.setUp();
+            load = new GeneratedLoad.Of(scenario, system).open(runner.recorder(), runner.ids(), random, progress);
+            load.connect(random.split());
+        } catch (IOException | RuntimeException e) {
+            runner.close();
+            throw e;
+        }
+    }
+
+    /** The operations that have ended, of all clients. */
+    public record Count(long ok, long errors) {}
+
+    /** Runs the workloads for so long, and returns when every operation has ended. */
+    public Count work(Duration duration) throws InterruptedException {
+        long invokedBefore = progress.invocations();
+        long okBefore = progress.successes();
+        load.workUntil(System.nanoTime() + duration.toNanos(), () -> false);
+        load.finish();
+        long ok = progress.successes() - okBefore;
+        return new Count(ok, progress.invocations() - invokedBefore - ok);
+    }
+
+    /** Stops the clients and the cluster. */
+    @Override
+    public void close() throws IOException {
+        try (runner) {
+            load.close();
+        }
+    }
+}
