@@ -3,6 +3,7 @@ package io.minos.checker.history;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** What a client asked or was told, from its JSON, as the action's {@link Form} has it. For one thread. */
 final class ActionParser {
     private static final int ELEMENTS_MAX = 1_000_000;
+    private static final ObjectMapper TREES = new ObjectMapper();
     private static final String OPS = "ops";
     private static final String EVENT_KV = "events.kv";
 
@@ -72,6 +74,10 @@ final class ActionParser {
         String field = part.field();
         if (json.currentToken() == JsonToken.VALUE_NULL) return type == Seen.class ? Seen.MISSING : null;
         if (type == Seen.class) return new Seen(kv(json, field));
+        if (type == JsonNode.class) {
+            FieldTypes.requireObject(json, field);
+            return TREES.readTree(json);
+        }
         if (type == String.class) return FieldTypes.string(json, field);
         if (type == long.class || type == Long.class) return FieldTypes.integer(json, field);
         return type == List.class ? list(json, field, part.element(), ok) : (Object) FieldTypes.bool(json, field);

@@ -34,6 +34,7 @@ final class ValueJson {
     }
 
     private static JsonNode node(@Nullable Object value) {
+        if (value instanceof JsonNode message) return message;
         if (value instanceof String text) return JSON.textNode(text);
         if (value instanceof Long number) return JSON.numberNode(number.longValue());
         if (value instanceof Boolean truth) return JSON.booleanNode(truth);

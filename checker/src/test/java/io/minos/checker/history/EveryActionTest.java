@@ -3,6 +3,7 @@ package io.minos.checker.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;
@@ -74,6 +75,8 @@ class EveryActionTest {
             return true;
         } else if (type == Seen.class) {
             return new Seen(kv());
+        } else if (type == JsonNode.class) {
+            return JsonNodeFactory.instance.objectNode().put("limit", index);
         } else if (type.isRecord()) {
             return sample(type);
         }

@@ -27,6 +27,7 @@ class ValueJsonTest {
     private static final Kv LEASED = new Kv("k", "v", 3, 5, 2, 77);
     private static final String KV_JSON = "{'key':'k','value':'v','create':3,'mod':5,'version':2}";
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+    private static final ApiCall PUT = new ApiCall("~/", "Put", JSON.objectNode().put("key", "~/\0").put("value", "v").put("prev_kv", true));
 
     static List<Arguments> operations() {
         Action.Alarm alarm = new Action.Alarm(Action.Alarm.NOSPACE, "a1");
@@ -49,6 +50,8 @@ class ValueJsonTest {
                 both(F.READ_AT, new Action.ReadAt("k", 4, false, null), "read k at revision 4", new Action.ReadAt("k", 4, false, new Seen(KV)), "read k at revision 4 → k=v (mod 5)", "{'key':'k','revision':4,'kv':" + KV_JSON + "}"),
                 both(F.READ_AT, new Action.ReadAt("k", 4, true, null), "read k at revision 4 (serializable)", new Action.ReadAt("k", 4, true, Seen.MISSING), "read k at revision 4 (serializable) → missing",
                         "{'key':'k','revision':4,'serializable':true,'kv':null}"),
+                both(ApiCall.PUT, PUT, "put ~/\\x00=v (prev_kv)", PUT.answered(JSON.objectNode()), "put ~/\\x00=v (prev_kv) → ok",
+                        "{'space':'~/','rpc':'Put','request':{'key':'~/\\u0000','value':'v','prev_kv':true},'response':{}}"),
                 both(F.COMPACT, new Action.Compact(9), "compact 9", new Action.Compact(9), "compact 9", "{'revision':9}"),
                 both(F.WATCH, new Action.Watch("w1", "s/", 4, true), "watch s/* from revision 4", new Action.Watch("w1", "s/", 4, true), "watch s/* from revision 4", "{'watch':'w1','prefix':'s/','startRevision':4,'prevKv':true}"),
                 both(F.WATCH, new Action.Watch("w1", "s/", 0, false), "watch s/* from now", new Action.Watch("w1", "s/", 0, false), "watch s/* from now", "{'watch':'w1','prefix':'s/','startRevision':0,'prevKv':false}"),

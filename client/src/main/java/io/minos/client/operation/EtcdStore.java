@@ -3,6 +3,7 @@ package io.minos.client.operation;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.minos.checker.history.Action;
+import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.F;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
@@ -71,6 +72,8 @@ public final class EtcdStore implements Store {
                     answer -> new Action.ReadAt(read.key(), read.revision(), read.serializable(), wording.first(answer.getKvsList())));
         } else if (asked instanceof Action.Compact compact) {
             return send(Rpc.COMPACT, CompactionRequest.newBuilder().setRevision(compact.revision()).build(), CompactionResponse::getHeader, answer -> asked);
+        } else if (asked instanceof ApiCall call) {
+            return ApiCalls.perform(call, this::send);
         } else if (asked instanceof LeaseAction lease) {
             return LeaseCalls.perform(lease, this::send);
         } else if (asked instanceof LockAction lock) {

@@ -247,7 +247,7 @@ class EtcdStoreTest {
         assertThat(client().status().orElseThrow()).satisfies(s -> assertThat(s.getLeader()).isEqualTo(s.getHeader().getMemberId()));
         assertThat(client().alarms().orElseThrow().getAlarmsList()).isEmpty();
         client().defragment().orElseThrow();
-        assertThat(client().put("", "").problem().orElseThrow().name()).isEqualTo("invalid-argument");
+        assertThat(client().put("", "").problem().orElseThrow().name()).isEqualTo("empty-key");
     }
 
     private static EtcdClient client() {

@@ -1,0 +1,103 @@
+package io.minos.checker.history;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.StreamSupport;
+
+/** Describes the messages of an {@link ApiCall} for a person, in the manner of {@code etcdctl}. */
+final class ApiWords {
+    private static final int LENGTH_MAX = 500;
+    private static final Set<String> KEY_FIELDS = Set.of("key", "range_end", "value");
+    private static final Map<String, String> SIGNS = Map.of("EQUAL", "=", "NOT_EQUAL", "≠", "LESS", "<", "GREATER", ">");
+
+    private ApiWords() {}
+
+    static String request(String rpc, JsonNode request) {
+        return shortened(operation(rpc.replaceAll("(?<=.)(?=[A-Z])", "_").toLowerCase(Locale.ROOT), request));
+    }
+
+    static String response(String rpc, JsonNode response) {
+        return shortened(result(rpc.equals("Txn"), response));
+    }
+
+    private static String shortened(String words) {
+        return words.length() <= LENGTH_MAX ? words : words.substring(0, LENGTH_MAX) + "…";
+    }
+
+    private static String operation(String kind, JsonNode request) {
+        if (kind.equals("txn")) {
+            String conditions = joined(request.path("compare"), " and ", ApiWords::compare);
+            return "txn " + (conditions.isEmpty() ? "" : "if " + conditions + " then ") + branch(request.path("success"))
+                    + (request.has("failure") ? " else " + branch(request.path("failure")) : "");
+        }
+        return (kind.equals("delete_range") ? "delete" : kind.replace('_', '-'))
+                + (kind.startsWith("lease") ? "" : " " + keys(request))
+                + (request.has("value") ? "=" + bytes(request.get("value")) : "") + options(request);
+    }
+
+    private static String branch(JsonNode operations) {
+        return "{" + joined(operations, "; ", operation -> operation.properties().stream()
+                .map(only -> operation(only.getKey().replace("request_", ""), only.getValue()))
+                .findFirst().orElse("nothing")) + "}";
+    }
+
+    private static String compare(JsonNode compare) {
+        String target = compare.path("target").asText("VERSION").toLowerCase(Locale.ROOT);
+        JsonNode operand = compare.has(target) ? compare.get(target) : compare.path(target + "_revision");
+        return target + "(" + keys(compare) + ") " + SIGNS.getOrDefault(compare.path("result").asText("EQUAL"), "?") + " "
+                + (target.equals("value") ? "\"" + bytes(operand) + "\"" : operand.asText("0"));
+    }
+
+    private static String result(boolean ofTxn, JsonNode response) {
+        if (ofTxn) {
+            return (response.path("succeeded").asBoolean() ? "succeeded {" : "failed {")
+                    + joined(response.path("responses"), "; ", result -> result.properties().stream()
+                            .map(only -> result(only.getKey().equals("response_txn"), only.getValue()))
+                            .findFirst().orElse("nothing")) + "}";
+        }
+        List<String> parts = new ArrayList<>();
+        for (Map.Entry<String, JsonNode> field : response.properties()) {
+            JsonNode value = field.getValue();
+            if (value.isValueNode()) {
+                parts.add(field(field));
+            } else if (!field.getKey().equals("header")) {
+                parts.add((field.getKey().equals("kvs") ? "" : "before: ")
+                        + (value.isArray() ? "[" + joined(value, ", ", ApiWords::keyValue) + "]" : keyValue(value)));
+            }
+        }
+        return parts.isEmpty() ? "ok" : String.join(", ", parts);
+    }
+
+    private static String keyValue(JsonNode kv) {
+        return bytes(kv.path("key")) + "=" + bytes(kv.path("value")) + " (mod " + kv.path("mod_revision").asText("0") + ")";
+    }
+
+    private static String keys(JsonNode request) {
+        String key = request.has("key") ? bytes(request.get("key")) : "\"\"";
+        return request.has("range_end") ? "[" + key + ", " + bytes(request.get("range_end")) + ")" : key;
+    }
+
+    private static String options(JsonNode request) {
+        String options = request.properties().stream().filter(field -> !KEY_FIELDS.contains(field.getKey()))
+                .map(ApiWords::field).collect(Collectors.joining(", "));
+        return options.isEmpty() ? "" : " (" + options + ")";
+    }
+
+    private static String field(Map.Entry<String, JsonNode> field) {
+        return field.getValue().isBoolean() ? field.getKey() : field.getKey() + " " + bytes(field.getValue());
+    }
+
+    private static String bytes(JsonNode text) {
+        return ByteText.escape(text.asText());
+    }
+
+    private static String joined(JsonNode list, String separator, Function<JsonNode, String> words) {
+        return StreamSupport.stream(list.spliterator(), false).map(words).collect(Collectors.joining(separator));
+    }
+}
