@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -68,12 +69,18 @@ public final class Fabric implements Network, AutoCloseable {
         InetSocketAddress to(Way link, int port);
     }
 
-    private Fabric(@Nullable ToxiproxyServer embedded, URI toxiproxy, Map<String, NodeAddress> nodes, NodePids pids,
+    /** An embedded Toxiproxy shares the loop, so that bytes go from gate to outlet without a system call. */
+    private Fabric(Optional<URI> toxiproxy, RandomGenerator random, Map<String, NodeAddress> nodes, NodePids pids,
             @Nullable Route route) throws IOException {
-        this.embedded = embedded;
-        toxics = new Toxics(toxiproxy, ports(nodes.values()));
         this.nodes = nodes;
         loop = new EventLoop("fabric");
+        try {
+            embedded = toxiproxy.isPresent() ? null : ToxiproxyServer.start(loop, random);
+            toxics = new Toxics(embedded == null ? toxiproxy.orElseThrow() : embedded.uri(), ports(nodes.values()));
+        } catch (IOException | RuntimeException e) {
+            loop.close();
+            throw e;
+        }
         probes = new Probes(loop);
         direct = new DirectTraffic(pids);
         finder = new ThreadPoolExecutor(FINDERS, FINDERS, 0, TimeUnit.MILLISECONDS, new LatestFirst<>(), task -> {
@@ -150,9 +157,7 @@ public final class Fabric implements Network, AutoCloseable {
      * @param random of the toxics' jitter
      */
     public static Fabric embedded(List<NodeAddress> nodes, NodePids pids, RandomGenerator random) throws IOException {
-        Map<String, NodeAddress> checked = byName(nodes);
-        ToxiproxyServer server = ToxiproxyServer.start(random);
-        return new Fabric(server, server.uri(), checked, pids, null);
+        return new Fabric(Optional.empty(), random, byName(nodes), pids, null);
     }
 
     /**
@@ -162,15 +167,13 @@ public final class Fabric implements Network, AutoCloseable {
      * @throws IOException nobody answers there; the message says so
      */
     public static Fabric external(URI toxiproxy, List<NodeAddress> nodes, NodePids pids) throws IOException {
-        return new Fabric(null, toxiproxy, byName(nodes), pids, null);
+        return new Fabric(Optional.of(toxiproxy), new SplittableRandom(0), byName(nodes), pids, null);
     }
 
     /** Opens one whose nodes dial each other's real addresses; the caller brings those connections to {@link #gate}. */
     static Fabric routed(Optional<URI> toxiproxy, List<NodeAddress> nodes, RandomGenerator random, Route route)
             throws IOException {
-        Map<String, NodeAddress> checked = byName(nodes);
-        ToxiproxyServer server = toxiproxy.isPresent() ? null : ToxiproxyServer.start(random);
-        return new Fabric(server, server == null ? toxiproxy.orElseThrow() : server.uri(), checked, Map::of, route);
+        return new Fabric(toxiproxy, random, byName(nodes), Map::of, route);
     }
 
     /**
@@ -366,9 +369,10 @@ public final class Fabric implements Network, AutoCloseable {
             deleteProxies();
         }
         toxics.close();
-        loop.close();
-        if (embedded != null) {
-            embedded.close();
+        try (loop) {
+            if (embedded != null) {
+                embedded.close();
+            }
         }
     }
 

@@ -10,7 +10,10 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.concurrent.Callable;
@@ -32,6 +35,8 @@ public final class EventLoop implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(EventLoop.class);
     private static final long CALL_SECONDS_MAX = 10;
     private static final int READ_BYTES = 64 * 1024;
+    /** After so many, the sockets, tasks and timers have their turn. */
+    private static final int PIPES_AT_A_TIME = 4096;
 
     private final Selector selector;
     private final Thread thread;
@@ -39,6 +44,9 @@ public final class EventLoop implements AutoCloseable {
     private final PriorityQueue<Timer> timers = new PriorityQueue<>(
             Comparator.comparingLong((Timer timer) -> timer.atNanos).thenComparingLong(timer -> timer.order));
     private final ByteBuffer readBuffer = ByteBuffer.allocateDirect(READ_BYTES);
+    /** What each listener does with a connection, by the address that it is bound to. */
+    private final Map<InetSocketAddress, Consumer<Wire>> listeners = new HashMap<>();
+    private final Queue<PipeEnd> readyPipes = new ArrayDeque<>();
     private long timersMade;
     private volatile boolean stopping;
 
@@ -112,7 +120,9 @@ public final class EventLoop implements AutoCloseable {
             channel.configureBlocking(false);
             SelectionKey key = channel.register(selector, SelectionKey.OP_ACCEPT);
             key.attach((Runnable) () -> acceptAll(channel, accepted));
-            return new Listener(channel);
+            Listener listener = new Listener(channel);
+            listeners.put(listener.address(), accepted);
+            return listener;
         } catch (IOException | RuntimeException e) {
             channel.close();
             throw e;
@@ -129,8 +139,15 @@ public final class EventLoop implements AutoCloseable {
         }
     }
 
-    /** Dials; calls one of the two, once, on the loop. */
+    /** Dials; calls one of the two, once, on the loop. A listener of this loop is reached in memory. */
     public void connect(InetSocketAddress address, Consumer<Wire> connected, Consumer<IOException> failed) {
+        Consumer<Wire> accepted = listeners.get(address);
+        if (accepted != null) {
+            PipeEnd end = new PipeEnd(this, address);
+            guarded(() -> accepted.accept(new Wire(this, end.connect())));
+            connected.accept(new Wire(this, end));
+            return;
+        }
         SocketChannel socket = null;
         try {
             socket = SocketChannel.open();
@@ -161,10 +178,12 @@ public final class EventLoop implements AutoCloseable {
     private Wire wire(SocketChannel socket) throws IOException {
         socket.configureBlocking(false);
         socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
-        SelectionKey key = socket.register(selector, 0);
-        Wire wire = new Wire(this, socket, key);
-        key.attach((Runnable) wire::ready);
-        return wire;
+        return new Wire(this, new SocketConduit(socket, socket.register(selector, 0)));
+    }
+
+    /** Has this end dispatched before the loop waits again. */
+    void schedule(PipeEnd ready) {
+        readyPipes.add(ready);
     }
 
     /** Shared by all wires: what is read is copied out before the next read. */
@@ -175,7 +194,12 @@ public final class EventLoop implements AutoCloseable {
     private void serve() {
         try {
             while (!stopping) {
-                selector.select(this::dispatch, millisToNextTimer());
+                if (readyPipes.isEmpty()) {
+                    selector.select(this::dispatch, millisToNextTimer());
+                } else {
+                    selector.selectNow(this::dispatch);
+                }
+                runPipes();
                 runTasks();
                 runTimers();
             }
@@ -192,6 +216,12 @@ public final class EventLoop implements AutoCloseable {
 
     private void dispatch(SelectionKey key) {
         guarded((Runnable) key.attachment());
+    }
+
+    private void runPipes() {
+        for (int i = 0; i < PIPES_AT_A_TIME && !readyPipes.isEmpty(); i++) {
+            guarded(readyPipes.remove()::dispatch);
+        }
     }
 
     private void runTasks() {
@@ -267,6 +297,9 @@ public final class EventLoop implements AutoCloseable {
 
         /** From a task of the loop, not from a callback. When it returns a connect is refused. */
         public void close() {
+            if (channel.isOpen()) {
+                listeners.remove(address);
+            }
             closeQuietly(channel);
             try {
                 // The JDK lets go of a registered socket at the next select only; until then it would go on accepting.

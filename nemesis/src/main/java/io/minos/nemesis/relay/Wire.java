@@ -2,15 +2,12 @@ package io.minos.nemesis.relay;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
-import java.nio.channels.CancelledKeyException;
 import java.nio.channels.SelectionKey;
-import java.nio.channels.SocketChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connected socket on the loop. At most one {@link Reader} reads from it and at most one {@link Flow} writes to it; both
+ * One end of a connection on the loop. At most one {@link Reader} reads from it and at most one {@link Flow} writes to it; both
  * learn when it closes. Nothing is read before there is a reader, so what a peer sends waits in the kernel until the other end
  * is connected.
  */
@@ -29,26 +26,25 @@ public final class Wire {
     }
 
     private final EventLoop loop;
-    private final SocketChannel socket;
-    private final SelectionKey key;
+    private final Conduit conduit;
     private @Nullable Reader reader;
     private @Nullable Flow writer;
     private @Nullable ByteBuffer unsent;
     private boolean closed;
 
-    Wire(EventLoop loop, SocketChannel socket, SelectionKey key) {
+    Wire(EventLoop loop, Conduit conduit) {
         this.loop = loop;
-        this.socket = socket;
-        this.key = key;
+        this.conduit = conduit;
+        conduit.whenReady(this::ready);
     }
 
     /** The other end. */
     public InetSocketAddress remote() throws IOException {
-        return (InetSocketAddress) socket.getRemoteAddress();
+        return conduit.remote();
     }
 
     public InetSocketAddress local() throws IOException {
-        return (InetSocketAddress) socket.getLocalAddress();
+        return conduit.local();
     }
 
     public boolean closed() {
@@ -58,7 +54,7 @@ public final class Wire {
     /** Makes {@link #close} a reset: what is unsent is discarded and the other end sees an error, not an end. */
     public void resetOnClose() {
         try {
-            socket.setOption(StandardSocketOptions.SO_LINGER, 0);
+            conduit.resetOnClose();
         } catch (IOException e) {
             close();
         }
@@ -69,7 +65,7 @@ public final class Wire {
             return;
         }
         closed = true;
-        EventLoop.closeQuietly(socket);
+        conduit.close();
         if (reader != null) {
             reader.sourceEnded();
         }
@@ -90,7 +86,7 @@ public final class Wire {
     /** Sends an end after all that was written; reading goes on. */
     void shutdownOutput() {
         try {
-            socket.shutdownOutput();
+            conduit.shutdownOutput();
         } catch (IOException e) {
             close();
         }
@@ -116,7 +112,7 @@ public final class Wire {
             return;
         }
         try {
-            socket.write(unsent);
+            conduit.write(unsent);
         } catch (IOException e) {
             close();
             return;
@@ -129,22 +125,18 @@ public final class Wire {
 
     private void interest(int operation, boolean wanted) {
         try {
-            int now = key.interestOps();
-            int next = wanted ? now | operation : now & ~operation;
-            if (next != now) {
-                key.interestOps(next);
-            }
-        } catch (CancelledKeyException e) {
+            conduit.want(operation, wanted);
+        } catch (IOException e) {
             close();
         }
     }
 
-    /** Called when the selector found the socket ready. */
-    void ready() {
+    /** Called when the conduit is ready. */
+    private void ready() {
         if (closed) {
             return;
         }
-        int ready = key.readyOps();
+        int ready = conduit.readyOperations();
         if ((ready & SelectionKey.OP_WRITE) != 0) {
             flush();
             if (unsent == null && writer != null) {
@@ -160,7 +152,7 @@ public final class Wire {
         ByteBuffer buffer = loop.readBuffer();
         int count;
         try {
-            count = socket.read(buffer);
+            count = conduit.read(buffer);
         } catch (IOException e) {
             if (reader != null) {
                 reader.sourceBroke();

@@ -30,12 +30,14 @@ public final class ToxiproxyServer implements AutoCloseable {
     private static final int API_THREADS_MAX = 8;
 
     private final EventLoop loop;
+    private final boolean ownsLoop;
     private final Api api;
     private final Server http;
     private final URI uri;
 
-    private ToxiproxyServer(EventLoop loop, RandomGenerator random) throws IOException {
+    private ToxiproxyServer(EventLoop loop, boolean ownsLoop, RandomGenerator random) throws IOException {
         this.loop = loop;
+        this.ownsLoop = ownsLoop;
         api = new Api(loop, random);
         QueuedThreadPool threads = new QueuedThreadPool(API_THREADS_MAX, 1);
         threads.setName("toxiproxy-api");
@@ -59,11 +61,19 @@ public final class ToxiproxyServer implements AutoCloseable {
     public static ToxiproxyServer start(RandomGenerator random) throws IOException {
         EventLoop loop = new EventLoop("toxiproxy");
         try {
-            return new ToxiproxyServer(loop, random);
+            return new ToxiproxyServer(loop, true, random);
         } catch (IOException | RuntimeException e) {
             loop.close();
             throw e;
         }
+    }
+
+    /**
+     * Starts one that relays on the caller's loop, whose other connections then reach the proxies in memory. The
+     * proxies end when the caller closes the loop.
+     */
+    public static ToxiproxyServer start(EventLoop loop, RandomGenerator random) throws IOException {
+        return new ToxiproxyServer(loop, false, random);
     }
 
     private void startHttp() throws IOException {
@@ -89,7 +99,9 @@ public final class ToxiproxyServer implements AutoCloseable {
         } catch (Exception e) {
             throw new IllegalStateException("the embedded Toxiproxy does not stop", e);
         } finally {
-            loop.close();
+            if (ownsLoop) {
+                loop.close();
+            }
         }
     }
 
