@@ -7,6 +7,8 @@ import io.minos.checker.history.Sorted;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /** Says which revisions the store may have compacted by a given event of the history. */
 final class CompactionRequests {
@@ -14,6 +16,8 @@ final class CompactionRequests {
     private final List<Operation> requests;
     private final long[] greatestSoFar;
     private final Map<Long, Long> firstInvocations = new HashMap<>();
+    /** By the index of the response. */
+    private final NavigableMap<Long, Long> greatestAcknowledged = new TreeMap<>();
     private final boolean unrecorded;
 
     static CompactionRequests of(History history) {
@@ -35,6 +39,12 @@ final class CompactionRequests {
             long revision = ((Action.Compact) requests.get(i).action()).revision();
             greatestSoFar[i + 1] = Math.max(greatestSoFar[i], revision);
             firstInvocations.putIfAbsent(revision, requests.get(i).index());
+            if (requests.get(i).ok()) greatestAcknowledged.put(requests.get(i).completed(), revision);
+        }
+        long greatest = 0;
+        for (Map.Entry<Long, Long> acknowledged : greatestAcknowledged.entrySet()) {
+            greatest = Math.max(greatest, acknowledged.getValue());
+            acknowledged.setValue(greatest);
         }
     }
 
@@ -46,6 +56,12 @@ final class CompactionRequests {
     /** Returns whether a compaction that was requested before the event removes the state at this revision. */
     boolean removed(long revision, long index) {
         return greatestSoFar[Sorted.firstNotBelow(index, requests, Operation::index)] > revision;
+    }
+
+    /** Returns the greatest revision whose compaction was acknowledged before the event; 0 if there is none. */
+    long acknowledgedBefore(long index) {
+        Map.Entry<Long, Long> last = greatestAcknowledged.lowerEntry(index);
+        return last == null ? 0 : last.getValue();
     }
 
     /** Returns whether the store may have been compacted at exactly this revision before the event. */

@@ -2,6 +2,7 @@ package io.minos.checker.check;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Action.Administration;
+import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.History;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.Operation;
@@ -9,6 +10,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -82,6 +84,13 @@ final class ListedElements {
         for (Operation grant : history.operations(LeaseAction.Grant.class)) {
             if (grant.failed() || grant.index() > list.completed()) continue;
             long id = ((LeaseAction.Grant) grant.action()).lease();
+            if (id == 0) anonymous++;
+            else granted.add(Long.toHexString(id));
+        }
+        for (Operation grant : history.operations(ApiCall.class)) {
+            if (!grant.f().equals(ApiCall.LEASE_GRANT) || grant.failed() || grant.index() > list.completed()) continue;
+            ApiCall call = (ApiCall) grant.action();
+            long id = Objects.requireNonNullElse(call.response(), call.request()).path("ID").asLong();
             if (id == 0) anonymous++;
             else granted.add(Long.toHexString(id));
         }

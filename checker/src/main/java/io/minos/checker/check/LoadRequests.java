@@ -2,6 +2,7 @@ package io.minos.checker.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.Action;
+import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
@@ -45,6 +46,7 @@ record LoadRequests(List<Operation> all, Map<String, List<Operation>> byWorkload
     /** Returns whether the operation was answered and changed a key. A failed comparison is answered, and changes nothing. */
     static boolean wrote(Operation operation) {
         return operation.ok() && (operation.action() instanceof ObjectAction object ? object.writes()
+                : operation.action() instanceof ApiCall call ? call.madeRevision()
                 : Changes.mayMakeRevision(operation));
     }
 
@@ -52,6 +54,7 @@ record LoadRequests(List<Operation> all, Map<String, List<Operation>> byWorkload
     static boolean read(Operation operation) {
         Action action = operation.action();
         return operation.ok() && (action instanceof Action.Txn txn ? txn.reads() : action instanceof ObjectAction object ? object.reads()
+                : action instanceof ApiCall ? action.readOnly()
                 : action instanceof LockAction.Try || Told.isOfKeys(action) && Changes.requested(operation).isEmpty());
     }
 }

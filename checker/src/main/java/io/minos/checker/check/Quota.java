@@ -1,8 +1,10 @@
 package io.minos.checker.check;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.check.AlarmTimeline.Standing;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Action.Administration;
+import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.History;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
@@ -18,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * What a full store owes: while NOSPACE stands, every member refuses writes with that error, and answers reads and deletions;
@@ -86,15 +89,25 @@ public final class Quota implements Check {
     /** Whether it puts anything: a comparison that fails, a deletion and what only reads need no space. */
     static boolean writes(Operation operation) {
         Action action = operation.action();
+        if (action instanceof ApiCall call) return takesSpace(call);
         if (action instanceof Action.Cas cas) return !Boolean.FALSE.equals(cas.succeeded());
         if (action instanceof LockAction.Try attempt) return attempt.entered();
         if (action instanceof LockAction.GuardedWrite write) return !Boolean.FALSE.equals(write.succeeded());
         return action instanceof Action.Write || action instanceof LeaseAction.Grant || action instanceof LeaseAction.Put || action instanceof Action.Txn txn && txn.micros().stream().anyMatch(Action.Micro.Write.class::isInstance);
     }
 
+    /** etcd's quota does not count a put in a nested transaction (quota.go, costTxn), so that is left undecided. */
+    private static boolean takesSpace(ApiCall call) {
+        JsonNode response = call.response();
+        Stream<JsonNode> lists = response == null ? Stream.of(call.request().path("success"), call.request().path("failure")) : Stream.of(response.path("responses"));
+        return call.f().equals(ApiCall.PUT) || call.f().equals(ApiCall.LEASE_GRANT)
+                || lists.flatMap(JsonNode::valueStream).anyMatch(part -> part.has("request_put") || part.has("response_put"));
+    }
+
     /** A comparison that fails only reads. What is done with a lease or a lock may need space; so may what this version does not know. */
     private static boolean reads(Operation operation) {
         Action action = operation.action();
+        if (action instanceof ApiCall) return action.readOnly();
         boolean other = action instanceof Action.Compact || action instanceof Action.Other || action instanceof Action.Delete || action instanceof LeaseAction || action instanceof LockAction;
         return operation.ofLoad() && !other && !Changes.mayMakeRevision(operation);
     }

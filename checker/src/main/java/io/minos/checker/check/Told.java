@@ -1,6 +1,7 @@
 package io.minos.checker.check;
 
 import io.minos.checker.history.Action;
+import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.History;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
@@ -17,6 +18,9 @@ final class Told {
     /** Those that told more than all before them, in the same order. */
     private final List<Operation> records = new ArrayList<>();
 
+    /** For each of {@link #answers}, the oldest state that it or a later linearizable request acted on. */
+    private final long[] oldestFrom;
+
     private Told(History history) {
         long newest = 0;
         for (Operation operation : history.operations()) if (tells(operation)) answers.add(operation);
@@ -25,6 +29,13 @@ final class Told {
             if (operation.revision() <= newest) continue;
             newest = operation.revision();
             records.add(operation);
+        }
+        oldestFrom = new long[answers.size() + 1];
+        oldestFrom[answers.size()] = Long.MAX_VALUE;
+        for (int i = answers.size() - 1; i >= 0; i--) {
+            Operation operation = answers.get(i);
+            long actedOn = operation.revision() - (Changes.madeRevision(operation) ? 1 : 0);
+            oldestFrom[i] = operation.action().serializable() ? oldestFrom[i + 1] : Math.min(oldestFrom[i + 1], actedOn);
         }
     }
 
@@ -45,6 +56,7 @@ final class Told {
 
     /** Returns whether the request reads or changes keys. */
     static boolean isOfKeys(Action action) {
+        if (action instanceof ApiCall call) return !call.rpc().startsWith("Lease");
         return action instanceof Action.OfKey || action instanceof Action.Txn || action instanceof Action.Range || action instanceof Action.ReadAt || action instanceof LeaseAction.Put || action instanceof LockAction;
     }
 
@@ -62,6 +74,11 @@ final class Told {
     long newestBefore(long index) {
         int next = Sorted.firstNotBelow(index, records, Operation::completed);
         return next == 0 ? 0 : records.get(next - 1).revision();
+    }
+
+    /** Returns the newest revision that the store can have had at this point of the history, by later requests. */
+    long oldestAfter(long index) {
+        return oldestFrom[Sorted.firstNotBelow(index, answers, Operation::index)];
     }
 
     /** When somebody was first told a greater revision, in nanoseconds; the end of time: nobody was. */

@@ -1,6 +1,7 @@
 package io.minos.checker.check;
 
 import io.minos.checker.history.Action;
+import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Kv;
@@ -51,6 +52,11 @@ public final class WitnessColumns {
         if (operation.failed() || operation.action().serializable()) return;
         Action action = operation.action();
         boolean ok = operation.ok();
+        if (action instanceof ApiCall) {
+            // The check api judges its keys. Here it is one of the writers that the columns do not have.
+            columns.others();
+            return;
+        }
         // A key on a lease goes when nobody asks for it.
         if (action instanceof Action.Other || action instanceof LeaseAction || action instanceof LockAction) unfit = true;
         if (unfit || !places(action) || !ok && !Changes.mayMakeRevision(operation)) return;

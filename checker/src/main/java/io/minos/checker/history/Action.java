@@ -250,8 +250,13 @@ public sealed interface Action extends Value
         }
     }
 
+    /** @param physical whether the response waits until the old revisions are gone from the disk */
     @Name(F.COMPACT)
-    record Compact(long revision) implements Action {}
+    record Compact(long revision, @Flag boolean physical) implements Action {
+        public Compact(long revision) {
+            this(revision, false);
+        }
+    }
 
     /** @param startRevision 0: from now */
     @Name(F.WATCH)

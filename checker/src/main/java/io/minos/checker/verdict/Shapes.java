@@ -18,5 +18,8 @@ public final class Shapes {
     /** A linearizable read is answered at an older revision than others had been told before it was asked for. */
     public static final String STALE_READ = "stale-read";
 
+    /** A transaction was refused because it reads a compacted or future revision, and its writes took effect. */
+    public static final String REFUSED_TXN_APPLIED = "refused-txn-applied";
+
     private Shapes() {}
 }

@@ -71,7 +71,8 @@ public final class EtcdStore implements Store {
             return range(single(read.key()).setSerializable(read.serializable()).setRevision(read.revision()),
                     answer -> new Action.ReadAt(read.key(), read.revision(), read.serializable(), wording.first(answer.getKvsList())));
         } else if (asked instanceof Action.Compact compact) {
-            return send(Rpc.COMPACT, CompactionRequest.newBuilder().setRevision(compact.revision()).build(), CompactionResponse::getHeader, answer -> asked);
+            return send(Rpc.COMPACT, CompactionRequest.newBuilder().setRevision(compact.revision()).setPhysical(compact.physical()).build(),
+                    CompactionResponse::getHeader, answer -> asked);
         } else if (asked instanceof ApiCall call) {
             return ApiCalls.perform(call, this::send);
         } else if (asked instanceof LeaseAction lease) {

@@ -22,7 +22,7 @@ final class ReleasedOperations {
             return new Operation.Txn(txn.micros().stream().map(ReleasedOperations::micro).toList());
         }
         if (action instanceof Action.Range range && !range.serializable()) return new Operation.Range(range.prefix());
-        if (action instanceof Action.Compact compact) return new Operation.Compact(compact.revision());
+        if (action instanceof Action.Compact compact && !compact.physical()) return new Operation.Compact(compact.revision());
         if (action instanceof Action.ReadAt read) {
             return new Operation.ReadAt(read.key(), read.revision(), read.serializable());
         }

@@ -4,6 +4,7 @@ import io.minos.checker.model.etcd.Request.Txn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The sequential specification: a store and a request give an answer and the store after it. */
 public final class Etcd {
@@ -23,7 +24,7 @@ public final class Etcd {
         if (request instanceof Request.LeaseGrant grant) return Optional.of(grant(store, grant));
         if (request instanceof Request.LeaseRevoke revoke) return Optional.of(revoke(store, revoke));
         Transaction transaction = new Transaction(store);
-        Answer answer = answer(transaction, request, new Transaction(store));
+        Answer answer = answer(transaction, request, new Transaction(store), null);
         if (transaction.keptNothing()) return Optional.empty();
         Store after = transaction.store();
         return Optional.of(new Step(answer instanceof Answer.Txn txn ? new Answer.Txn(after.revision(), txn.succeeded(), txn.answers()) : answer, after));
@@ -74,7 +75,7 @@ public final class Etcd {
     }
 
     /** The operations that will be done, those of transactions within it among them, each in its place. */
-    private static List<Request> taken(Store store, Txn txn) {
+    static List<Request> taken(Store store, Txn txn) {
         List<Request> all = new ArrayList<>();
         for (Request operation : branch(new Transaction(store), txn)) {
             if (operation instanceof Txn nested) all.addAll(taken(store, nested));
@@ -103,14 +104,20 @@ public final class Etcd {
                 .flatMap(range -> future(store, range.revision()).or(() -> compacted(store, range.revision())).stream()).findFirst();
     }
 
-    /** @param before what compares look at: the state before all of it */
-    private static Answer answer(Transaction transaction, Request request, Transaction before) {
-        if (request instanceof Request.Range range) return transaction.range(range);
+    /**
+     * @param before what compares look at: the state before all of it
+     * @param observed the response to follow where a range has several right ones; null: the one that etcd 3.4 gives
+     */
+    static Answer answer(Transaction transaction, Request request, Transaction before, @Nullable Answer observed) {
+        if (request instanceof Request.Range range) return transaction.range(range, observed instanceof Answer.Range shown ? shown : null);
         if (request instanceof Request.DeleteRange delete) return transaction.delete(delete);
         if (request instanceof Request.Put put) return transaction.put(put);
         Txn txn = (Txn) request;
+        List<Answer> parts = observed instanceof Answer.Txn shown ? shown.answers() : List.of();
         List<Answer> answers = new ArrayList<>();
-        for (Request operation : branch(before, txn)) answers.add(answer(transaction, operation, before));
+        for (Request operation : branch(before, txn)) {
+            answers.add(answer(transaction, operation, before, answers.size() < parts.size() ? parts.get(answers.size()) : null));
+        }
         return new Answer.Txn(0, succeeds(before, txn), answers);
     }
 }

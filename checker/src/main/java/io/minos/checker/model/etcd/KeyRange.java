@@ -22,7 +22,7 @@ public record KeyRange(String key, String end) {
         return end.isEmpty() ? key + ZERO : end;
     }
 
-    boolean contains(String other) {
+    public boolean contains(String other) {
         return other.compareTo(key) >= 0 && (endless() || other.compareTo(bound()) < 0);
     }
 

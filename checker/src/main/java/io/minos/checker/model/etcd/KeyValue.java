@@ -12,8 +12,8 @@ public record KeyValue(String key, String value, long create, long mod, long ver
     /** What compares see of a key that is not there. */
     static final KeyValue NONE = new KeyValue("", "", 0, 0, 0, 0);
 
-    KeyValue withoutValue() {
-        return new KeyValue(key, "", create, mod, version, lease);
+    KeyValue keyOnly(boolean withLease) {
+        return new KeyValue(key, "", create, mod, version, withLease ? lease : 0);
     }
 
     KeyValue withoutRevisions() {

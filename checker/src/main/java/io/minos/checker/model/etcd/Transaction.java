@@ -90,15 +90,22 @@ final class Transaction {
         change(kv.key(), keys().get(kv.key()).deleted(store.revision() + 1));
     }
 
-    Answer.Range range(Request.Range range) {
+    /** @param observed the response to follow where several are right, and for a revision of the past, which the caller checks */
+    Answer.Range range(Request.Range range, Answer.@Nullable Range observed) {
+        if (observed != null && range.revision() > 0) return new Answer.Range(revision(), observed.kvs(), observed.more(), observed.count());
+        List<String> tieBreak = observed == null ? List.of() : observed.kvs().stream().map(KeyValue::key).toList();
         List<KeyValue> all = in(range.range(), range.revision() <= 0 ? Long.MAX_VALUE : range.revision());
         if (range.countOnly()) return new Answer.Range(revision(), List.of(), false, all.size());
         List<KeyValue> kvs = new ArrayList<>(all.stream().filter(range.bounds()::admit).limit(looksNoFurther(range) ? range.limit() + 1 : Long.MAX_VALUE).toList());
         Comparator<KeyValue> order = order(range.target());
-        kvs.sort(range.order() == Request.SortOrder.DESCEND ? order.reversed() : order);
+        kvs.sort((range.order() == Request.SortOrder.DESCEND ? order.reversed() : order)
+                .thenComparingInt(kv -> tieBreak.contains(kv.key()) ? tieBreak.indexOf(kv.key()) : tieBreak.size()));
         boolean more = range.limit() > 0 && kvs.size() > range.limit();
         List<KeyValue> shown = more ? kvs.subList(0, (int) range.limit()) : kvs;
-        return new Answer.Range(revision(), range.keysOnly() ? shown.stream().map(KeyValue::withoutValue).toList() : shown, more, all.size());
+        if (!range.keysOnly()) return new Answer.Range(revision(), shown, more, all.size());
+        // Since 3.7 etcd answers from its index, which has no leases (kvstore_txn.go, FastKeysOnly).
+        boolean leases = observed == null || observed.kvs().stream().anyMatch(kv -> kv.lease() != 0);
+        return new Answer.Range(revision(), shown.stream().map(kv -> kv.keyOnly(leases)).toList(), more, all.size());
     }
 
     /** Without an order etcd stops at the first key beyond the limit; and sorts, all the same, what it has by then if the target is not the key. */

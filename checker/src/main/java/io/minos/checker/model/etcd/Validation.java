@@ -15,8 +15,12 @@ final class Validation {
 
     /** Empty: nothing to object to. */
     static Optional<EtcdError> of(Request request) {
+        return of(request, TXN_OPERATIONS_MAX);
+    }
+
+    static Optional<EtcdError> of(Request request, int operationsMax) {
         if (!(request instanceof Request.Txn txn)) return single(request);
-        Optional<EtcdError> shape = shape(txn, TXN_OPERATIONS_MAX);
+        Optional<EtcdError> shape = shape(txn, operationsMax);
         if (shape.isPresent()) return shape;
         boolean collides = new Branch().collides(txn.success()) || new Branch().collides(txn.failure());
         return collides ? Optional.of(EtcdError.DUPLICATE_KEY) : Optional.empty();

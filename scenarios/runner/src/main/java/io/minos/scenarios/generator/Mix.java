@@ -1,5 +1,6 @@
 package io.minos.scenarios.generator;
 
+import io.minos.checker.history.Action;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
 import io.minos.client.Outcome;
@@ -48,7 +49,8 @@ public record Mix(List<Part> parts) implements Generator {
 
     @Override
     public Generator observe(Operation operation, Outcome<Answer> outcome) {
-        if (operation.asked() instanceof LeaseAction || operation.asked() instanceof LockAction) {
+        if (operation.asked() instanceof LeaseAction || operation.asked() instanceof LockAction
+                || operation.asked() instanceof Action.Compact) {
             return observedByAll(operation, outcome);
         }
         String key = operation.asked().firstKey();

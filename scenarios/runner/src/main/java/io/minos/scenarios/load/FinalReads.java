@@ -1,6 +1,10 @@
 package io.minos.scenarios.load;
 
+import com.google.protobuf.ByteString;
+import io.minos.client.operation.ApiJson;
+import io.minos.client.operation.EtcdStore;
 import io.minos.client.operation.Operation;
+import io.minos.etcd.api.RangeRequest;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -9,6 +13,12 @@ public final class FinalReads {
     public record FinalRead(String node, Operation.FinalRead operation) {}
 
     private FinalReads() {}
+
+    /** Returns a linearizable read of all keys of a key space, which a node answers from its own state. */
+    public static Operation ofKeySpace(String space) {
+        ByteString start = ByteString.copyFromUtf8(space);
+        return Operation.of(ApiJson.call(space, RangeRequest.newBuilder().setKey(start).setRangeEnd(EtcdStore.prefixEnd(start)).build()));
+    }
 
     /** Linearizable reads of everything through each node first: then each has applied all there is, and tells its own state. */
     public static List<FinalRead> of(List<String> nodes, List<String> prefixes) {

@@ -1,6 +1,8 @@
 package io.minos.scenarios.load;
 
+import io.minos.checker.check.ApiCheck;
 import io.minos.checker.history.Action;
+import io.minos.checker.history.ApiCall;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
@@ -14,10 +16,8 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
-import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.PriorityQueue;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
@@ -32,8 +32,6 @@ public final class LoadPlan<C> {
     private static final Duration REST_AFTER_INFO = Duration.ofMillis(400);
     /** How far behind its rate the load may fall before the arrears are dropped. */
     private static final Duration ARREARS_MAX = Duration.ofMillis(200);
-    /** Compaction leaves this many revisions, for the watches that start in the past. */
-    private static final long REVISIONS_KEPT = 200;
 
     /** The client is busy until it is {@link #ended}. */
     public record Order<C>(C client, Operation operation) {}
@@ -43,7 +41,7 @@ public final class LoadPlan<C> {
     private final Predicate<Operation> answers;
     private final RandomGenerator random;
     private final Pace pace;
-    private final long compactEveryNanos;
+    private final CompactionSchedule compactions;
     private final Deque<C> idle;
     private final PriorityQueue<Resting<C>> resting = new PriorityQueue<>(Comparator.comparingLong(Resting::untilNanos));
     private final Readers<C> readers;
@@ -51,10 +49,6 @@ public final class LoadPlan<C> {
     private final HeldLeases leases = new HeldLeases();
     private Generator generator;
     private long dueNanos;
-    private long compactionDueNanos;
-    /** Revisions at which a key was deleted, since what the last compaction left. */
-    private final NavigableSet<Long> deletions = new TreeSet<>();
-    private boolean aimsAtDeletion = true;
     private int underWay;
     private long revision;
 
@@ -97,9 +91,8 @@ public final class LoadPlan<C> {
         this.readers = new Readers<>(clients.reading(), Duration.ofSeconds(1).toNanos() / Math.max(1, readsPerSecond(scenario)), nowNanos);
         this.sessions = new Sessions<>(clients.roaming(), sessions(scenario), nowNanos);
         this.dueNanos = nowNanos;
-        this.compactEveryNanos = scenario.compactEvery().toNanos();
-        boolean compacts = compactEveryNanos > 0 && answers.test(Operation.of(new Action.Compact(1)));
-        this.compactionDueNanos = compacts ? nowNanos + compactEveryNanos : Long.MAX_VALUE;
+        boolean compacts = answers.test(Operation.of(new Action.Compact(1)));
+        this.compactions = new CompactionSchedule(compacts ? scenario.compactEvery() : Duration.ZERO, nowNanos);
     }
 
     /** At each node, by a client of its own; 0: the scenario has no such workload. */
@@ -131,9 +124,9 @@ public final class LoadPlan<C> {
     }
 
     private Operation operation(long nowNanos) {
-        if (nowNanos >= compactionDueNanos && revision > REVISIONS_KEPT) {
-            compactionDueNanos = nowNanos + compactEveryNanos;
-            return Operation.of(new Action.Compact(revisionToCompact()));
+        Optional<Action.Compact> compaction = compactions.next(nowNanos, revision, random);
+        if (compaction.isPresent()) {
+            return Operation.of(compaction.get());
         }
         Generator.Step step = generator.next(random);
         while (!answers.test(step.operation())) {
@@ -141,16 +134,6 @@ public final class LoadPlan<C> {
         }
         generator = step.next();
         return step.operation();
-    }
-
-    /** Every other time a deletion's, if there was one: that one must stay, and watches from there are to be told of it. */
-    private long revisionToCompact() {
-        long newest = revision - REVISIONS_KEPT;
-        Long deletion = deletions.floor(newest);
-        deletions.headSet(newest, true).clear();
-        boolean aims = aimsAtDeletion && deletion != null;
-        aimsAtDeletion = !aims;
-        return aims ? deletion : newest;
     }
 
     private void wake(long nowNanos) {
@@ -172,7 +155,9 @@ public final class LoadPlan<C> {
         if (outcome instanceof Outcome.Ok<Answer> ok) {
             readers.changed(operation);
             if (ok.value().told() instanceof Action.Delete delete && delete.deleted() != null && delete.deleted() > 0) {
-                deletions.add(ok.value().facts().revision());
+                compactions.deletedAt(ok.value().facts().revision());
+            } else if (ok.value().told() instanceof ApiCall call && call.f().equals(ApiCall.DELETE_RANGE) && call.madeRevision()) {
+                compactions.deletedAt(ok.value().facts().revision());
             }
             if (operation.asked() instanceof Action.Compact compact) {
                 sessions.compacted(compact.revision());
@@ -186,6 +171,8 @@ public final class LoadPlan<C> {
         if (outcome instanceof Outcome.Ok<Answer> ok) {
             revision = Math.max(revision, ok.value().facts().revision());
             idle.add(client);
+        } else if (rest(outcome).isZero()) {
+            idle.add(client);
         } else {
             resting.add(new Resting<>(goOnNanos, client));
         }
@@ -193,7 +180,10 @@ public final class LoadPlan<C> {
 
     /** How long a client does nothing after it. */
     public static Duration rest(Outcome<?> outcome) {
-        return outcome instanceof Outcome.Ok ? Duration.ZERO : outcome instanceof Outcome.Fail ? REST_AFTER_FAIL : REST_AFTER_INFO;
+        if (outcome instanceof Outcome.Fail<?> fail) {
+            return ApiCheck.isAboutTheRequest(fail.error().name()) ? Duration.ZERO : REST_AFTER_FAIL;
+        }
+        return outcome instanceof Outcome.Ok ? Duration.ZERO : REST_AFTER_INFO;
     }
 
     /** Until the first of the leases that clients hold runs out, unless it is renewed; empty: they hold none. For any thread. */

@@ -1,5 +1,6 @@
 package io.minos.scenarios.plan;
 
+import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.F;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.scenarios.scenario.Endpoints;
@@ -86,7 +87,7 @@ public enum Place implements Offer {
 
     @Override
     public boolean supports(String operation) {
-        return !isAttached() || !BEYOND_OWN_KEYS.contains(operation);
+        return !isAttached() || !(BEYOND_OWN_KEYS.contains(operation) || ApiCall.NAMES.contains(operation));
     }
 
     @Override

@@ -150,6 +150,19 @@ final class FinalPhase implements LoadDriver {
         }
     }
 
+    /** Reads all keys of each key space from every node. */
+    void readKeySpaces(List<String> spaces) throws InterruptedException {
+        long deadline = System.nanoTime() + READ_WITHIN.toNanos();
+        for (String node : system.nodes()) {
+            for (String space : spaces) {
+                while (attempt(node, system::connectDirectly, READ_TIMEOUT, FinalReads.ofKeySpace(space)).isEmpty()
+                        && !down.contains(node) && System.nanoTime() < deadline) {
+                    Thread.sleep(REST_MILLIS);
+                }
+            }
+        }
+    }
+
     /** The revision of a cluster that others write to never comes to rest. */
     private boolean agree(Map<String, Answer> byNode) {
         return byNode.values().stream().map(answer -> List.of(new HashSet<>(kvs(answer.told())), shared ? 0L : answer.facts().revision())).distinct().count() <= 1;

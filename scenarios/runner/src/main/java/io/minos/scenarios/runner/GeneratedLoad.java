@@ -101,6 +101,7 @@ final class GeneratedLoad implements TimedLoad {
         }
         Thread.sleep(scenario.promises().waitBeforeFinalReads().toMillis());
         finals.readFinalState(recovered);
+        finals.readKeySpaces(scenario.keySpaces());
         if (recovered) {
             finals.changeMembers();
             finals.list();

@@ -1,6 +1,7 @@
 package io.minos.scenarios.scenario;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.check.ApiCheck;
 import io.minos.checker.check.AvailabilityCheck;
 import io.minos.checker.check.EnoughEvidence;
 import io.minos.checker.check.Guarantees;
@@ -140,9 +141,15 @@ public record Scenario(
         return workloads.stream().filter(family::isInstance).map(family::cast);
     }
 
-    /** Of all keys that its workloads write. */
+    /** Of all keys that its workloads write, except for {@link #keySpaces}. */
     public List<String> writtenPrefixes() {
-        return workloads(Workload.Writing.class).map(Workload.Writing::prefix).toList();
+        return workloads(Workload.Writing.class).filter(workload -> !(workload instanceof Workload.OfCalls))
+                .map(Workload.Writing::prefix).toList();
+    }
+
+    /** Returns the key spaces of its workloads of calls, whose keys may be any bytes. */
+    public List<String> keySpaces() {
+        return workloads(Workload.OfCalls.class).map(Workload.OfCalls::prefix).toList();
     }
 
     /** Returns about how long a run takes on an idle machine, with setup, recovery, final reads and judgement. */
@@ -188,6 +195,9 @@ public record Scenario(
             run.put(LockCheck.STRICT, true);
         }
         workloads(Workload.Writing.class).forEach(workload -> run.withObjectProperty(EnoughEvidence.WORKLOADS).put(workload.prefix(), workload.kind()));
+        Map.of("max-txn-ops", ApiCheck.TXN_OPERATIONS_MAX, "max-request-bytes", ApiCheck.REQUEST_BYTES_MAX).entrySet().stream()
+                .sorted(Map.Entry.comparingByKey()).filter(limit -> cluster.flags().containsKey(limit.getKey()))
+                .forEach(limit -> run.put(limit.getValue(), cluster.flags().get(limit.getKey())));
         experiment.tell(run);
         promises.writeTo(run);
         limits.forEach((measure, limit) -> run.withObjectProperty(AvailabilityCheck.LIMITS).put(measure.text(), limit.toMillis()));

@@ -1,5 +1,6 @@
 package io.minos.scenarios.scenario;
 
+import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.F;
 import io.minos.scenarios.generator.BankGenerator;
 import io.minos.scenarios.generator.CounterGenerator;
@@ -12,6 +13,8 @@ import io.minos.scenarios.generator.ReadThenWrite;
 import io.minos.scenarios.generator.RegisterGenerator;
 import io.minos.scenarios.generator.SetGenerator;
 import io.minos.scenarios.generator.TxnGenerator;
+import io.minos.scenarios.generator.api.ApiGenerator;
+import io.minos.scenarios.generator.api.RequestDraw;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -162,6 +165,47 @@ public sealed interface Workload {
         @Override
         public Generator generator() {
             return TxnGenerator.of(prefix(), groups, keysPerGroup, transactionsPerGroup);
+        }
+    }
+
+    /** A workload of {@link ApiCall}s, whose prefix is their key space. The check {@code api} judges its keys. */
+    sealed interface OfCalls extends Operating {}
+
+    /**
+     * Any request that etcd's schema allows, on a few keys that live for the whole run.
+     *
+     * @param largeValues whether values near etcd's limit of 1.5 MiB are written
+     * @param revisionsInWrites whether a transaction that writes may also read at a revision
+     * @param putAndDelete whether a transaction may put and delete one key in a way that etcd fails to refuse
+     */
+    record Api(int share, int keys, boolean largeValues, boolean revisionsInWrites, boolean putAndDelete) implements OfCalls {
+        public Api {
+            positive("share", share);
+            txnKeys("keys", keys, 1);
+        }
+
+        public Api() {
+            this(4, 10, false, true, false);
+        }
+
+        @Override
+        public List<String> asks() {
+            return ApiCall.NAMES;
+        }
+
+        @Override
+        public String prefix() {
+            return RequestDraw.LAST_SPACE;
+        }
+
+        @Override
+        public Generator generator() {
+            return ApiGenerator.of(new ApiGenerator.Options(keys, largeValues, revisionsInWrites, putAndDelete));
+        }
+
+        @Override
+        public Workload smaller() {
+            return keys == 1 ? this : new Api(share, keys / 2, largeValues, revisionsInWrites, putAndDelete);
         }
     }
 

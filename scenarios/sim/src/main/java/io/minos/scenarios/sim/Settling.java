@@ -133,6 +133,25 @@ final class Settling {
         await("read", reads::isEmpty, () -> "no answer to a " + (reads.get(0).operation().serializable() ? "serializable" : "linearizable") + " read at " + reads.get(0).node());
     }
 
+    /** Reads all keys of each key space from every survivor. */
+    void readKeySpaces(List<String> spaces) {
+        for (String space : spaces) {
+            Set<Long> answered = new TreeSet<>();
+            survivors().forEach(member -> readKeySpace(space, member, answered));
+            await("read", () -> answered.containsAll(survivors()), () -> "only " + answered + " answered a read of " + space);
+        }
+    }
+
+    private void readKeySpace(String space, long member, Set<Long> answered) {
+        system.perform(member, TIMEOUT, FinalReads.ofKeySpace(space), outcome -> {
+            if (outcome.success().isPresent()) {
+                answered.add(member);
+            } else if (survivors().contains(member)) {
+                system.agenda().after(REST_NANOS, () -> readKeySpace(space, member, answered));
+            }
+        });
+    }
+
     private void readFirst(List<FinalReads.FinalRead> reads) {
         reads.removeIf(read -> !survivors().contains(SimulatedRoster.id(read.node())));
         if (reads.isEmpty()) {

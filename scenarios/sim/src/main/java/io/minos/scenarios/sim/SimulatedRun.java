@@ -143,6 +143,7 @@ public final class SimulatedRun {
         settling.runOut(longestLease(leases));
         Phase.FINAL.record(recorder);
         settling.read(prefixes());
+        settling.readKeySpaces(scenario.keySpaces());
         settling.deliver(watchers);
         settling.converge();
         settling.agree();

@@ -1,5 +1,6 @@
 package io.minos.scenarios.store;
 
+import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.F;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Moment;
@@ -99,12 +100,13 @@ public interface StoreProgram {
 
     /**
      * Whether clients can ask this of it. Workloads that ask for more are left out, by name. Every store has to answer {@code read}, {@code write} and
-     * {@code final-read}: Minos looks with them whether a node serves again, and what is left in the end.
+     * {@code final-read}: Minos looks with them whether a node serves again, and what is left in the end. By default a store answers
+     * everything except the arbitrary requests of etcd's API ({@link ApiCall}).
      *
      * @param f the operation's name in the history ({@link io.minos.checker.history.F})
      */
     default boolean answers(String f) {
-        return true;
+        return !ApiCall.NAMES.contains(f);
     }
 
     /**

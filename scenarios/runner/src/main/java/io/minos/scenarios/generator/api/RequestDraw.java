@@ -32,8 +32,27 @@ public final class RequestDraw {
         draw = new Operands(space, keys, seen, serial, random);
     }
 
-    /** Returns a range, a put, a delete or a transaction. */
+    /** Returns a range, a put, a delete or a transaction, but none that is known to damage a version of etcd. */
     public Message any() {
+        return any(false, false);
+    }
+
+    /**
+     * Returns a range, a put, a delete or a transaction.
+     *
+     * @param revisionsInWrites whether a transaction that writes may also read at a revision
+     * @param putAndDelete whether a transaction may put and delete one key in a way that etcd fails to refuse
+     */
+    Message any(boolean revisionsInWrites, boolean putAndDelete) {
+        Message request = anyAtAll();
+        while (request instanceof TxnRequest txn && (!revisionsInWrites && Hazards.readsRevisionInWrite(txn)
+                || !putAndDelete && Hazards.putsAndDeletesUnnoticed(txn))) {
+            request = txn(1);
+        }
+        return request;
+    }
+
+    private Message anyAtAll() {
         int kind = draw.below(100);
         if (kind < 28) {
             return range();

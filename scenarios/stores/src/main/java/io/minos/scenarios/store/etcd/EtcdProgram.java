@@ -96,6 +96,11 @@ public interface EtcdProgram extends StoreProgram {
     }
 
     @Override
+    default boolean answers(String f) {
+        return true;
+    }
+
+    @Override
     default boolean tells(Moment moment) {
         return moment instanceof Moment.FollowerLags || moment instanceof Moment.SnapshotOnItsWay || StoreProgram.super.tells(moment);
     }

@@ -1,0 +1,51 @@
+package io.minos.checker.check;
+
+import io.minos.checker.history.ApiCall;
+import io.minos.checker.history.History;
+import io.minos.checker.history.Operation;
+import io.minos.checker.linear.Budget;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The key spaces of a history's {@link ApiCall}s, each replayed once for all checks that ask. */
+record KeySpaces(List<Space> all) {
+    /** The replay keeps so many possible states at first, and more only if that leaves a response undecided. */
+    private static final List<Integer> WIDTHS = List.of(16, 256, 4096);
+
+    record Space(String prefix, List<ModelledCall> calls, CallLeases leases, KeySightings sightings, ReplayResult replay) {}
+
+    static KeySpaces of(History history, Budget budget) {
+        return history.derived(KeySpaces.class, whole -> replayed(whole, budget));
+    }
+
+    /** Returns the prefixes of the key spaces. The checks of other kinds of operation leave their keys alone. */
+    static SortedSet<String> prefixes(History history) {
+        SortedSet<String> prefixes = new TreeSet<>();
+        history.operations(ApiCall.class).forEach(operation -> prefixes.add(operation.action().firstKey()));
+        return prefixes;
+    }
+
+    private static KeySpaces replayed(History history, Budget budget) {
+        Map<String, List<ModelledCall>> bySpace = new TreeMap<>();
+        for (Operation operation : history.operations(ApiCall.class)) {
+            bySpace.computeIfAbsent(operation.action().firstKey(), absent -> new ArrayList<>()).add(ModelledCall.of(operation));
+        }
+        CallLeases leases = CallLeases.of(bySpace.values().stream().flatMap(List::stream).toList(), history);
+        return new KeySpaces(bySpace.entrySet().stream()
+                .map(space -> replayed(space.getKey(), space.getValue(), leases, history, budget)).toList());
+    }
+
+    private static Space replayed(String prefix, List<ModelledCall> calls, CallLeases leases, History history, Budget budget) {
+        KeySightings sightings = new KeySightings(prefix, calls, history.watches());
+        ReplayResult best = new KeySpaceReplay(history, calls, leases, sightings, WIDTHS.get(0)).run(budget);
+        for (int i = 1; i < WIDTHS.size() && best.hadTooManyStates() && budget.lasts(); i++) {
+            ReplayResult wider = new KeySpaceReplay(history, calls, leases, sightings, WIDTHS.get(i)).run(budget);
+            best = wider.wasOutOfTime() ? best : wider;
+        }
+        return new Space(prefix, calls, leases, sightings, best);
+    }
+}
