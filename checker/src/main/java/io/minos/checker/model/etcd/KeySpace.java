@@ -1,5 +1,6 @@
 package io.minos.checker.model.etcd;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -63,9 +64,28 @@ public final class KeySpace {
             answer = Etcd.answer(transaction, request, new Transaction(store), observed);
         }
         if (answer instanceof Answer.Txn txn) {
-            answer = new Answer.Txn(transaction.revision(), txn.succeeded(), txn.answers());
+            answer = new Answer.Txn(transaction.revision(), txn.succeeded(), parts(txn, observed, transaction.revision()));
         }
         return new Step(answer, transaction.revision() == revision ? this : of(transaction.in(KeyRange.all())));
+    }
+
+    /** etcd does not document the headers inside a transaction, so one may be absent or name the transaction's revision. */
+    private static List<Answer> parts(Answer.Txn txn, @Nullable Answer observed, long revision) {
+        List<Answer> shown = observed instanceof Answer.Txn other ? other.answers() : List.of();
+        List<Answer> parts = new ArrayList<>(txn.answers());
+        for (int i = 0; i < Math.min(parts.size(), shown.size()); i++) {
+            long header = shown.get(i).revision() == 0 || shown.get(i).revision() == revision ? shown.get(i).revision() : parts.get(i).revision();
+            if (parts.get(i) instanceof Answer.Range range) {
+                parts.set(i, new Answer.Range(header, range.kvs(), range.more(), range.count()));
+            } else if (parts.get(i) instanceof Answer.Put put) {
+                parts.set(i, new Answer.Put(header, put.prev()));
+            } else if (parts.get(i) instanceof Answer.DeleteRange delete) {
+                parts.set(i, new Answer.DeleteRange(header, delete.deleted(), delete.prevs()));
+            } else if (parts.get(i) instanceof Answer.Txn nested) {
+                parts.set(i, new Answer.Txn(header, nested.succeeded(), parts(nested, shown.get(i), revision)));
+            }
+        }
+        return parts;
     }
 
     private Optional<EtcdError> refusal(Request part, long revision) {

@@ -19,6 +19,10 @@ record DrawnLoad(List<Workload> workloads, double rate, int concurrency, Duratio
         Dice dice = new Dice(randomness.stream("swarm-load", 0));
         List<Workload> workloads = workloads(new Dice(randomness.stream("swarm-workloads", 0)));
         workloads.addAll(leasing(new Dice(randomness.stream("swarm-leasing", 0))));
+        Dice api = new Dice(randomness.stream("swarm-api", 0));
+        if (api.chance(0.4)) {
+            workloads.add(new Workload.Api(api.between(1, 4), api.between(2, 16), false, true, false));
+        }
         return new DrawnLoad(workloads,
                 dice.oneOf(20, 50, 50, 100, 100, 100, 200),
                 dice.between(2, 12),

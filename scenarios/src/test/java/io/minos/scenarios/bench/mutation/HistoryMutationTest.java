@@ -45,6 +45,32 @@ class HistoryMutationTest {
     private static final List<TrueHistory> OF_OBJECTS = List.of(simulated("name: objects\nrate: 100\n" + OBJECTS),
             TrueHistory.of("an adapter", InMemoryRun.correct(OBJECTS)));
 
+    private static final TrueHistory OF_CALLS = simulated("""
+            name: calls
+            workloads: [{kind: api}]
+            rate: 100
+            timeout: 1s
+            duration: 5s
+            faults: [{kind: partition, target: leader, at: 3s, for: 1s}]
+            """);
+
+    private static List<HistoryMutation> ofCalls() {
+        return OF_CALLS.mutations(1, 1).stream().filter(mutation -> mutation.path().startsWith("api-")).toList();
+    }
+
+    @Test
+    void every_impossible_response_to_a_call_of_the_whole_api_is_invalid() {
+        assertThat(OF_CALLS.judgement().verdict()).isEqualTo(Verdict.VALID);
+        assertThat(OF_CALLS.timeouts()).isPositive();
+
+        MutationScore score = OF_CALLS.score(ofCalls());
+
+        assertThat(ofCalls()).extracting(HistoryMutation::path).contains("api-range.RangeResponse.more", "api-txn.KeyValue.lease",
+                "api-txn.TxnResponse.succeeded", "api-delete-range.DeleteRangeResponse.prev_kvs", "api-lease-grant.LeaseGrantResponse.TTL");
+        assertThat(score.survivors()).isEmpty();
+        assertThat(score.passes()).as("not named: %s", score.unnamed()).isTrue();
+    }
+
     private static List<HistoryMutation> ofObjects(TrueHistory history) {
         return history.mutations(1, 1).stream()
                 .filter(mutation -> Stream.of(F.TXN, F.FINAL_READ, F.READ, F.WRITE, "member", F.ALARMS, F.LEASES).noneMatch(mutation.path()::startsWith)).toList();
@@ -96,6 +122,7 @@ class HistoryMutationTest {
         Stream.of(Action.class, WatchStream.Message.class, Event.Facts.class).forEach(type -> collect(type, fields));
         Stream.of(CALM, WITH_TIMEOUTS).flatMap(history -> history.mutations(1, 1).stream()).map(HistoryMutation::field).forEach(fields::remove);
         OF_OBJECTS.stream().flatMap(history -> ofObjects(history).stream()).map(HistoryMutation::field).forEach(fields::remove);
+        ofCalls().stream().map(HistoryMutation::field).forEach(fields::remove);
         UnguaranteedField.ALL.forEach(unguaranteed -> fields.remove(unguaranteed.field()));
 
         assertThat(fields).isEmpty();

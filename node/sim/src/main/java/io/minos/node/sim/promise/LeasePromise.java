@@ -96,7 +96,8 @@ public final class LeasePromise {
     public void checkEnded(long nowNanos, long healthyNanos, long slackNanos) {
         leases.forEach((id, lease) -> {
             long latest = Math.max(lease.touchedNanos, healthyNanos) + (long) (lease.ttlSeconds * SECOND / (1 - driftMax)) + slackNanos;
-            if (!lease.isGone() && latest < nowNanos) {
+            // The second condition keeps the longest leases, for which the sum overflows, from seeming due.
+            if (!lease.isGone() && lease.ttlSeconds <= nowNanos / SECOND && latest < nowNanos) {
                 throw new BrokenPromise("lease-ends", "lease " + id + " of " + lease.ttlSeconds + " s, last touched at " + lease.touchedNanos + ", is still there at " + nowNanos
                         + ", in a cluster healthy since " + healthyNanos);
             }

@@ -53,7 +53,7 @@ public final class ReadPromise {
             throw new BrokenPromise("read-is-true", reader + " finds " + response.getKvsCount() + " keys from " + request.getKey().toStringUtf8() + " on at revision " + revision
                     + "; there were " + then.size());
         }
-        boolean sameOrder = isWhole && request.getSortOrder() == SortOrder.NONE;
+        boolean sameOrder = isWhole && request.getSortOrder() == SortOrder.NONE && request.getSortTarget() == RangeRequest.SortTarget.KEY;
         for (int i = 0; i < response.getKvsCount(); i++) {
             KeyValue kv = response.getKvs(i);
             KeyValue known = sameOrder ? then.get(i) : history.find(kv.getKey(), revision).orElse(KeyValue.getDefaultInstance());

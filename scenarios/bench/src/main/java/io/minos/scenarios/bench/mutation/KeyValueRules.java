@@ -1,6 +1,7 @@
 package io.minos.scenarios.bench.mutation;
 
 import io.minos.checker.history.Action;
+import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
@@ -34,6 +35,7 @@ final class KeyValueRules implements MutationRules {
     private final HeaderRules headers;
     private final WatchRules watches;
     private final ClusterRules cluster;
+    private final ApiCallRules calls;
 
     KeyValueRules(History history) {
         this.history = history;
@@ -41,6 +43,7 @@ final class KeyValueRules implements MutationRules {
         headers = new HeaderRules(history, writes);
         watches = new WatchRules(history, writes, headers);
         cluster = new ClusterRules(history);
+        calls = new ApiCallRules(history, writes);
     }
 
     @Override
@@ -54,12 +57,14 @@ final class KeyValueRules implements MutationRules {
         Operation operation = site.operation();
         if (site.field().startsWith("Kv.")) return kv(site, site.parent(Kv.class));
         if (site.field().startsWith("Facts.")) return headers.mutations(site);
+        if (operation.action() instanceof ApiCall) return calls.mutations(site, random);
         if (site.value() instanceof Seen seen) return seen(site, seen);
         return switch (site.field()) {
             case "Event.type" -> site.event().f().equals(F.WATCH_RESPONSE) ? watches.dropResponse(site)
                     : when(writes.isObserved(operation), site.to("ok to fail", Event.Type.FAIL));
             // A response may leave this flag out, and then the request's counts.
             case "Read.serializable", "ReadAt.serializable", "Range.serializable" -> when(!operation.action().serializable(), site.to("flipped", true));
+            case "Compact.physical" -> when(!site.parent(Action.Compact.class).physical(), site.to("flipped", true));
             case "Range.kvs" -> range(site, site.parent(Action.Range.class), random);
             case "Txn.micros" -> micros(site, site.parent(Action.Txn.class).micros(), random);
             case "Delete.deleted", "Release.deleted" -> deleted(site);

@@ -1,6 +1,7 @@
 package io.minos.scenarios.bench.mutation;
 
 import io.minos.checker.history.Action;
+import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.LeaseAction;
@@ -38,6 +39,7 @@ final class KnownWrites {
     KnownWrites(History history) {
         for (Operation operation : history.operations()) {
             if (!operation.failed()) writes(operation).forEach(this::add);
+            if (operation.action() instanceof ApiCall call && call.madeRevision()) byRevision.put(operation.revision(), operation);
             if (operation.ok() && !(operation.action() instanceof Action.Other)) shown(operation.action());
         }
         history.watches().forEach(stream -> stream.responses().forEach(response -> response.events().forEach(this::shown)));

@@ -22,6 +22,7 @@ public final class TrueRuns {
               - {kind: sessions, rate: 5}
               - {kind: lease}
               - {kind: lock}
+              - {kind: api}
               - {kind: watch, streams: 5, old: 1}
             rate: 80
             timeout: 1s

@@ -22,6 +22,10 @@ record UnguaranteedField(String field, String what, String source) {
                     "Only an error's code has a meaning, and a set has no order (Maelstrom's `doc/protocol.md` and `doc/workloads.md`)."),
             new UnguaranteedField("Try.token", "whether a granted lock has a `token`",
                     "Fencing tokens are optional. One that is given is also in `create`, which is checked."),
+            new UnguaranteedField("RangeResponse.kvs", "the order of keys that sort as equal, and whether a keys-only range shows leases",
+                    "etcd's sort is not stable, and since 3.7 it answers such a range from an index without leases."),
+            new UnguaranteedField("ResponseOp.header", "whether a response inside a transaction has a header, and which of the transaction's revisions it names",
+                    "etcd's `rpc.proto` does not say."),
             new UnguaranteedField("Range.kvs", "the order of keys in a range of a store without revisions",
                     "Redis's `KEYS` returns them in no order."));
 }
