@@ -10,11 +10,13 @@ import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.StreamSupport;
 
 /**
@@ -59,11 +61,15 @@ public final class RecoveryCheck implements Check {
             String name = node.isObject() ? node.path("name").asText() : node.asText();
             subjects.put(name, since.stream().filter(operation -> name.equals(operation.node())).toList());
         }
+        Set<String> looping = inCrashLoop(history, subjects, healed);
+        boolean majorityLoops = looping.size() > history.run().path("nodes").size() / 2;
         subjects.forEach((node, requests) -> outage(requests).ifPresent(outage -> {
             String what = (node.isEmpty() ? "The cluster took no write" : node + " answered no request") + " for "
                     + outage.nanos() / 1_000_000_000 + " s " + when;
-            if (outage.nanos() >= BOUND.toNanos() && unhealed.isEmpty()) {
-                ruling.anomaly(node.isEmpty() ? "no-writes" : "node-down", what + ", and did not recover"
+            String cause = looping.contains(node) ? ": it exited whenever it was started"
+                    : majorityLoops ? ": a majority of the nodes exited whenever they were started" : "";
+            if ((outage.nanos() >= BOUND.toNanos() || !cause.isEmpty()) && unhealed.isEmpty()) {
+                ruling.anomaly(node.isEmpty() ? "no-writes" : "node-down", what + ", and did not recover" + cause
                         + (outage.last().error() == null ? "." : " (last error: " + outage.last().error() + ")."), null, outage.first(), outage.last());
             } else if (requests.stream().noneMatch(Operation::ok)) {
                 ruling.doubt(unhealed.orElse((node.isEmpty() ? "no write" : "no request to " + node) + " succeeded " + when
@@ -72,6 +78,17 @@ public final class RecoveryCheck implements Check {
         }));
         if (since.isEmpty()) ruling.doubt(unhealed.orElse("no request was sent " + when));
         return ruling.result(healed == 0 ? "the cluster served until the end" : "the cluster served again " + when);
+    }
+
+    /** Returns the nodes that have been in a crash loop since the heal and since their last success. */
+    private static Set<String> inCrashLoop(History history, Map<String, List<Operation>> requests, long healedNanos) {
+        Set<String> looping = new HashSet<>();
+        requests.forEach((node, ofNode) -> {
+            long servedNanos = ofNode.stream().filter(Operation::ok).mapToLong(Operation::invokedNanos).max()
+                    .orElse(healedNanos);
+            if (CrashLoop.isShownBy(CrashLoop.exitsNanos(history, node, servedNanos))) looping.add(node);
+        });
+        return looping;
     }
 
     private static boolean needsQuorum(Operation operation) {

@@ -84,6 +84,23 @@ class NoPassWithoutEvidenceTest {
 
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource(delimiter = ';', textBlock = """
+            INVALID; EXIT | +8000 | EXIT | +8000 | EXIT
+            UNKNOWN; EXIT | +7000 | EXIT | +7000 | EXIT
+            UNKNOWN; EXIT | +30000 | EXIT
+            VALID;   EXIT | +8000 | EXIT | +8000 | 0:n2 r x 1 | EXIT
+            UNKNOWN; EXIT | +8000 | EXIT | fault f1 kill n1 | healed f1 true | 0 w x 2 | +8000 | EXIT
+            """)
+    void a_node_that_exits_at_every_start_for_15_seconds_has_not_recovered(Verdict expected, String exits) {
+        List<Event> events = Notation.events("nodes n1 n2 | 0 w x 1 | 0:n2! r x | "
+                + exits.replace("EXIT", "node n2 exited") + " | 0:n2! r x");
+        events.stream().map(Event::value).filter(value -> value != null && value.has("state"))
+                .forEach(value -> ((ObjectNode) value).put("detail", "unexpected, exit status 2"));
+
+        assertThat(new RecoveryCheck().check(History.of(events), Budget.unlimited()).verdict()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(delimiter = ';', textBlock = """
             behind;  +11000 | 0 sfinal * x=1~2 @2 | 0:n2 sfinal * x=2~3 @3
             unknown; 0 sfinal * x=1~2 @2 | 0:n2 sfinal * x=2~3 @3
             """)

@@ -62,6 +62,7 @@ public final class Fabric implements Network, AutoCloseable {
     private final Map<String, ClientGate> clientGates = new LinkedHashMap<>();
     private final DirectTraffic direct;
     private final Map<Way, Link> links = new LinkedHashMap<>();
+    private final List<Outlet> peerOutlets = new ArrayList<>();
     private final AtomicBoolean closed = new AtomicBoolean();
 
     /** Says where the outlet of a link between nodes dials, given the port that the link's gate was asked for. */
@@ -140,6 +141,9 @@ public final class Fabric implements Network, AutoCloseable {
     private void openLink(Way way, IntFunction<InetSocketAddress> ports) throws IOException {
         Meter meter = new Meter();
         Outlet outlet = loop.call(() -> new Outlet(loop, ports, meter, probes, direct::dialedByProxy));
+        if (!way.from().equals(Way.CLIENTS)) {
+            peerOutlets.add(outlet);
+        }
         // The pid keeps the proxies of two runs at one Toxiproxy apart.
         String name = "minos-" + ProcessHandle.current().pid() + "-" + way.from() + "-to-" + way.to();
         Proxy proxy = toxics.open(name, outlet.address());
@@ -332,6 +336,11 @@ public final class Fabric implements Network, AutoCloseable {
     public void acceptClients(String node) throws IOException {
         toxics.enable(clients(node).proxy(), true);
         loop.call(() -> clientGates.get(node).accepting(true));
+    }
+
+    /** Sets whether connections between nodes are closed at once. This is for a cluster's start and end, and no fault. */
+    public void refusePeers(boolean refused) {
+        loop.run(() -> peerOutlets.forEach(outlet -> outlet.refuse(refused)));
     }
 
     private String known(String node) {

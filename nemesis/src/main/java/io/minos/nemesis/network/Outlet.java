@@ -12,6 +12,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
@@ -39,6 +42,8 @@ final class Outlet {
     private final Probes probes;
     private final Consumer<Wire> dialed;
     private final Listener listener;
+    private final Set<Wire> relayed = new LinkedHashSet<>();
+    private boolean refusing;
 
     /**
      * On the loop's thread.
@@ -60,6 +65,14 @@ final class Outlet {
         return listener.address();
     }
 
+    /** On the loop's thread: sets whether connections, open and new, are closed in place of being led to the node. */
+    void refuse(boolean refused) {
+        refusing = refused;
+        if (refused) {
+            List.copyOf(relayed).forEach(Wire::close);
+        }
+    }
+
     /** Returns the first bytes of a connection to the node's port of this number. */
     static ByteBuffer header(int port) {
         return ByteBuffer.allocate(HEADER_BYTES).putInt(TO_NODE).putLong(port).rewind();
@@ -72,6 +85,10 @@ final class Outlet {
 
     private void accept(Wire wire) {
         var first = new ByteArrayOutputStream();
+        if (refusing) {
+            wire.close();
+            return;
+        }
         wire.readBy(new Wire.Reader() {
             @Override
             public void received(byte[] bytes) {
@@ -114,6 +131,7 @@ final class Outlet {
 
     private void relay(Wire fromToxiproxy, Wire toNode, byte[] first) {
         dialed.accept(toNode);
+        relayed.add(toNode);
         Course up = Course.straight();
         if (first.length > 0) {
             up.offer(first, loop.nowNanos());
@@ -121,6 +139,6 @@ final class Outlet {
         new Duplex(loop, fromToxiproxy, toNode, AtEnd.HALF_CLOSE,
                 new Duplex.Lane(up, bytes -> {}, meter.upDelivered::addAndGet),
                 new Duplex.Lane(Course.straight(), meter.downOffered::addAndGet, bytes -> {}),
-                () -> {}).start();
+                () -> relayed.remove(toNode)).start();
     }
 }

@@ -116,6 +116,17 @@ class RealEtcdTest {
     }
 
     @Test
+    void the_bench_of_the_driver_prints_a_line_for_each_load_and_leaves_nothing() throws Exception {
+        assertThat(execute("bench", "driver", "--nodes", "1", "--clients", "2", "--workload", "register", "--rounds", "1",
+                "--round", "300ms", "--warm-up", "100ms", "--out", directory.toString())).as(err.toString()).isZero();
+
+        for (String load : List.of("driver", "plain load, same cluster", "plain load, plain cluster")) {
+            assertThat(out.toString().lines()).anyMatch(line -> line.matches(load + " +[1-9][\\d,]* +[\\d.]+ +[\\d.]+ .*"));
+        }
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
     void the_bench_of_grpc_prints_a_line_for_each_measurement_with_users_over_tls_too_and_leaves_nothing() throws Exception {
         assertThat(execute("bench", "grpc", "etcd", "--nodes", "1", "--clients", "3", "--rounds", "1", "--time-limit", "3s", "--warm-up", "1s", "--watch-rate", "100",
                 "--tls", "--auth", "--out", directory.toString())).as(err.toString()).isZero();

@@ -191,9 +191,11 @@ class MemoryCluster implements SystemUnderTest {
                 return cas(cas);
             } else if (operation instanceof Operation.Txn txn) {
                 return txn(txn);
-            } else if (operation instanceof Operation.Compact compact && compact.revision() <= compacted) {
+            } else if (operation.asked() instanceof Action.Compact compact && compact.revision() <= compacted) {
                 return new CallError("compacted", true, "");
-            } else if (operation instanceof Operation.Compact compact) {
+            } else if (operation.asked() instanceof Action.Compact compact && compact.revision() > revision) {
+                return new CallError("future-revision", true, "");
+            } else if (operation.asked() instanceof Action.Compact compact) {
                 compacted = compact.revision();
             } else if (operation instanceof Operation.ReadAt read) {
                 return readAt(read);

@@ -378,7 +378,7 @@ class RunTest {
     }
 
     /** Notes what it is told, and does nothing. */
-    private static class Idle implements Faults {
+    static class Idle implements Faults {
         final List<String> calls = new ArrayList<>();
 
         @Override

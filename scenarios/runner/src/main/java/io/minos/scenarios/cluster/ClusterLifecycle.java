@@ -26,6 +26,16 @@ public interface ClusterLifecycle extends Closeable {
     /** Does what an operator does after the heal: starts dead nodes and frees full disks. May be called repeatedly. */
     void recover() throws IOException;
 
+    /** Returns whether the node has exited by itself and has not been started since; false if Minos cannot tell. */
+    default boolean isCrashed(String node) {
+        return false;
+    }
+
+    /** Returns when the node has exited by itself so far, in order, on the history's clock. */
+    default List<Long> crashesNanos(String node) {
+        return List.of();
+    }
+
     /** Returns each node's log, to be read after {@link #stop}. */
     Map<String, Supplier<Stream<String>>> logs();
 

@@ -8,8 +8,10 @@ import io.minos.scenarios.store.StoreProgram;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /**
@@ -21,27 +23,40 @@ import java.util.random.RandomGenerator;
  * @param faults the kinds that may be injected
  * @param fillsQuota whether a fault fills the store's quota, which then has to be small
  * @param bypass the traffic past the proxies for which the nodes were moved into namespaces
+ * @param imposedFlags flags that this run needs and the scenario does not set
  */
 public record ClusterSpec(StoreProgram program, Scenario.Cluster cluster, Path directory, Optional<URI> toxiproxy,
-        RandomGenerator random, Set<FaultKind> faults, boolean fillsQuota, Optional<String> bypass) {
+        RandomGenerator random, Set<FaultKind> faults, boolean fillsQuota, Optional<String> bypass,
+        Map<String, String> imposedFlags) {
 
     public ClusterSpec(StoreProgram program, Scenario.Cluster cluster, Path directory, Optional<URI> toxiproxy,
             RandomGenerator random, Set<FaultKind> faults, boolean fillsQuota) {
-        this(program, cluster, directory, toxiproxy, random, faults, fillsQuota, Optional.empty());
+        this(program, cluster, directory, toxiproxy, random, faults, fillsQuota, Optional.empty(), Map.of());
     }
 
     /** Describes the cluster that a scenario and its faults need. */
     public ClusterSpec(StoreProgram program, Scenario scenario, Path directory, Optional<URI> toxiproxy,
             RandomGenerator random) {
         this(program, scenario.cluster(), directory, toxiproxy, random, scenario.faultKinds(),
-                scenario.faults().stream().anyMatch(FaultSpec::fillsQuota));
+                scenario.faults().stream().anyMatch(FaultSpec::fillsQuota), Optional.empty(),
+                imposedFlags(program, scenario));
+    }
+
+    private static Map<String, String> imposedFlags(StoreProgram program, Scenario scenario) {
+        Map<String, String> flags = new TreeMap<>();
+        if (scenario.faults().isEmpty()) {
+            flags.putAll(program.flagsWithoutFaults(scenario.duration()));
+        }
+        flags.keySet().removeAll(scenario.cluster().flags().keySet());
+        return flags;
     }
 
     /** Returns the same cluster in network namespaces, because this traffic has bypassed the proxies. */
     public ClusterSpec afterBypass(String traffic) {
         var moved = new Scenario.Cluster(cluster.target(), cluster.nodes(), cluster.flags(), cluster.diskBytes(),
                 Optional.of(new Hosts(List.of())));
-        return new ClusterSpec(program, moved, directory, toxiproxy, random, faults, fillsQuota, Optional.of(traffic));
+        return new ClusterSpec(program, moved, directory, toxiproxy, random, faults, fillsQuota, Optional.of(traffic),
+                imposedFlags);
     }
 
     /** Returns false if this kind needs devices, a spare node or a name server, and the cluster is made without. */

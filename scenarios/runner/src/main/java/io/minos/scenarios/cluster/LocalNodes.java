@@ -84,6 +84,11 @@ abstract class LocalNodes implements Placement {
     }
 
     @Override
+    public void refusePeers(boolean refused) {
+        fabric().refusePeers(refused);
+    }
+
+    @Override
     public Path data(String node) {
         return disks.dataDirFromHere(node);
     }

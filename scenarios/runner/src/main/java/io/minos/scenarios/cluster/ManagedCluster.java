@@ -24,6 +24,7 @@ import io.minos.nemesis.fault.Nemesis;
 import io.minos.nemesis.fault.Operators;
 import io.minos.nemesis.fault.Restarts;
 import io.minos.reports.Caveats;
+import io.minos.scenarios.cluster.SystemUnderTest.Leadership;
 import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.scenario.Hosts;
@@ -35,6 +36,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,7 +93,9 @@ public class ManagedCluster implements SystemUnderTest {
 
     private Member member(NodePlace place, Set<String> withheld) {
         Path log = spec.directory().resolve(place.name() + RunLogs.SUFFIX);
-        var start = new StartLine(place, spec.program(), spec.cluster().flags());
+        Map<String, String> flags = new HashMap<>(spec.imposedFlags());
+        flags.putAll(spec.cluster().flags());
+        var start = new StartLine(place, spec.program(), flags);
         return new Member(place, start, placement.process(place, start, withheld, log,
                 (status, wanted) -> processes.exited(place.name(), status, wanted)));
     }
@@ -193,7 +197,9 @@ public class ManagedCluster implements SystemUnderTest {
         }
         facts.putAll(placement.facts());
         spec.bypass().ifPresent(traffic -> facts.put(Caveats.BYPASS, traffic));
-        Map<String, String> imposed = spec.program().imposedSettings(placement.places().get(0), spec.cluster().flags());
+        Map<String, String> imposed = new LinkedHashMap<>(
+                spec.program().imposedSettings(placement.places().get(0), spec.cluster().flags()));
+        imposed.putAll(spec.imposedFlags());
         if (!imposed.isEmpty()) {
             facts.put(Caveats.IMPOSED_SETTINGS, imposed.entrySet().stream().map(setting -> setting.getKey() + "=" + setting.getValue()).collect(Collectors.joining(", ")));
         }
@@ -246,14 +252,32 @@ public class ManagedCluster implements SystemUnderTest {
 
     @Override
     public void recover() throws IOException {
+        IOException failure = null;
         for (String node : nodes()) {
-            if (processes.pid(node).isEmpty()) {
-                processes.start(node);
+            try {
+                if (processes.pid(node).isEmpty()) {
+                    processes.start(node);
+                }
+            } catch (IOException e) {
+                failure = e; // the other nodes get their start all the same
             }
+        }
+        if (failure != null) {
+            throw failure;
         }
         if (!store.full().isEmpty()) {
             store.makeRoom(BALLAST);
         }
+    }
+
+    @Override
+    public boolean isCrashed(String node) {
+        return processes.hasCrashed(node);
+    }
+
+    @Override
+    public List<Long> crashesNanos(String node) {
+        return processes.crashesNanos(node);
     }
 
     @Override
@@ -265,6 +289,7 @@ public class ManagedCluster implements SystemUnderTest {
     @Override
     public void stop() throws IOException {
         Optional<String> leader = capabilities.leader();
+        placement.refusePeers(true); // etcd would wait a second for a peer's connection that is open and unused
         Roster.stop(roster.alive().filter(member -> !leader.equals(Optional.of(member.name()))));
         Roster.stop(roster.alive());
     }

@@ -12,10 +12,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Starts and kills the nodes of one cluster, waits until they answer, and records their states. Thread-safe. */
@@ -24,11 +27,14 @@ final class NodeLifecycle implements Processes {
     private static final Duration READY_WITHIN = Duration.ofSeconds(90);
     private static final Duration READY_UNDER_FAULT_WITHIN = Duration.ofSeconds(5);
     private static final Duration UNREACHABLE_AFTER = Duration.ofSeconds(3);
+    private static final Duration BOOTSTRAP_WITHIN = Duration.ofSeconds(2);
+    private static final long BOOTSTRAP_POLL_MILLIS = 5;
     private static final Duration ANSWER_WITHIN = Duration.ofMillis(700);
 
     private final Roster roster;
     private final StoreNodes store;
     private final Placement placement;
+    private final Map<String, List<Long>> crashesNanos = new ConcurrentHashMap<>();
     private volatile @Nullable Recorder recorder;
     private volatile BooleanSupplier mayBeIsolated = () -> false;
 
@@ -41,14 +47,33 @@ final class NodeLifecycle implements Processes {
     /** Starts all nodes and returns when each of them serves. */
     void startAll(Recorder to) throws IOException {
         recorder = to;
-        for (Member member : roster.founders()) {
-            launch(member);
-        }
+        launchFounders();
         long deadline = System.nanoTime() + READY_WITHIN.toNanos();
         for (Member member : roster.founders()) {
             awaitAnswer(member, roster.founders(), deadline, store::serves);
             record(member.name(), "ready", store.reason(member.name()));
         }
+    }
+
+    /** Starts the nodes that form the cluster, and keeps them apart while they would only wait for each other. */
+    private void launchFounders() throws IOException {
+        boolean apart = placement.seesData() && roster.founders().stream().anyMatch(this::isBootstrapping);
+        placement.refusePeers(apart);
+        try {
+            for (Member member : roster.founders()) {
+                launch(member);
+            }
+            long deadline = System.nanoTime() + BOOTSTRAP_WITHIN.toNanos();
+            while (apart && System.nanoTime() - deadline < 0 && roster.alive().anyMatch(this::isBootstrapping)) {
+                Pause.millis(BOOTSTRAP_POLL_MILLIS);
+            }
+        } finally {
+            placement.refusePeers(false);
+        }
+    }
+
+    private boolean isBootstrapping(Member member) {
+        return member.start().program().isBootstrapping(placement.data(member.name()));
     }
 
     void stopRecording() {
@@ -91,15 +116,24 @@ final class NodeLifecycle implements Processes {
     }
 
     void exited(String node, int status, boolean wanted) {
-        record(node, "exited", (wanted ? "wanted" : "unexpected") + ", exit status " + status);
+        Event exit = record(node, "exited", (wanted ? "wanted" : "unexpected") + ", exit status " + status);
+        if (exit != null && !wanted) {
+            crashesNanos.merge(node, List.of(exit.timeNanos()),
+                    (earlier, last) -> Stream.concat(earlier.stream(), last.stream()).toList());
+        }
     }
 
-    private void record(String node, String state, String detail) {
+    List<Long> crashesNanos(String node) {
+        return crashesNanos.getOrDefault(node, List.of());
+    }
+
+    private @Nullable Event record(String node, String state, String detail) {
         Recorder to = recorder;
         if (to != null) {
             var value = JsonNodeFactory.instance.objectNode().put("node", node).put("state", state).put("detail", detail);
-            to.record(Event.RUNNER, null, Event.Type.INFO, F.NODE_STATE, value, null, null);
+            return to.record(Event.RUNNER, null, Event.Type.INFO, F.NODE_STATE, value, null, null);
         }
+        return null;
     }
 
     @Override

@@ -40,6 +40,9 @@ interface Placement extends Closeable {
         return Host.HERE;
     }
 
+    /** Sets whether connections between nodes are closed at once. It does nothing where Minos has no proxies. */
+    default void refusePeers(boolean refused) {}
+
     /** That machine's, as commands take it. */
     default String address(String node) {
         return "127.0.0.1";

@@ -18,6 +18,7 @@ final class FaultSchedule {
     private final FaultRounds rounds;
     private final Thread thread = new Thread(this::work, "nemesis");
     private volatile boolean through;
+    private volatile boolean inForce;
     private volatile boolean ended;
     private volatile @Nullable Throwable failure;
     private long observedNanos = System.nanoTime();
@@ -40,6 +41,11 @@ final class FaultSchedule {
     /** Whether the load may end without cutting a fault short: each has had its turn, or will not have one. */
     boolean isThrough() {
         return through || !thread.isAlive();
+    }
+
+    /** Returns whether a fault is being injected, is in force or is being healed. */
+    boolean hasFault() {
+        return inForce || faults.isInjecting();
     }
 
     /** Heals everything now, whatever is under way, and injects nothing more. */
@@ -65,6 +71,7 @@ final class FaultSchedule {
         try {
             while (!ended) {
                 rounds.next(() -> ended);
+                inForce = rounds.anyInForce();
                 observe();
                 through = rounds.areThrough();
                 Thread.sleep(POLL_MILLIS);

@@ -1,5 +1,6 @@
 package io.minos.scenarios.runner;
 
+import io.minos.checker.check.CrashLoop;
 import io.minos.checker.check.RecoveryCheck;
 import io.minos.checker.check.RevisionMonotonic;
 import io.minos.checker.history.Action;
@@ -25,6 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
@@ -32,6 +35,8 @@ import java.util.stream.Stream;
 final class FinalPhase implements LoadDriver {
     private static final Duration READ_WITHIN = Duration.ofSeconds(30);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
+    /** For a read that needs a quorum, when a majority is dead for good. */
+    private static final Duration NO_QUORUM_TIMEOUT = Duration.ofSeconds(1);
     /** Beyond what the check of convergence allows a member to be behind. */
     private static final Duration ALIKE_WITHIN = Duration.ofSeconds(12);
     /** A port that is nobody's to listen on. */
@@ -39,6 +44,7 @@ final class FinalPhase implements LoadDriver {
     /** etcd takes no change of members before each of them has been connected for five seconds. */
     private static final Duration HEALTHY_WITHIN = Duration.ofSeconds(10);
     private static final long REST_MILLIS = 100;
+    private static final long POLL_MILLIS = 5;
     /** On top of their time to live; longer than the check allows them. */
     private static final Duration LEASES_END_WITHIN = Duration.ofSeconds(10);
     private static final long LOOK_MILLIS = 250;
@@ -53,6 +59,8 @@ final class FinalPhase implements LoadDriver {
     private final Map<String, Long> lastRevisions = new HashMap<>();
     /** The nodes that have not taken a write since the heal. Nothing waits for them a second time. */
     private final Set<String> down = new LinkedHashSet<>();
+    /** How often each node had crashed when the recovery began. */
+    private final Map<String, Integer> crashesBefore = new HashMap<>();
     private int written;
 
     /**
@@ -70,34 +78,78 @@ final class FinalPhase implements LoadDriver {
 
     /**
      * Writes and reads through each node, by the way clients go, until that has succeeded everywhere or has failed for longer
-     * than the check {@code recovery} allows.
+     * than the check {@code recovery} allows, which is less for nodes that exit whenever they are started.
      *
      * @return whether every node served
      */
     @Override
     public boolean awaitRecovery() throws InterruptedException {
         down.addAll(system.nodes());
-        probe();
+        down.forEach(node -> crashesBefore.put(node, system.crashesNanos(node).size()));
+        Map<String, CompletableFuture<Outcome<Answer>>> writes = new LinkedHashMap<>();
+        probe(writes);
+        // The bound counts from the first attempt, and the last one has to begin after it.
         long deadline = System.nanoTime() + RecoveryCheck.BOUND.toNanos();
-        boolean last = false;
-        while (!down.isEmpty() && !last) {
-            Thread.sleep(REST_MILLIS);
-            last = System.nanoTime() > deadline;
-            probe();
+        while (collect(writes) && System.nanoTime() - deadline < 0 && !cannotRecover()) {
+            probe(writes);
+        }
+        settle(writes);
+        if (!down.isEmpty() && !cannotRecover()) {
+            probe(writes);
+            settle(writes);
         }
         return down.isEmpty();
     }
 
-    private void probe() {
+    /** Restarts what is dead, and sends a write to each node that is down and has none outstanding. */
+    private void probe(Map<String, CompletableFuture<Outcome<Answer>>> writes) {
         helpOut();
-        down.removeIf(node -> {
-            var write = Operation.of(new Action.Write(SystemUnderTest.OWN_PREFIX + node, "recovered-" + written++));
-            boolean served = attempt(node, system::connect, timeout, write).isPresent();
-            if (served) {
-                attempt(node, system::connect, timeout, Operation.of(new Action.Read(write.asked().firstKey())));
-            }
-            return served;
-        });
+        for (String node : down) {
+            writes.computeIfAbsent(node, idle -> send(node, system::connect, timeout,
+                    Operation.of(new Action.Write(SystemUnderTest.OWN_PREFIX + node, "recovered-" + written++))));
+        }
+    }
+
+    /**
+     * Takes the responses of one rest, so that a node that hangs does not delay the restarts of the others.
+     *
+     * @return whether a node is still down
+     */
+    private boolean collect(Map<String, CompletableFuture<Outcome<Answer>>> writes) throws InterruptedException {
+        long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(REST_MILLIS);
+        while (!down.isEmpty() && System.nanoTime() - until < 0) {
+            Thread.sleep(POLL_MILLIS);
+            List.copyOf(writes.keySet()).stream().filter(node -> writes.get(node).isDone())
+                    .forEach(node -> accept(node, writes.remove(node).join()));
+        }
+        return !down.isEmpty();
+    }
+
+    private void settle(Map<String, CompletableFuture<Outcome<Answer>>> writes) {
+        writes.forEach((node, write) -> accept(node, write.join()));
+        writes.clear();
+    }
+
+    private void accept(String node, Outcome<Answer> write) {
+        if (write.success().isPresent()) {
+            down.remove(node);
+            attempt(node, system::connect, timeout, Operation.of(new Action.Read(SystemUnderTest.OWN_PREFIX + node)));
+        }
+    }
+
+    /** Returns whether all nodes that are still down, or a majority of the cluster, are in a crash loop. */
+    private boolean cannotRecover() {
+        return hasLostQuorum() || down.stream().allMatch(this::isInCrashLoop);
+    }
+
+    /** Returns whether a majority is dead for good, so that nothing is left to wait for. */
+    boolean hasLostQuorum() {
+        return down.stream().filter(this::isInCrashLoop).count() > system.nodes().size() / 2;
+    }
+
+    private boolean isInCrashLoop(String node) {
+        List<Long> crashes = system.crashesNanos(node);
+        return CrashLoop.isShownBy(crashes.subList(crashesBefore.get(node), crashes.size()));
     }
 
     private void helpOut() {
@@ -117,7 +169,7 @@ final class FinalPhase implements LoadDriver {
     void awaitLeasesEnd(String prefix, Duration timeToLive) throws InterruptedException {
         long deadline = System.nanoTime() + timeToLive.plus(LEASES_END_WITHIN).toNanos();
         List<String> nodes = system.nodes();
-        for (int look = 0; System.nanoTime() < deadline; look++) {
+        for (int look = 0; !hasLostQuorum() && System.nanoTime() < deadline; look++) {
             Optional<Answer> answer = attempt(nodes.get(look % nodes.size()), system::connect, timeout, Operation.of(new Action.Range(prefix)));
             if (answer.isPresent() && answer.get().told() instanceof Action.Range range && range.kvs() != null && range.kvs().stream().allMatch(kv -> kv.lease() == 0)) {
                 return;
@@ -178,7 +230,8 @@ final class FinalPhase implements LoadDriver {
     }
 
     private Optional<Answer> readOnce(String node, Operation.FinalRead read) {
-        Optional<Answer> answer = attempt(node, system::connectDirectly, READ_TIMEOUT, read);
+        Duration within = !read.serializable() && hasLostQuorum() ? NO_QUORUM_TIMEOUT : READ_TIMEOUT;
+        Optional<Answer> answer = attempt(node, system::connectDirectly, within, read);
         answer.ifPresent(given -> kvs(given.told()).forEach(kv -> lastRevisions.merge(read.prefix(), kv.mod(), Math::max)));
         return answer;
     }
@@ -188,9 +241,12 @@ final class FinalPhase implements LoadDriver {
     }
 
     private Optional<Answer> attempt(String node, BiFunction<String, Duration, Store> connection, Duration timeout, Operation operation) {
-        var store = new RecordedStore(recorder, connection.apply(node, timeout), node);
-        Outcome<Answer> outcome = store.perform(ids.next(), operation).join();
-        return outcome.success();
+        return send(node, connection, timeout, operation).join().success();
+    }
+
+    private CompletableFuture<Outcome<Answer>> send(String node, BiFunction<String, Duration, Store> connection,
+            Duration timeout, Operation operation) {
+        return new RecordedStore(recorder, connection.apply(node, timeout), node).perform(ids.next(), operation);
     }
 
     /**

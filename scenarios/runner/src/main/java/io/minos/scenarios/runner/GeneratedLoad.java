@@ -106,7 +106,9 @@ final class GeneratedLoad implements TimedLoad {
             finals.changeMembers();
             finals.list();
         }
-        watchers.awaitRevision(finals::lastRevision);
+        if (!finals.hasLostQuorum()) {
+            watchers.awaitRevision(finals::lastRevision);
+        }
     }
 
     private void disconnect() {

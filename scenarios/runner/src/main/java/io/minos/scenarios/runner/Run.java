@@ -230,7 +230,7 @@ public final class Run {
         load.connect(random.split());
         var schedule = new FaultSchedule(scenario.faults(), injected, load.state(), scenario.duration(), progress);
         try {
-            var brake = new Brake(scenario.experiment().abort(), progress, recorder, schedule);
+            var brake = new Brake(scenario.experiment().abort(), system, progress, recorder, schedule);
             var stopped = new AtomicBoolean();
             BooleanSupplier isOver = () -> {
                 stopped.compareAndSet(false, brake.isPulled() || vigil.flatMap(Vigil::found).isPresent());

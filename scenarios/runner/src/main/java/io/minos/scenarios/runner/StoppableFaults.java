@@ -26,6 +26,10 @@ final class StoppableFaults implements Faults {
         interrupt();
     }
 
+    synchronized boolean isInjecting() {
+        return injecting != null;
+    }
+
     private void interrupt() {
         if (stopped && injecting != null) {
             injecting.interrupt();

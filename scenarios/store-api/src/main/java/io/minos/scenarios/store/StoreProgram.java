@@ -6,6 +6,7 @@ import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Moment;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -84,6 +85,22 @@ public interface StoreProgram {
     /** Flags that every node of a judged cluster gets, unless the scenario sets them: they let more of what is promised be seen in a short run. */
     default Map<String, String> flagsWhenJudged() {
         return Map.of();
+    }
+
+    /**
+     * Returns further flags for a run without faults whose load lasts so long. They may spare the run a wait, and must
+     * not change what is judged. The verdict lists them among the imposed settings.
+     */
+    default Map<String, String> flagsWithoutFaults(Duration load) {
+        return Map.of();
+    }
+
+    /**
+     * Returns whether a node of a new cluster, with this data directory, is still in a part of its start in which it
+     * waits for peers that cannot answer yet. For up to two seconds, Minos closes such connections at once.
+     */
+    default boolean isBootstrapping(Path data) {
+        return false;
     }
 
     /**

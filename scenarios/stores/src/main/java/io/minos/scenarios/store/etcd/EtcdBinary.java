@@ -75,6 +75,15 @@ public record EtcdBinary(Path executable) implements EtcdProgram {
         return Question.answer(command(), "--version").lines().filter(line -> line.startsWith("etcd Version:")).findFirst().map(line -> line.substring(13).strip()).orElse("");
     }
 
+    /**
+     * Before it creates its WAL, a new member asks each peer whether it has been a member before (isMemberBootstrapped).
+     * Peers listen from their start and answer only after their own check, so each request would take its full second.
+     */
+    @Override
+    public boolean isBootstrapping(Path data) {
+        return Files.notExists(data.resolve("member/wal"));
+    }
+
     @Override
     public boolean knows(String flag) {
         return has(flag) || has(RenamedFlags.otherName(flag));

@@ -9,6 +9,7 @@ import io.minos.scenarios.store.StoreProgram;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -81,6 +82,16 @@ public interface EtcdProgram extends StoreProgram {
         Map<String, String> flags = new TreeMap<>(Map.of("experimental-watch-progress-notify-interval", "500ms", "snapshot-count", "200", CATCH_UP, "300"));
         flags.keySet().removeIf(flag -> !knows(flag));
         return flags;
+    }
+
+    /**
+     * The final phase adds and removes a learner. With its strict check, etcd refuses that until all members have been
+     * connected for five seconds (HealthInterval in etcdserver/server.go), and a shorter run would have to wait.
+     */
+    @Override
+    default Map<String, String> flagsWithoutFaults(Duration load) {
+        String check = "strict-reconfig-check";
+        return load.toSeconds() < 5 && knows(check) ? Map.of(check, "false") : Map.of();
     }
 
     /** Read from the command line, so that no flag can be forgotten here. */

@@ -1,0 +1,118 @@
+package io.minos.scenarios.runner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.minos.checker.history.HistoryWriter;
+import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Verdict;
+import io.minos.client.CallError;
+import io.minos.client.Outcome;
+import io.minos.client.operation.Answer;
+import io.minos.client.operation.Operation;
+import io.minos.client.operation.Store;
+import io.minos.client.operation.WatchSink;
+import io.minos.client.operation.WatchSpec;
+import io.minos.client.operation.WatchedStream;
+import io.minos.scenarios.cluster.ProcessIds;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioFile;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A run gives up a cluster that has died, and waits for one that is only slow. */
+@Timeout(50)
+class DeadClusterTest {
+    @TempDir
+    Path directory;
+
+    /** Refuses requests until it was asked to recover so often. Its first nodes crash at each attempt until then. */
+    private static final class Failing extends MemoryCluster {
+        private final List<String> crashing;
+        private final int attemptsNeeded;
+        private final List<Long> crashesNanos = new ArrayList<>();
+        private volatile int attempts;
+
+        Failing(int crashing, int attemptsNeeded) {
+            this.crashing = nodes().subList(0, crashing);
+            this.attemptsNeeded = attemptsNeeded;
+        }
+
+        /** Each attempt stands for four seconds. */
+        @Override
+        public void recover() {
+            if (attempts < attemptsNeeded) {
+                crashesNanos.add(TimeUnit.SECONDS.toNanos(4L * attempts));
+            }
+            attempts = crashesNanos.size();
+        }
+
+        @Override
+        public boolean isCrashed(String node) {
+            return crashing.contains(node) && attempts < attemptsNeeded;
+        }
+
+        @Override
+        public List<Long> crashesNanos(String node) {
+            return crashing.contains(node) ? List.copyOf(crashesNanos) : List.of();
+        }
+
+        @Override
+        public Store connect(String node, Duration timeout) {
+            Store store = super.connect(node, timeout);
+            return new Store() {
+                @Override
+                public CompletableFuture<Outcome<Answer>> perform(Operation operation) {
+                    return attempts >= attemptsNeeded ? store.perform(operation)
+                            : CompletableFuture.completedFuture(Outcome.of(new CallError("refused", true, "")));
+                }
+
+                @Override
+                public WatchedStream watch(String watch, WatchSpec spec, WatchSink sink) {
+                    return store.watch(watch, spec, sink);
+                }
+            };
+        }
+    }
+
+    private boolean recovers(Failing cluster) throws Exception {
+        try (var history = HistoryWriter.create(directory.resolve("history"), JsonNodeFactory.instance.objectNode())) {
+            return new FinalPhase(Duration.ofSeconds(1), cluster, history, new ProcessIds(), List.of()).awaitRecovery();
+        }
+    }
+
+    @Test
+    void recovery_is_given_up_when_a_majority_has_crashed_at_every_start_for_15_seconds() throws Exception {
+        var cluster = new Failing(2, Integer.MAX_VALUE);
+
+        assertThat(recovers(cluster)).isFalse();
+        assertThat(cluster.attempts).isEqualTo(5);
+    }
+
+    @ParameterizedTest(name = "{0} nodes crash, {1} attempts")
+    @CsvSource({"0, 10", "1, 10", "3, 4"})
+    void recovery_waits_for_nodes_that_are_slow_or_crash_only_at_first(int crashing, int attempts) throws Exception {
+        assertThat(recovers(new Failing(crashing, attempts))).isTrue();
+    }
+
+    @Test
+    void the_load_ends_when_a_majority_has_crashed_and_the_run_is_no_pass() throws Exception {
+        Scenario scenario = ScenarioFile.parse("test", "name: dead\nworkloads: [{kind: register}]\nduration: 10m\n");
+        var options = new Options(scenario, 1, "./minos run", directory, false, false, Duration.ofSeconds(30));
+
+        Judgement judgement = new Run(options, new Failing(2, 1), (recorder, random) -> new RunTest.Idle(),
+                new Progress()).perform();
+
+        assertThat(judgement.verdict()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(judgement.experiment().abort().reason()).isEqualTo("a majority of the nodes has crashed (n1, n2)");
+    }
+}
