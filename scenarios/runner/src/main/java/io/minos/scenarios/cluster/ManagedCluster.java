@@ -62,6 +62,8 @@ public class ManagedCluster implements SystemUnderTest {
     private static final String BALLAST = "ballast/";
 
     private final ClusterSpec spec;
+    /** Hashing the program takes as long as setting up the network, so it happens meanwhile. */
+    private final CompletableFuture<Map<String, String>> digest;
     private final Placement placement;
     private final Roster roster;
     private final StoreNodes store;
@@ -75,6 +77,7 @@ public class ManagedCluster implements SystemUnderTest {
     /** Chooses ports and sets up the network and the disks. It starts no node yet. */
     public ManagedCluster(ClusterSpec spec) throws IOException {
         this.spec = spec;
+        digest = CompletableFuture.supplyAsync(() -> Sha256.facts(spec.program().files()));
         // This comes before ports are chosen: a program may take a while to answer, and others take ports meanwhile.
         Set<String> withheld = spec.program().withheld(System.getenv().keySet());
         Files.createDirectories(spec.directory());
@@ -191,7 +194,7 @@ public class ManagedCluster implements SystemUnderTest {
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put("target", spec.program().name());
         facts.put("targetVersion", spec.program().version());
-        facts.putAll(Sha256.facts(spec.program().files()));
+        facts.putAll(digest.join());
         if (spec.program().hasSparseRevisions()) {
             facts.put(RevisionMonotonic.SPARSE, "true");
         }

@@ -41,6 +41,7 @@ final class FinalPhase implements LoadDriver {
     private static final Duration ALIKE_WITHIN = Duration.ofSeconds(12);
     /** A port that is nobody's to listen on. */
     private static final String NOBODYS_URL = "http://127.0.0.1:1";
+    private static final String NOBODYS_OTHER_URL = "http://127.0.0.1:2";
     /** etcd takes no change of members before each of them has been connected for five seconds. */
     private static final Duration HEALTHY_WITHIN = Duration.ofSeconds(10);
     private static final long REST_MILLIS = 100;
@@ -296,7 +297,14 @@ final class FinalPhase implements LoadDriver {
     }
 
     private Optional<Answer> addLearner(String node) {
-        return attempt(node, system::connectDirectly, READ_TIMEOUT, new Operation.Administration.MemberAdd(NOBODYS_URL, true));
+        Outcome<Answer> added = addLearner(node, NOBODYS_URL);
+        // etcd derives the id from the URL and the second, and rightly refuses that of the learner that has just left.
+        boolean idIsTaken = added.problem().filter(error -> error.definite() && error.name().equals("members")).isPresent();
+        return (idIsTaken ? addLearner(node, NOBODYS_OTHER_URL) : added).success();
+    }
+
+    private Outcome<Answer> addLearner(String node, String url) {
+        return send(node, system::connectDirectly, READ_TIMEOUT, new Operation.Administration.MemberAdd(url, true)).join();
     }
 
     /** The greatest revision at which a key that is still there was written. */
