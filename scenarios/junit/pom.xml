@@ -26,11 +26,11 @@
       </configuration></execution></executions></plugin>
     <plugin><artifactId>maven-antrun-plugin</artifactId>
       <executions>
-        <!-- The package, but for the gRPC client that only ./minos bench uses: a fifth of it. The same content gives the same bytes. -->
+        <!-- The package. The same content gives the same bytes. -->
         <execution><id>embed</id><phase>process-classes</phase><goals><goal>run</goal></goals><configuration><target>
           <mkdir dir="${inside}"/>
           <zip destfile="${inside}/distribution.zip" compress="false" modificationtime="${project.build.outputTimestamp}" whenempty="fail">
-            <fileset dir="${package}" includes="minos,LICENSE,LIBRARIES.txt,lib/" excludes="lib/grpc-netty-shaded-*.jar"/>
+            <fileset dir="${package}" includes="minos,LICENSE,LIBRARIES.txt,lib/"/>
           </zip>
           <checksum file="${inside}/distribution.zip" algorithm="SHA-256" fileext=".sha256"/>
         </target></configuration></execution>

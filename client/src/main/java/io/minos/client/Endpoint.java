@@ -2,6 +2,7 @@ package io.minos.client;
 
 import com.google.protobuf.Message;
 import io.minos.etcd.api.WatchCreateRequest;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** One member of an etcd cluster as one client reaches it, over whatever network there is. */
@@ -9,11 +10,19 @@ public interface Endpoint {
     /** Sends the request once. The future always completes normally, at the latest at the client's timeout. */
     <Q extends Message, R extends Message> CompletableFuture<Outcome<R>> call(Rpc<Q, R> rpc, Q request);
 
-    /** Opens a watch on a connection of its own; see {@link WatchListener} for what is reported, and when. */
+    /** Opens a watch on a stream of its own; see {@link WatchListener} for what is reported, and when. */
     OpenWatch watch(WatchCreateRequest request, WatchListener listener);
 
     /** @param asksProgress whether a request for progress follows at once; an endpoint that cannot send two requests together leaves it out */
     default OpenWatch watch(WatchCreateRequest request, boolean asksProgress, WatchListener listener) {
         return watch(request, listener);
     }
+
+    /** Returns the way to open streams in both directions; empty if the protocol has none. */
+    default Optional<Streams> streams() {
+        return Optional.empty();
+    }
+
+    /** Releases the client's connection. Calls and streams that are under way on it may be ended. */
+    default void close() {}
 }

@@ -19,11 +19,14 @@ public sealed interface Failure {
     /** The connection failed, or time ran out. */
     record Broken(Stage stage, Cause cause, String detail) implements Failure {}
 
-    /** The server answered with an error: its gRPC status and text, in HTTP's clothes. */
+    /** The server answered with an error: its gRPC status and text, and from the gateway an HTTP status. */
     record Refusal(int httpStatus, int grpcCode, String text) implements Failure {
+        /** Stands for the HTTP status of an error that came over gRPC. */
+        public static final int NO_HTTP_STATUS = 0;
+
         @Override
         public String detail() {
-            return "HTTP " + httpStatus + ", code " + grpcCode + ", " + text;
+            return (httpStatus == NO_HTTP_STATUS ? "gRPC" : "HTTP " + httpStatus) + ", code " + grpcCode + ", " + text;
         }
     }
 

@@ -42,14 +42,16 @@ import io.minos.etcd.api.StatusRequest;
 import io.minos.etcd.api.StatusResponse;
 import io.minos.etcd.api.TxnRequest;
 import io.minos.etcd.api.TxnResponse;
+import io.minos.etcd.api.WatchRequest;
+import io.minos.etcd.api.WatchResponse;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * A call of etcd's JSON gateway.
+ * A call of etcd's API. Its gRPC method is the one that the schema gives this type of response.
  *
- * @param path where it is posted, as in etcd's {@code rpc.proto}
+ * @param path where it is posted to the JSON gateway, as in etcd's {@code rpc.proto}
  * @param readOnly whether a request changes nothing, so that its failure is always definite
  * @param streamed whether the answer comes in a stream's clothes, {@code {"result":…}}
  */
@@ -79,6 +81,8 @@ public record Rpc<Q extends Message, R extends Message>(String path, R answer, P
     /** The answer's token says who asks, in the header {@code Authorization}. */
     public static final Rpc<AuthenticateRequest, AuthenticateResponse> AUTHENTICATE = reading("/v3/auth/authenticate", AuthenticateResponse.getDefaultInstance());
     public static final Rpc<HashKVRequest, HashKVResponse> HASH_KV = reading("/v3/maintenance/hash", HashKVResponse.getDefaultInstance());
+    /** For {@link Streams#open}. */
+    public static final Rpc<WatchRequest, WatchResponse> WATCH = new Rpc<>("/v3/watch", WatchResponse.getDefaultInstance(), q -> true, true);
 
     /** By a member that does not lead: {@code LeaseRenew} in etcd's v3_server.go, {@code PromoteMember} in its server.go. */
     private static final Set<String> SENT_ON = Set.of(LEASE_KEEP_ALIVE.path, MEMBER_PROMOTE.path);
