@@ -13,7 +13,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -33,6 +35,8 @@ final class KeySightings {
     /** By key and mod revision. A deletion has version 0. */
     private final Map<String, NavigableMap<Long, Sighting>> byKey = new TreeMap<>();
     private final Map<Long, Set<String>> changedKeys = new HashMap<>();
+    /** The revisions of the acknowledged puts of each key. */
+    private final Map<String, NavigableSet<Long>> puts = new HashMap<>();
     private final Map<List<String>, Sighting> byValue = new HashMap<>();
 
     KeySightings(String space, List<ModelledCall> calls, List<WatchStream> watches) {
@@ -41,6 +45,9 @@ final class KeySightings {
                 long at = part.request() instanceof Request.Range range && range.revision() > 0
                         ? range.revision() : call.revisionBefore();
                 shown(part.response()).forEach(kv -> add(kv, at, call.operation()));
+                if (part.request() instanceof Request.Put put) {
+                    puts.computeIfAbsent(put.key(), absent -> new TreeSet<>()).add(call.operation().revision());
+                }
             }
         }
         for (WatchStream stream : watches) {
@@ -83,6 +90,9 @@ final class KeySightings {
         byKey.computeIfAbsent(kv.key(), absent -> new TreeMap<>()).merge(kv.mod(), sighting, (one, other) ->
                 new Sighting(one.kv(), Math.max(one.until(), other.until()), one.witness()));
         changedKeys.computeIfAbsent(kv.mod(), absent -> new TreeSet<>()).add(kv.key());
+        if (kv.create() > 0) {
+            changedKeys.computeIfAbsent(kv.create(), absent -> new TreeSet<>()).add(kv.key());
+        }
         byValue.putIfAbsent(List.of(kv.key(), kv.value()), sighting);
     }
 
@@ -101,6 +111,33 @@ final class KeySightings {
         Set<String> changed = before.changedIn(after);
         return changed.containsAll(changedKeys.getOrDefault(revision, Set.of()))
                 && changed.stream().allMatch(key -> allow(key, after.get(key), revision));
+    }
+
+    /**
+     * Estimates how many indeterminate writes must still take effect to lead from this state to the next sighting of
+     * each key. The result is empty if no writes can, because a key has the wrong create revision or version.
+     */
+    OptionalInt writesNeeded(KeySpace keys, long revision) {
+        int needed = 0;
+        for (Map.Entry<String, NavigableMap<Long, Sighting>> ofKey : byKey.entrySet()) {
+            Map.Entry<Long, Sighting> last = ofKey.getValue().floorEntry(revision);
+            Map.Entry<Long, Sighting> next = ofKey.getValue().higherEntry(revision);
+            Optional<KeyValue> now = keys.get(ofKey.getKey());
+            if (last != null && last.getValue().until() >= revision) {
+                continue;
+            } else if (next == null || next.getValue().kv().create() == 0 || next.getValue().kv().create() > revision) {
+                needed += now.isPresent() ? 1 : 0;
+                continue;
+            }
+            KeyValue then = next.getValue().kv();
+            long missing = then.version() - 1 - now.map(KeyValue::version).orElse(0L)
+                    - puts.getOrDefault(then.key(), Collections.emptyNavigableSet()).subSet(revision, false, then.mod(), false).size();
+            if (now.isEmpty() || now.get().create() != then.create() || missing < 0 || missing >= then.mod() - revision) {
+                return OptionalInt.empty();
+            }
+            needed += (int) missing;
+        }
+        return OptionalInt.of(needed);
     }
 
     private boolean allow(String key, Optional<KeyValue> now, long revision) {

@@ -2,6 +2,7 @@ package io.minos.checker.check;
 
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
+import io.minos.checker.history.Sorted;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.model.etcd.Answer;
 import io.minos.checker.model.etcd.Difference;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class KeySpaceReplay {
     /** Beyond so many revisions in a row without a call, the rest are skipped. */
     private static final int GAP_MAX = 100_000;
+    private static final String NO_SPACE = "no-space";
 
     /** A response, or a part of one, that the model must give at a revision. */
     private record Claim(ModelledCall call, Request request, Answer response) {}
@@ -46,6 +48,8 @@ final class KeySpaceReplay {
     /** The acknowledged revocations by the revision in their header, which they may have made. */
     private final Map<Long, List<ModelledCall>> revocations = new HashMap<>();
     private final List<ModelledCall> indeterminate = new ArrayList<>();
+    /** The last revision that an indeterminate write can have made, if there is one, by the write's index. */
+    private final Map<Long, Long> lastChances = new HashMap<>();
     private final PriorityQueue<Refusal> futureRefusals = new PriorityQueue<>(Comparator.comparingLong(Refusal::from));
     private final List<Refusal> openRefusals = new ArrayList<>();
     private final ReplayResult result = new ReplayResult();
@@ -67,6 +71,12 @@ final class KeySpaceReplay {
             return;
         } else if (operation.indefinite() && call.call().mayMakeRevision()) {
             indeterminate.add(call);
+            if (NO_SPACE.equals(operation.error())) {
+                // It is open whether etcd applied the write, but it has decided that before it answered.
+                int next = Sorted.firstNotBelow(operation.completedNanos() + 1, history.operations(), Operation::invokedNanos);
+                lastChances.put(operation.index(), next == history.operations().size()
+                        ? Long.MAX_VALUE : Told.of(history).oldestAfter(history.operations().get(next).index()));
+            }
         } else if (call.response() != null) {
             fileResponse(call, call.response());
         }
@@ -134,6 +144,7 @@ final class KeySpaceReplay {
         if (!acknowledged.isEmpty()) {
             acknowledged.forEach(write -> verify(write, revision - 1));
         } else if (owners.isFree(revision)) {
+            indeterminate.removeIf(call -> lastChances.getOrDefault(call.operation().index(), Long.MAX_VALUE) < revision);
             List<ModelledCall> candidates = Stream.concat(revocations.getOrDefault(revision, List.of()).stream(), indeterminate.stream())
                     .filter(call -> owners.inTime(call.operation(), revision)).toList();
             states.branch(revision, candidates, (call, keys) -> effect(call, keys, revision));

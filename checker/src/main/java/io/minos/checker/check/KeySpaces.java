@@ -14,7 +14,7 @@ import java.util.TreeSet;
 /** The key spaces of a history's {@link ApiCall}s, each replayed once for all checks that ask. */
 record KeySpaces(List<Space> all) {
     /** The replay keeps so many possible states at first, and more only if that leaves a response undecided. */
-    private static final List<Integer> WIDTHS = List.of(16, 256, 4096);
+    private static final List<Integer> WIDTHS = List.of(16, 128, 1024);
 
     record Space(String prefix, List<ModelledCall> calls, CallLeases leases, KeySightings sightings, ReplayResult replay) {}
 

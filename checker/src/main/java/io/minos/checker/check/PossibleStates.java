@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +15,7 @@ import java.util.function.Function;
 
 /**
  * The states that a key space can be in at the current revision of a replay. There are several only while indeterminate
- * writes leave a choice. At most {@code width} are kept, those that need the fewest unobserved writes: any one that
+ * writes leave a choice. At most {@code width} are kept, the likeliest ones: any one that
  * explains the history proves it valid, but if all fail after some were dropped, nothing is proved.
  */
 final class PossibleStates {
@@ -61,7 +62,7 @@ final class PossibleStates {
         for (State state : states) {
             response.apply(state.keys()).ifPresent(after -> next.add(new State(after, state.used(), state.guesses())));
         }
-        keep(next);
+        states = next.size() <= 1 ? next : distinct(next);
         return !states.isEmpty();
     }
 
@@ -83,21 +84,28 @@ final class PossibleStates {
                 }
             }
         }
-        // If no write explains what was seen, the response that showed it is reported when the replay gets there.
-        if (!next.isEmpty()) {
-            keep(next);
+        Map<State, Integer> needed = new LinkedHashMap<>();
+        distinct(next).forEach(state -> sightings.writesNeeded(state.keys(), revision).ifPresent(count -> needed.put(state, count)));
+        // If nothing explains what was seen, the response that showed it is reported when the replay gets there.
+        if (!needed.isEmpty()) {
+            keep(needed);
         }
     }
 
-    private void keep(List<State> next) {
-        if (next.size() <= 1) {
-            states = next;
-            return;
-        }
+    private static List<State> distinct(List<State> states) {
         Map<KeySpace, State> distinct = new LinkedHashMap<>();
-        next.forEach(state -> distinct.merge(state.keys(), state, State::merged));
-        incomplete |= distinct.size() > width;
-        states = distinct.values().stream().sorted(Comparator.comparingInt(State::guesses)).limit(width).toList();
+        states.forEach(state -> distinct.merge(state.keys(), state, State::merged));
+        return List.copyOf(distinct.values());
+    }
+
+    /** Half of the room goes to the states with the fewest guesses, the rest to those nearest to what is seen next. */
+    private void keep(Map<State, Integer> writesNeeded) {
+        Comparator<State> byGuesses = Comparator.comparingInt(State::guesses);
+        Set<State> kept = new LinkedHashSet<>(writesNeeded.keySet().stream().sorted(byGuesses).limit(width / 2).toList());
+        kept.addAll(writesNeeded.keySet().stream().filter(state -> !kept.contains(state))
+                .sorted(Comparator.<State, Integer>comparing(writesNeeded::get).thenComparing(byGuesses)).limit(width / 2).toList());
+        incomplete |= kept.size() < writesNeeded.size();
+        states = List.copyOf(kept);
     }
 
     /** Records that revisions were passed without trying the writes that could have made them. */

@@ -66,7 +66,7 @@ public final class Quota implements Check {
             if (write && refusal) refused.count(operation);
             if (write && refusal && !stands) requireAlarm(operation, timeline, ruling);
             if (refusal) needless(operation, ruling);
-            if (stands && operation.ok() && operation.action() instanceof Action.Delete) deletions.count(operation);
+            if (stands && operation.ok() && isDeletion(operation)) deletions.count(operation);
             else if (stands && operation.ok() && reads(operation)) reads.count(operation);
         }
         ruling.fact("alarmsSeen", standings.size());
@@ -112,9 +112,13 @@ public final class Quota implements Check {
         return operation.ofLoad() && !other && !Changes.mayMakeRevision(operation);
     }
 
+    private static boolean isDeletion(Operation operation) {
+        return operation.action() instanceof Action.Delete || operation.f().equals(ApiCall.DELETE_RANGE);
+    }
+
     /** A refusal for want of space of what needs none. */
     private static void needless(Operation refused, Ruling ruling) {
-        boolean deletion = refused.action() instanceof Action.Delete;
+        boolean deletion = isDeletion(refused);
         if (!deletion && (writes(refused) || !reads(refused))) return;
         String summary = refused.describe() + ": refused for want of space, which it does not need.";
         ruling.anomaly(deletion ? "deletion-refused" : "read-refused", summary, null, List.of(refused.index()), List.of(), new Impossible(refused.index(), null, deletion ? "done" : "an answer"));

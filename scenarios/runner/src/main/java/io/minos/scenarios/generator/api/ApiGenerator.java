@@ -53,7 +53,7 @@ public record ApiGenerator(Options options, Observations seen, long serial, @Nul
         RequestDraw draw = new RequestDraw(RequestDraw.LAST_SPACE, options.keys(), seen, serial, random);
         int kind = random.nextInt(1000);
         if (kind < 50) {
-            return draw.everything();
+            return RequestDraw.everything(RequestDraw.LAST_SPACE);
         } else if (kind < 90 || seen.leases().isEmpty() && kind < 200) {
             return random.nextInt(LEASES_MAX + 1) >= seen.leases().size()
                     ? grant(draw, random) : LeaseRevokeRequest.newBuilder().setID(draw.lease()).build();
@@ -81,6 +81,9 @@ public record ApiGenerator(Options options, Observations seen, long serial, @Nul
         Message next = followUp;
         if (outcome instanceof Outcome.Ok<Answer> ok && ok.value().told() instanceof ApiCall call && hasNextPage(call)) {
             next = nextPage(call, ok.value().facts().revision());
+        } else if (outcome instanceof Outcome.Info) {
+            // The sooner a read shows what became of it, the fewer states the check has to consider.
+            next = RequestDraw.everything(RequestDraw.LAST_SPACE);
         }
         return new ApiGenerator(options, seen.after(operation.asked(), outcome), serial, next);
     }

@@ -1,6 +1,8 @@
 package io.minos.scenarios.generator.api;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.minos.client.operation.EtcdStore;
 import io.minos.etcd.api.Compare;
 import io.minos.etcd.api.DeleteRangeRequest;
 import io.minos.etcd.api.KeyValue;
@@ -60,6 +62,12 @@ public final class RequestDraw {
             return put();
         }
         return kind < 60 ? delete() : kind < 99 ? txn(1) : longTxn();
+    }
+
+    /** Returns a read of every key of a space. */
+    public static RangeRequest everything(String space) {
+        ByteString start = Operands.bytes(space);
+        return RangeRequest.newBuilder().setKey(start).setRangeEnd(EtcdStore.prefixEnd(start)).build();
     }
 
     /** Returns a read of every key of the space. */
