@@ -23,6 +23,11 @@ public interface Endpoint {
         return Optional.empty();
     }
 
+    /** Returns whether {@link #call} may keep its caller waiting, rather than hand the request to other threads. */
+    default boolean mayBlock() {
+        return true;
+    }
+
     /** Releases the client's connection. Calls and streams that are under way on it may be ended. */
     default void close() {}
 }

@@ -87,6 +87,11 @@ public final class EtcdClient implements Endpoint {
         return exchange.outcome;
     }
 
+    @Override
+    public boolean mayBlock() {
+        return false;
+    }
+
     /** As {@link #call}, waiting for the outcome. */
     public <Q extends Message, R extends Message> Outcome<R> await(Rpc<Q, R> rpc, Q request) {
         try {

@@ -106,6 +106,11 @@ public final class GrpcEndpoint implements Endpoint, Streams {
     }
 
     @Override
+    public boolean mayBlock() {
+        return false;
+    }
+
+    @Override
     public Optional<Streams> streams() {
         return Optional.of(this);
     }

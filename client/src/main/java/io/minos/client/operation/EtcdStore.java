@@ -85,6 +85,11 @@ public final class EtcdStore implements Store {
         throw unknown(asked);
     }
 
+    @Override
+    public boolean mayBlock() {
+        return endpoint.mayBlock();
+    }
+
     static IllegalArgumentException unknown(Action asked) {
         return new IllegalArgumentException("No call of etcd is known for this operation: " + asked.says());
     }

@@ -30,6 +30,11 @@ public final class RecordedStore {
         this.node = node;
     }
 
+    /** As {@link Store#mayBlock}. */
+    public boolean mayBlock() {
+        return store.mayBlock();
+    }
+
     /** The caller must not use {@code process} again once an outcome was {@code Info}. */
     public CompletableFuture<Outcome<Answer>> perform(String process, Operation operation) {
         recorder.record(process, node, Type.INVOKE, operation.f(), operation.asked(), null, null);

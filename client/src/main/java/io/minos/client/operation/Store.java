@@ -9,6 +9,14 @@ public interface Store {
     CompletableFuture<Outcome<Answer>> perform(Operation operation);
 
     /**
+     * Returns whether {@link #perform}, or making another such client, may keep the caller waiting. If so, the load
+     * gives each client a thread; otherwise it sends from its own, which saves two thread switches an operation.
+     */
+    default boolean mayBlock() {
+        return true;
+    }
+
+    /**
      * Opens a watch; see {@link WatchedStream}. Only asked of a store that answers watches.
      *
      * @param watch the stream's name in the history

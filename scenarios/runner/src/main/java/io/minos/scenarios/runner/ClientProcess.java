@@ -8,15 +8,16 @@ import io.minos.client.operation.RecordedStore;
 import io.minos.client.operation.Store;
 import io.minos.scenarios.cluster.ProcessIds;
 import java.util.List;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A worker: one thread that performs one operation at a time against one node, or against several in turn. A process whose operation ended with an
- * unknown outcome never comes back: the thread goes on as a new process, over new connections.
+ * A client that performs one operation at a time against one node, or against several in turn. A process whose
+ * operation was indeterminate never comes back: the client goes on as a new process, over new connections. It has a
+ * thread of its own only if its store {@linkplain Store#mayBlock may block}.
  */
 final class ClientProcess implements AutoCloseable {
     /** An operation that ended, after so long; {@code failure} is the harness's own, and then there is no outcome. */
@@ -27,16 +28,17 @@ final class ClientProcess implements AutoCloseable {
     private final ProcessIds ids;
     private final Function<String, Store> connect;
     private final Consumer<Completion> done;
-    private final BlockingQueue<Operation> todo = new ArrayBlockingQueue<>(1);
-    private final Thread thread;
+    /** It starts when it is first needed. */
+    private final ExecutorService thread;
     private String process;
     private List<RecordedStore> stores;
     private int turn;
+    private boolean indeterminate;
 
     /**
      * @param nodes one, or those it goes to in turn
      * @param connect to a node
-     * @param done called on this worker's thread, once for each operation
+     * @param done called on any thread, once for each operation
      */
     ClientProcess(List<String> nodes, Recorder recorder, ProcessIds ids, Function<String, Store> connect, Consumer<Completion> done) {
         this.nodes = List.copyOf(nodes);
@@ -46,9 +48,12 @@ final class ClientProcess implements AutoCloseable {
         this.done = done;
         this.process = ids.next();
         this.stores = connected();
-        this.thread = new Thread(this::work, "client-" + process);
-        thread.setDaemon(true);
-        thread.start();
+        String name = "client-" + process;
+        this.thread = Executors.newSingleThreadExecutor(work -> {
+            var daemon = new Thread(work, name);
+            daemon.setDaemon(true);
+            return daemon;
+        });
     }
 
     private List<RecordedStore> connected() {
@@ -57,37 +62,36 @@ final class ClientProcess implements AutoCloseable {
 
     /** Only while it has nothing to do. */
     void perform(Operation operation) {
-        todo.add(operation);
-    }
-
-    private void work() {
-        try {
-            while (true) {
-                done.accept(performed(todo.take()));
-            }
-        } catch (InterruptedException e) {
-            // closed
+        if (stores.stream().anyMatch(RecordedStore::mayBlock)) {
+            thread.execute(() -> send(operation));
+        } else {
+            send(operation);
         }
     }
 
-    private Completion performed(Operation operation) {
+    private void send(Operation operation) {
         long startNanos = System.nanoTime();
         try {
-            Outcome<Answer> outcome = stores.get(turn++ % stores.size()).perform(process, operation).join();
-            long nanos = System.nanoTime() - startNanos;
-            if (outcome instanceof Outcome.Info) {
+            if (indeterminate) {
                 process = ids.next();
                 stores = connected();
             }
-            return new Completion(this, operation, nanos, outcome, null);
+            stores.get(turn++ % stores.size()).perform(process, operation)
+                    .whenComplete((outcome, failure) -> ended(operation, startNanos, outcome, failure));
         } catch (RuntimeException | Error e) {
-            // a thread root: the failure goes to the scheduling thread, which ends the run
-            return new Completion(this, operation, System.nanoTime() - startNanos, null, e);
+            // perhaps a thread root: the failure goes to the scheduling thread, which ends the run
+            ended(operation, startNanos, null, e);
         }
+    }
+
+    private void ended(Operation operation, long startNanos, @Nullable Outcome<Answer> outcome,
+            @Nullable Throwable failure) {
+        indeterminate = outcome instanceof Outcome.Info;
+        done.accept(new Completion(this, operation, System.nanoTime() - startNanos, outcome, failure));
     }
 
     @Override
     public void close() {
-        thread.interrupt();
+        thread.shutdownNow();
     }
 }

@@ -26,7 +26,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The load: one thread, the caller's, carries out a {@link LoadPlan}; a worker a client process does the work. */
+/** The load: one thread, the caller's, carries out a {@link LoadPlan}; {@link ClientProcess}es do the work. */
 final class Load implements AutoCloseable {
     private static final long ASK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     /** Beyond their own timeout; a busy machine may tell of it late. */
