@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The part of a growing history that concerns its youngest keys, each from its first operation on. When there is too much of
- * it, the older half of the keys is let go. For one thread.
+ * it, the older half of the keys is let go, except for old keys that are still in use and take little room. For one thread.
  */
 final class Window {
     private final int weightMax;
@@ -96,17 +96,39 @@ final class Window {
 
     /** Until half of what may be kept is left: so that this is seldom done, and takes little time in all. */
     private void shrink() {
+        Set<String> spared = lastingKeys();
         while (weight > weightMax / 2 && !births.isEmpty()) {
-            int last = (births.size() + 1) / 2;
-            List<String> oldest = births.keySet().stream().limit(last).toList();
+            if (spared.size() == births.size()) spared.clear();
+            int last = (births.size() - spared.size() + 1) / 2;
+            List<String> oldest = births.keySet().stream().filter(key -> !spared.contains(key)).limit(last).toList();
             for (String key : oldest) {
                 births.remove(key);
                 letGo(key);
             }
             keysLetGo += last;
-            rewrite();
+            rewrite(spared);
         }
         values = new Values(); // it remembers every key it has read
+    }
+
+    /** Returns the keys born in the older half and requested in the newest quarter, the lightest first, as far as they fit. */
+    private Set<String> lastingKeys() {
+        long middle = events.get(events.size() / 2).index();
+        Map<String, Integer> weights = new LinkedHashMap<>();
+        for (Event event : events.subList(events.size() * 3 / 4, events.size())) {
+            if (event.said() instanceof Action.OfKey one && births.getOrDefault(one.key(), middle) < middle) weights.put(one.key(), 0);
+        }
+        for (Event event : events) {
+            Value said = event.said();
+            if (said != null) KeyProjection.keys(said, key -> weights.computeIfPresent(key, (same, sum) -> sum + 1));
+        }
+        Set<String> lasting = new HashSet<>();
+        int room = weightMax / 4;
+        for (var key : weights.entrySet().stream().sorted(Map.Entry.comparingByValue()).toList()) {
+            room -= key.getValue();
+            if (room >= 0) lasting.add(key.getKey());
+        }
+        return lasting;
     }
 
     private void letGo(String key) {
@@ -114,8 +136,10 @@ final class Window {
         whole = false;
     }
 
-    private void rewrite() {
-        long oldest = births.values().stream().mapToLong(Long::longValue).min().orElse(Long.MAX_VALUE);
+    /** @param spared keys whose age keeps no old ranges and streams in the window */
+    private void rewrite(Set<String> spared) {
+        long oldest = births.entrySet().stream().filter(birth -> !spared.contains(birth.getKey()))
+                .mapToLong(Map.Entry::getValue).min().orElse(Long.MAX_VALUE);
         Set<Long> overStreams = streamsOver(oldest);
         List<Event> before = events;
         events = new ArrayList<>();
@@ -143,7 +167,7 @@ final class Window {
     private @Nullable Value left(Event event, long oldest) {
         Value said = Objects.requireNonNull(event.said());
         boolean past = event.index() < oldest;
-        if (past && said instanceof Action.Range) return null; // it shows none of the keys that are left
+        if (past && said instanceof Action.Range) return null; // it shows no key that is left, or only spared ones
         if (said instanceof Action.Compact compact && compact.revision() < compactRevisionMax) return null;
         Value left = KeyProjection.onto(births::containsKey, said);
         boolean mere = left instanceof Message message && message.events().isEmpty() && !message.created() && !message.canceled();

@@ -58,6 +58,21 @@ class OnlineJudgeTest {
     }
 
     @Test
+    void an_old_key_that_is_still_read_outlives_younger_keys() {
+        StringBuilder line = new StringBuilder("0 w old 1 @2");
+        for (int revision = 3; revision <= 600; revision++) {
+            line.append(" | 0 w k").append(revision).append(" 1 @").append(revision);
+            if (revision % 20 == 0) line.append(" | 0 r old 1~2 @").append(revision);
+        }
+        OnlineJudge judge = judge(400);
+
+        Found found = watched(judge, Notation.events(line + " | 0 r old - @600"), 50, 400).orElseThrow();
+
+        assertThat(judge.keysLetGo()).isGreaterThan(300);
+        assertThat(found.result().anomalies().get(0).key()).isEqualTo("old");
+    }
+
+    @Test
     void a_lie_about_a_key_that_was_let_go_is_not_found() {
         List<Event> events = Notation.events("0 w a 1 @2 | 0 w b 1 @3 | 0 w c 1 @4 | 0 w d 1 @5 | 0 r a 2~2 @5");
         assertThat(watched(judge(4), events, 1, 4)).isEmpty();

@@ -55,7 +55,7 @@ class ScenarioFileTest {
                 """);
 
         assertThat(scenario.cluster()).isEqualTo(new Scenario.Cluster("etcd:/opt/etcd", 5, Map.of("snapshot-count", "500", "pre-vote", "true"), 64 << 20));
-        assertThat(scenario.workloads()).containsExactly(new Workload.Register(3, 7, 90), new Workload.Set(1, 11), new Workload.Txn(2, 4, 5, 6),
+        assertThat(scenario.workloads()).containsExactly(new Workload.Register(3, 7, 90, 0, 3), new Workload.Set(1, 11), new Workload.Txn(2, 4, 5, 6),
                 new Workload.Lease(1, 4, 3, 2, 9), new Workload.Lock(1, 3, 4, 5, 6, true), new Workload.Watch(9, 3, Duration.ofMillis(1500)));
         assertThat(scenario.faults()).containsExactly(
                 new FaultSpec(FaultKind.PARTITION, new Target.Leader(), Map.of(), new Trigger.After(Duration.ofMillis(1500)), Duration.ofSeconds(2)),

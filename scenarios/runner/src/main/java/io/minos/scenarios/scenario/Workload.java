@@ -5,6 +5,7 @@ import io.minos.checker.history.F;
 import io.minos.scenarios.generator.BankGenerator;
 import io.minos.scenarios.generator.CounterGenerator;
 import io.minos.scenarios.generator.Generator;
+import io.minos.scenarios.generator.LastingKeysGenerator;
 import io.minos.scenarios.generator.LeaseGenerator;
 import io.minos.scenarios.generator.ListAppendGenerator;
 import io.minos.scenarios.generator.LockGenerator;
@@ -71,8 +72,11 @@ public sealed interface Workload {
         }
     }
 
-    /** @param valueBytes to which values are padded; 0: they are as short as can be */
-    record Register(int share, int keys, int operationsPerKey, int valueBytes) implements Operating {
+    /**
+     * @param valueBytes to which values are padded; 0: they are as short as can be
+     * @param lastingKeys how many further keys live for the whole run
+     */
+    record Register(int share, int keys, int operationsPerKey, int valueBytes, int lastingKeys) implements Operating {
         /** The history has each value several times over. */
         private static final int VALUE_BYTES_MAX = 16 << 10;
 
@@ -83,6 +87,14 @@ public sealed interface Workload {
             if (valueBytes < 0 || valueBytes > VALUE_BYTES_MAX) {
                 throw new IllegalArgumentException("valueBytes must be 0 to " + VALUE_BYTES_MAX + ", not " + valueBytes);
             }
+            if (lastingKeys < 0) {
+                throw new IllegalArgumentException("lastingKeys must be 0 or more, not " + lastingKeys);
+            }
+        }
+
+        /** Creates the workload without lasting keys. */
+        public Register(int share, int keys, int operationsPerKey, int valueBytes) {
+            this(share, keys, operationsPerKey, valueBytes, 0);
         }
 
         public Register(int share, int keys, int operationsPerKey) {
@@ -90,7 +102,7 @@ public sealed interface Workload {
         }
 
         public Register() {
-            this(4, 5, 120);
+            this(4, 5, 120, 0, 3);
         }
 
         @Override
@@ -105,12 +117,13 @@ public sealed interface Workload {
 
         @Override
         public Generator generator() {
-            return RegisterGenerator.of(prefix(), keys, operationsPerKey).padded(valueBytes);
+            return LastingKeysGenerator.around(RegisterGenerator.of(prefix(), keys, operationsPerKey).padded(valueBytes),
+                    prefix(), lastingKeys, valueBytes);
         }
 
         @Override
         public Workload smaller() {
-            return keys == 1 ? this : new Register(share, keys / 2, operationsPerKey, valueBytes);
+            return new Register(share, Math.max(1, keys / 2), operationsPerKey, valueBytes, lastingKeys / 2);
         }
     }
 

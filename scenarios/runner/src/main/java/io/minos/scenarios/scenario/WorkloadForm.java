@@ -14,6 +14,12 @@ final class WorkloadForm {
     private static final List<Workload> DEFAULTS = kinds(Workload.class).map(WorkloadForm::byDefault).toList();
     private static final String KIND = "kind";
 
+    /**
+     * By kind, the parameters that are written only where they differ from their default. A parameter that is added to
+     * a released kind belongs here, since policies pin the digest of the written form ({@link ScenarioContent}).
+     */
+    private static final Map<String, List<String>> OMITTED_AT_DEFAULT = Map.of("register", List.of("lastingKeys"));
+
     private WorkloadForm() {}
 
     private static Stream<Class<?>> kinds(Class<?> family) {
@@ -64,6 +70,12 @@ final class WorkloadForm {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put(KIND, workload.kind());
         Components.of((Record) workload).forEach((name, value) -> fields.put(name, value instanceof Duration duration ? YamlText.duration(duration) : value.toString()));
+        DEFAULTS.stream().filter(workload.getClass()::isInstance).forEach(byDefault -> {
+            Map<String, ?> defaults = Components.of((Record) byDefault);
+            for (String name : OMITTED_AT_DEFAULT.getOrDefault(workload.kind(), List.of())) {
+                fields.remove(name, defaults.get(name).toString());
+            }
+        });
         return fields;
     }
 }
