@@ -118,6 +118,11 @@ public final class ErrorTable {
         throw new IllegalStateException("no row matches " + failure);
     }
 
+    /** Returns whether the error proves that no byte of the request has left. */
+    public static boolean provesNotSent(CallError error) {
+        return Set.of("connection-refused", "connect-timeout", "not-sent").contains(error.name());
+    }
+
     private static Row definite(String name, Predicate<Failure> condition, String reason) {
         return new Row(name, condition, true, reason);
     }

@@ -101,6 +101,8 @@ public final class F {
     public static final String RATE = "rate";
     /** How many messages the nodes of a Maelstrom run sent to each other. */
     public static final String MESSAGES = "messages";
+    /** {@code {"rows"}}: which parts of etcd's API the clients sent; see docs/coverage.md. */
+    public static final String COVERAGE = "coverage";
     public static final String RAFT_LOG = "raft-log";
     public static final String BROKEN_PROMISE = "broken-promise";
 

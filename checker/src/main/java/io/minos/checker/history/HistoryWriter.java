@@ -84,7 +84,7 @@ public final class HistoryWriter implements Recorder, Closeable {
      * @param events called by whoever records, one at a time: must be quick, and not record
      */
     public synchronized void tell(Consumer<Event> events) {
-        listener = events;
+        listener = listener.andThen(events);
     }
 
     /** @throws HarnessFailure when the file takes no more; the run is then worth nothing and should stop */

@@ -47,6 +47,7 @@ final class NoteFields {
             Map.entry(F.PHASE, List.of(required("name", Type.STRING))),
             Map.entry(F.LEADER, List.of(NODE, optional("term", Type.INTEGER))),
             Map.entry(F.NODE_STATE, List.of(NODE, required("state", Type.STRING))),
+            Map.entry(F.COVERAGE, List.of(required("rows", Type.OBJECT))),
             Map.entry(F.PROBE, List.of(required("ok", Type.BOOLEAN))),
             Map.entry(F.BROKEN_PROMISE, List.of(required("promise", Type.STRING), optional("last", Type.LIST))));
 

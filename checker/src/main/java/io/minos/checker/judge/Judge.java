@@ -15,6 +15,7 @@ import io.minos.checker.known.KnownBugs;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.registry.CheckContext;
 import io.minos.checker.registry.CheckSelection;
+import io.minos.checker.verdict.ApiCoverage;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Experiment.Abort;
 import io.minos.checker.verdict.Judgement;
@@ -28,6 +29,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -122,7 +124,12 @@ public final class Judge {
             reason = verdict == Verdict.INVALID ? reason + " " + abort.sentence() : abort.sentence();
         }
         return new Judgement(Judgement.FORMAT_VERSION, verdict, reason, run(history, excused), results, reckoning.faults(), reckoning.availability(), counts, Performances.of(history),
-                experiments.of(verdict, reason, results), skipped);
+                experiments.of(verdict, reason, results), skipped, coverage(history));
+    }
+
+    private static ApiCoverage coverage(History history) {
+        return ApiCoverage.merge(history.notes(F.COVERAGE).stream().map(Event::value).filter(Objects::nonNull)
+                .map(ApiCoverage::ofEventValue).toList());
     }
 
     /** A check that crashes has judged nothing; whatever the others found stands. */

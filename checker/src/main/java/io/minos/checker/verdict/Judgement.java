@@ -19,10 +19,11 @@ import org.jspecify.annotations.Nullable;
  * @param availability windows without success, recovery times, leader changes, and how the times were distributed
  * @param experiment what the run was to show, and what it took
  * @param skipped the checks that could not look; they are not among {@code checks}
+ * @param coverage which parts of etcd's API the clients sent; empty if the history does not say
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Judgement(int formatVersion, Verdict verdict, String reason, Map<String, Object> run, List<CheckResult> checks, List<FaultRecord> faults, Availability availability, Counts counts,
-        List<Performance> performance, Experiment experiment, List<SkippedCheck> skipped) {
+        List<Performance> performance, Experiment experiment, List<SkippedCheck> skipped, ApiCoverage coverage) {
     public static final int FORMAT_VERSION = 1;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -34,6 +35,14 @@ public record Judgement(int formatVersion, Verdict verdict, String reason, Map<S
         performance = Parts.list(performance);
         experiment = Parts.experiment(experiment);
         skipped = Parts.list(skipped);
+        coverage = coverage == null ? ApiCoverage.NONE : coverage;
+    }
+
+    public Judgement(int formatVersion, Verdict verdict, String reason, Map<String, Object> run,
+            List<CheckResult> checks, List<FaultRecord> faults, Availability availability, Counts counts,
+            List<Performance> performance, Experiment experiment, List<SkippedCheck> skipped) {
+        this(formatVersion, verdict, reason, run, checks, faults, availability, counts, performance, experiment,
+                skipped, ApiCoverage.NONE);
     }
 
     public Judgement(int formatVersion, Verdict verdict, String reason, Map<String, Object> run, List<CheckResult> checks, List<FaultRecord> faults, Availability availability, Counts counts,

@@ -14,6 +14,7 @@ import io.minos.client.Endpoint;
 import io.minos.client.EtcdClient;
 import io.minos.client.HttpTransport;
 import io.minos.client.Rpc;
+import io.minos.client.coverage.RequestCounter;
 import io.minos.client.operation.EtcdStore;
 import io.minos.client.operation.Namespace;
 import io.minos.client.operation.Operation;
@@ -69,6 +70,7 @@ public class ExistingCluster implements SystemUnderTest {
     /** A run grants far fewer leases than there are numbers below this. */
     private static final int LEASE_BITS = 24;
 
+    private final RequestCounter requests = new RequestCounter();
     private final Optional<Hosts> hosts;
     private final Endpoints endpoints;
     private final AtomicReference<String> token = new AtomicReference<>("");
@@ -151,6 +153,11 @@ public class ExistingCluster implements SystemUnderTest {
     }
 
     @Override
+    public Optional<RequestCounter> requestCounter() {
+        return Optional.of(requests);
+    }
+
+    @Override
     public List<String> notJudged() {
         return Place.ATTACHED.notJudged();
     }
@@ -191,7 +198,7 @@ public class ExistingCluster implements SystemUnderTest {
 
     @Override
     public Store connect(String node, Duration timeout) {
-        return new EtcdStore(namespace.of(new Muted(client(node, timeout), () -> left))); // what is deleted when the run leaves would be taken for lost
+        return new EtcdStore(namespace.of(new Muted(requests.counting(client(node, timeout)), () -> left))); // what is deleted when the run leaves would be taken for lost
     }
 
     /** There is no other way. */

@@ -2,6 +2,7 @@ package io.minos.scenarios.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Recorder;
+import io.minos.client.coverage.RequestCounter;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
@@ -34,6 +35,11 @@ public interface ClusterLifecycle extends Closeable {
     /** Returns when the node has exited by itself so far, in order, on the history's clock. */
     default List<Long> crashesNanos(String node) {
         return List.of();
+    }
+
+    /** Returns what counts the requests of its clients; empty if the store does not speak etcd's API. */
+    default Optional<RequestCounter> requestCounter() {
+        return Optional.empty();
     }
 
     /** Returns each node's log, to be read after {@link #stop}. */

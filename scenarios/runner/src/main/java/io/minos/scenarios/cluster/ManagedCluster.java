@@ -5,6 +5,7 @@ import io.minos.checker.check.RevisionMonotonic;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Recorder;
 import io.minos.client.Outcome;
+import io.minos.client.coverage.RequestCounter;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.RecordedStore;
@@ -182,6 +183,11 @@ public class ManagedCluster implements SystemUnderTest {
     @Override
     public boolean answers(Operation operation) {
         return answers(operation.f()) && store.answers(operation);
+    }
+
+    @Override
+    public Optional<RequestCounter> requestCounter() {
+        return store.requestCounter();
     }
 
     @Override

@@ -60,6 +60,10 @@ final class Runner implements Closeable {
     void setUp() throws IOException {
         enter(Phase.SETUP);
         cluster.start(recorder, ids);
+        cluster.requestCounter().ifPresent(requests -> {
+            requests.reset();
+            recorder.tell(requests::observe);
+        });
         probe = new StatusProbe(cluster, recorder, progress);
         enter(Phase.LOAD);
     }
@@ -97,6 +101,7 @@ final class Runner implements Closeable {
      */
     Judgement judge(Duration timePerCheck, boolean keepData) throws IOException {
         stopProbe();
+        cluster.requestCounter().ifPresent(requests -> requests.recordIn(recorder));
         enter(Phase.DONE);
         stopCluster();
         for (ObjectNode log : cluster.raftLogs()) {

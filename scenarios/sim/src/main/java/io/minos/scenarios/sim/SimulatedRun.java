@@ -56,6 +56,7 @@ public final class SimulatedRun {
         this.cluster = new SimulatedCluster(simulated.world(), seed, List.of(promises, memberships, new Lives()));
         this.recorder = new MemoryRecorder(cluster::now);
         this.system = new SimulatedSystem(cluster, promises, recorder, simulated.users() == 0 ? Caller.NOBODY : Caller.ROOT);
+        recorder.tell(system.counter()::observe);
     }
 
     /** Deaths are noted in the history as those of processes are: no client's connection outlasts one. */
@@ -148,6 +149,7 @@ public final class SimulatedRun {
         settling.converge();
         settling.agree();
         settling.answer();
+        system.counter().recordIn(recorder);
         Phase.DONE.record(recorder);
     }
 

@@ -7,6 +7,7 @@ import io.minos.checker.history.Recorder;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.Rpc;
+import io.minos.client.coverage.RequestCounter;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.EtcdStore;
 import io.minos.client.operation.Operation;
@@ -32,11 +33,12 @@ import java.util.function.Consumer;
  * @param deadlines by how long they wait
  */
 record SimulatedSystem(SimulatedCluster cluster, Promises promises, Recorder recorder, Caller caller, Requests requests, Told.Ears told, Unanswered unanswered,
-        ProcessIds ids, Wording wording, Map<Long, Deadlines> deadlines) {
+        ProcessIds ids, Wording wording, Map<Long, Deadlines> deadlines, RequestCounter counter) {
     SimulatedSystem(SimulatedCluster cluster, Promises promises, Recorder recorder, Caller caller) {
         this(cluster, promises, recorder, caller,
                 new Requests(cluster.options().node().electionTicks() * cluster.options().node().tick(), cluster.randomness().stream("lease-ids", 0)),
-                new Told.Ears(promises, cluster::now), new Unanswered(), new ProcessIds(), new Wording(), new HashMap<>());
+                new Told.Ears(promises, cluster::now), new Unanswered(), new ProcessIds(), new Wording(), new HashMap<>(),
+                new RequestCounter());
     }
 
     Agenda agenda() {
@@ -69,7 +71,7 @@ record SimulatedSystem(SimulatedCluster cluster, Promises promises, Recorder rec
 
     /** What this client of the member does is recorded. */
     RecordedStore recorded(SimulatedClient client, long member) {
-        return new RecordedStore(recorder, new EtcdStore(client, wording), name(member));
+        return new RecordedStore(recorder, new EtcdStore(counter.counting(client), wording), name(member));
     }
 
     /** By a process of its own. */
@@ -81,7 +83,7 @@ record SimulatedSystem(SimulatedCluster cluster, Promises promises, Recorder rec
     <Q extends Message, R extends Message> void call(Caller as, long member, Duration timeout, String f, ObjectNode arguments, Rpc<Q, R> rpc, Q request, Consumer<Outcome<R>> then) {
         String process = ids.next();
         recorder.record(process, name(member), Event.Type.INVOKE, f, arguments, null, null);
-        whenDone(client(member, timeout).as(as).call(rpc, request), outcome -> {
+        whenDone(counter.counting(client(member, timeout).as(as)).call(rpc, request), outcome -> {
             Event.Type type = outcome instanceof Outcome.Ok ? Event.Type.OK : outcome instanceof Outcome.Fail ? Event.Type.FAIL : Event.Type.INFO;
             recorder.record(process, name(member), type, f, arguments, outcome.problem().map(CallError::name).orElse(null), null);
             then.accept(outcome);

@@ -1,6 +1,7 @@
 package io.minos.scenarios.store;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.client.coverage.RequestCounter;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
 import io.minos.nemesis.fault.ClusterState;
@@ -41,6 +42,11 @@ public interface StoreNodes extends Closeable {
      * all of them; in return, short-lived direct connections between its nodes are detected.
      */
     default void announceDirectAccess(Supplier<DirectAccess> to) {}
+
+    /** Returns what counts the requests of its clients; empty if the store does not speak etcd's API. */
+    default Optional<RequestCounter> requestCounter() {
+        return Optional.empty();
+    }
 
     /** Whether this node serves clients, with all that takes: a leader and a majority, for most stores. About a second. */
     boolean serves(String node);

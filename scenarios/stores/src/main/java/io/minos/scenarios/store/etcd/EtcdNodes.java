@@ -1,12 +1,14 @@
 package io.minos.scenarios.store.etcd;
 
 import com.google.protobuf.ByteString;
+import io.minos.client.Endpoint;
 import io.minos.client.EtcdClient;
 import io.minos.client.HttpTransport;
 import io.minos.client.LeaderPoll;
 import io.minos.client.Outcome;
 import io.minos.client.Rpc;
 import io.minos.client.StatePoll;
+import io.minos.client.coverage.RequestCounter;
 import io.minos.client.operation.EtcdStore;
 import io.minos.client.operation.Store;
 import io.minos.etcd.api.PutRequest;
@@ -43,6 +45,7 @@ import java.util.stream.Stream;
 public class EtcdNodes implements StoreNodes {
     private final HttpTransport http = HttpTransport.start("cluster");
     private final Map<String, Member> members = new LinkedHashMap<>();
+    private final RequestCounter requests = new RequestCounter();
     private final Predicate<String> runs;
     private final Operator operator;
     private final Membership membership;
@@ -59,7 +62,17 @@ public class EtcdNodes implements StoreNodes {
 
     @Override
     public Store connect(String node, Map<String, InetSocketAddress> entrances, Duration timeout) {
-        return new EtcdStore(new EtcdClient(http, EtcdProgram.url(entrances.get(node)), timeout));
+        return counted(new EtcdClient(http, EtcdProgram.url(entrances.get(node)), timeout));
+    }
+
+    /** Returns the store for a client whose operations are recorded: its requests count in the coverage table. */
+    Store counted(Endpoint transport) {
+        return new EtcdStore(requests.counting(transport));
+    }
+
+    @Override
+    public Optional<RequestCounter> requestCounter() {
+        return Optional.of(requests);
     }
 
     Stream<Member> running() {

@@ -3,7 +3,6 @@ package io.minos.scenarios.store.etcd;
 import io.minos.checker.history.Action;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
-import io.minos.client.operation.EtcdStore;
 import io.minos.client.operation.Operation;
 import io.minos.nemesis.fault.Membership;
 import io.minos.scenarios.process.Pause;
@@ -88,6 +87,6 @@ final class MemberChanges implements Membership {
     }
 
     private Outcome<Answer> ask(Member member, Operation operation) {
-        return journal.perform(member.name(), new EtcdStore(member.operator()), operation).join();
+        return journal.perform(member.name(), nodes.counted(member.operator()), operation).join();
     }
 }

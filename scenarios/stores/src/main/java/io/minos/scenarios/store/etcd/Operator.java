@@ -112,6 +112,6 @@ final class Operator {
     }
 
     private Outcome<Answer> ask(Member member, EtcdClient client, Operation operation) {
-        return journal.perform(member.name(), new EtcdStore(client), operation).join();
+        return journal.perform(member.name(), nodes.counted(client), operation).join();
     }
 }

@@ -1,0 +1,81 @@
+package io.minos.client.coverage;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** The rows of the coverage table: those of Minos's schema, and those that only newer versions of etcd have. */
+public final class CoverageRows {
+    private static final Map<String, String> NOT_GENERATED = read("not-generated.txt");
+    private static final Map<String, String> NOT_IN_SCHEMA = read("not-in-schema.txt");
+    private static final List<String> NAMES = merged();
+
+    private CoverageRows() {}
+
+    /** Returns the name of every row, with each field below its RPC. */
+    public static List<String> names() {
+        return NAMES;
+    }
+
+    /** Returns why no workload sends what this row names, or an empty text if one does. */
+    public static String reason(String name) {
+        String newer = NOT_IN_SCHEMA.get(name);
+        if (newer != null) {
+            return newer;
+        }
+        String listed = name;
+        while (!NOT_GENERATED.containsKey(listed) && !listed.isEmpty()) {
+            listed = parent(listed);
+        }
+        return NOT_GENERATED.getOrDefault(listed, "");
+    }
+
+    /** Returns the names that {@code not-generated.txt} lists. Each stands for the rows below it too. */
+    public static List<String> notGenerated() {
+        return List.copyOf(NOT_GENERATED.keySet());
+    }
+
+    private static String parent(String name) {
+        return name.substring(0, Math.max(0, Math.max(name.lastIndexOf('.'), name.lastIndexOf('='))));
+    }
+
+    private static List<String> merged() {
+        List<String> names = new ArrayList<>(ApiSchema.ETCD.names());
+        for (String newer : NOT_IN_SCHEMA.keySet()) {
+            String parent = parent(newer);
+            int after = names.size() - 1;
+            while (!parent.isEmpty() && !(names.get(after) + ".").replace('=', '.').startsWith(parent + ".")) {
+                after--;
+            }
+            names.add(after + 1, newer);
+        }
+        return List.copyOf(names);
+    }
+
+    /** A file has reasons, each on a line of its own and followed by indented lines with the names that it is for. */
+    private static Map<String, String> read(String resource) {
+        Map<String, String> reasons = new LinkedHashMap<>();
+        try (InputStream in = Objects.requireNonNull(CoverageRows.class.getResourceAsStream(resource), resource)) {
+            String reason = "";
+            for (String line : new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList()) {
+                if (line.startsWith(" ")) {
+                    for (String name : line.strip().split(" +", -1)) {
+                        reasons.put(name, reason);
+                    }
+                } else if (!line.isEmpty() && !line.startsWith("#")) {
+                    reason = line;
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return Collections.unmodifiableMap(reasons);
+    }
+}
