@@ -65,8 +65,9 @@ class OnlineJudgeTest {
             if (revision % 20 == 0) line.append(" | 0 r old 1~2 @").append(revision);
         }
         OnlineJudge judge = judge(400);
+        List<Event> events = Notation.events(line + " | 0 r old - @600");
 
-        Found found = watched(judge, Notation.events(line + " | 0 r old - @600"), 50, 400).orElseThrow();
+        Found found = watched(judge, events, events.size(), 400).orElseThrow();
 
         assertThat(judge.keysLetGo()).isGreaterThan(300);
         assertThat(found.result().anomalies().get(0).key()).isEqualTo("old");

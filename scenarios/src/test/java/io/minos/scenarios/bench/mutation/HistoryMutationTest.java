@@ -30,7 +30,7 @@ class HistoryMutationTest {
               - {kind: set, elementsPerSet: 8}
               - {kind: txn, groups: 1, transactionsPerGroup: 15}
               - {kind: sessions, clients: 1, rate: 5}
-              - {kind: lease}
+              - {kind: lease, held: 3, operationsPerLease: 12}
               - {kind: lock}
               - {kind: watch, streams: 4, old: 1, restartEvery: 2s}
             rate: 50
