@@ -38,13 +38,16 @@ final class KeySightings {
     /** The revisions of the acknowledged puts of each key. */
     private final Map<String, NavigableSet<Long>> puts = new HashMap<>();
     private final Map<List<String>, Sighting> byValue = new HashMap<>();
+    private final OmittedFields omitted;
 
-    KeySightings(String space, List<ModelledCall> calls, List<WatchStream> watches) {
+    KeySightings(String space, List<ModelledCall> calls, List<WatchStream> watches, OmittedFields omitted) {
+        this.omitted = omitted;
         for (ModelledCall call : calls) {
             for (ModelledCall.Part part : call.performed()) {
                 long at = part.request() instanceof Request.Range range && range.revision() > 0
                         ? range.revision() : call.revisionBefore();
-                shown(part.response()).forEach(kv -> add(kv, at, call.operation()));
+                shown(part.response()).stream().filter(kv -> kv.mod() > 0)
+                        .forEach(kv -> add(omitted.existing(kv), at, call.operation()));
                 if (part.request() instanceof Request.Put put) {
                     puts.computeIfAbsent(put.key(), absent -> new TreeSet<>()).add(call.operation().revision());
                 }
@@ -71,9 +74,10 @@ final class KeySightings {
 
     private void add(WatchStream.WatchEvent event, Operation watch) {
         try {
-            add(keyValue(event.kv()), event.revision(), watch);
+            KeyValue kv = keyValue(event.kv());
+            add(event.delete() ? kv : omitted.existing(kv), event.revision(), watch);
             if (event.prev() != null) {
-                add(keyValue(event.prev()), event.revision() - 1, watch);
+                add(omitted.existing(keyValue(event.prev())), event.revision() - 1, watch);
             }
         } catch (IllegalArgumentException e) {
             // An event that is no ByteText is no evidence. The check of watches reports it.
@@ -130,7 +134,7 @@ final class KeySightings {
                 continue;
             }
             KeyValue then = next.getValue().kv();
-            long missing = then.version() - 1 - now.map(KeyValue::version).orElse(0L)
+            long missing = !omitted.hasVersion(then.key()) ? 0 : then.version() - 1 - now.map(KeyValue::version).orElse(0L)
                     - puts.getOrDefault(then.key(), Collections.emptyNavigableSet()).subSet(revision, false, then.mod(), false).size();
             if (now.isEmpty() || now.get().create() != then.create() || missing < 0 || missing >= then.mod() - revision) {
                 return OptionalInt.empty();
@@ -147,7 +151,7 @@ final class KeySightings {
         }
         KeyValue seen = last.getValue().kv();
         // A keys-only range shows no value.
-        return seen.mod() == revision && seen.version() == now.map(KeyValue::version).orElse(0L)
+        return seen.mod() == revision && seen.version() == now.map(omitted::existing).map(KeyValue::version).orElse(0L)
                 && (seen.value().isEmpty() || seen.value().equals(now.map(KeyValue::value).orElse("")));
     }
 }

@@ -42,6 +42,7 @@ final class KeySpaceReplay {
     private final History history;
     private final CallOutcomes outcomes;
     private final CallLeases leases;
+    private final OmittedFields omitted;
     private final PossibleStates states;
     private final NavigableMap<Long, List<Claim>> claims = new TreeMap<>();
     private final NavigableMap<Long, List<Claim>> writes = new TreeMap<>();
@@ -58,6 +59,7 @@ final class KeySpaceReplay {
         this.history = history;
         this.leases = leases;
         outcomes = new CallOutcomes(history, leases);
+        omitted = OmittedFields.of(history);
         states = new PossibleStates(width, sightings);
         indeterminate.addAll(leases.expiries());
         calls.forEach(this::file);
@@ -164,18 +166,20 @@ final class KeySpaceReplay {
         List<KeySpace> before = states.all();
         boolean right = states.advance(keys -> {
             KeySpace.Step step = keys.step(claim.request(), revision, claim.response());
-            return step.answer().equals(claim.response()) ? Optional.of(step.after()) : Optional.empty();
+            return omitted.removedFrom(step.answer(), claim.call().call()).equals(claim.response())
+                    ? Optional.of(step.after()) : Optional.empty();
         });
         if (before.isEmpty() || !right && states.areIncomplete()) {
             result.notJudged(claim.call(), !before.isEmpty());
         } else if (!right) {
-            Answer expected = before.get(0).step(claim.request(), revision, claim.response()).answer();
+            Answer expected = omitted.removedFrom(before.get(0).step(claim.request(), revision, claim.response()).answer(),
+                    claim.call().call());
             result.wrongResponse(claim.call(), revision, Difference.between(expected, claim.response()).orElseThrow(), before,
                     lastWrite(revision));
         }
         if (claim.call().showsEverything() && claim.response() instanceof Answer.Range everything
                 && (right || before.isEmpty() || states.areIncomplete())) {
-            states.resetTo(KeySpace.of(everything.kvs()));
+            states.resetTo(KeySpace.of(everything.kvs().stream().map(omitted::existing).toList()));
         }
     }
 

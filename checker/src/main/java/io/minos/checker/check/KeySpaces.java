@@ -40,7 +40,7 @@ record KeySpaces(List<Space> all) {
     }
 
     private static Space replayed(String prefix, List<ModelledCall> calls, CallLeases leases, History history, Budget budget) {
-        KeySightings sightings = new KeySightings(prefix, calls, history.watches());
+        KeySightings sightings = new KeySightings(prefix, calls, history.watches(), OmittedFields.of(history));
         ReplayResult best = new KeySpaceReplay(history, calls, leases, sightings, WIDTHS.get(0)).run(budget);
         for (int i = 1; i < WIDTHS.size() && best.hadTooManyStates() && budget.lasts(); i++) {
             ReplayResult wider = new KeySpaceReplay(history, calls, leases, sightings, WIDTHS.get(i)).run(budget);

@@ -37,7 +37,7 @@ record LoadRequests(List<Operation> all, Map<String, List<Operation>> byWorkload
             boolean maintenance = operation.action() instanceof Action.Compact || operation.action() instanceof Action.Other;
             if (own || maintenance || !operation.ofLoad() || hasProbes && key.startsWith(Anomaly.PROBE_PREFIX)) continue;
             load.all.add(operation);
-            String workload = planned.path(ForeignWrites.area(key)).asText();
+            String workload = planned.path(operation.action() instanceof ApiCall ? key : ForeignWrites.area(key)).asText();
             if (!workload.isEmpty()) load.byWorkload.get(workload).add(operation);
         }
         return load;

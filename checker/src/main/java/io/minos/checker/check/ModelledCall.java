@@ -76,7 +76,7 @@ record ModelledCall(Operation operation, Request request, @Nullable Answer respo
     boolean showsEverything() {
         String space = call().space();
         return request instanceof Request.Range range && response instanceof Answer.Range && !space.isEmpty()
-                && range.equals(new Request.Range(new KeyRange(space, prefixEnd(space)), 0));
+                && range.equals(new Request.Range(new KeyRange(space, space.endsWith("/") ? prefixEnd(space) : ""), 0));
     }
 
     private static String prefixEnd(String prefix) {

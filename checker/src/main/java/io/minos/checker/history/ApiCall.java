@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * field names of {@code rpc.proto}, without fields at their defaults, and with bytes as {@link ByteText}. The response's
  * own header is in the event's facts. The JSON must not be changed once it is here.
  *
- * @param space the prefix of every key that it can read or change, and no other kind of operation touches these keys
+ * @param space the prefix of every key that it can read or change, and no other kind of operation touches these keys;
+ *     if it does not end with a slash, it is the only key
  * @param rpc the method's name in {@code rpc.proto}, such as {@code DeleteRange}
  */
 @Action.Name({ApiCall.RANGE, ApiCall.PUT, ApiCall.DELETE_RANGE, ApiCall.TXN, ApiCall.LEASE_GRANT, ApiCall.LEASE_REVOKE})
@@ -80,7 +81,13 @@ public record ApiCall(String space, String rpc, JsonNode request, @Answer(requir
 
     /** Returns whether the response shows that the call changed a key, and so made the revision in its header. */
     public boolean madeRevision() {
-        return response != null && (rpc.equals("Put") || changedKeys(response));
+        return response != null && (rpc.equals("Put") || changedKeys(response) || putsWithoutResponse(response));
+    }
+
+    /** kine answers the transaction on {@code compact_rev_key} with nothing but {@code succeeded}. */
+    private boolean putsWithoutResponse(JsonNode response) {
+        return response.path("succeeded").asBoolean() && !response.has("responses")
+                && request.path("success").path(0).has("request_put");
     }
 
     private static boolean changedKeys(JsonNode response) {

@@ -55,6 +55,7 @@ final class DoctorCommand extends Subcommand {
             }
             StoreProgram program = RunCommand.program(scenario.cluster().target());
             Plan.of(scenario, program, true); // refuses what a run would refuse
+            scenario = program.isSingleNode() ? scenario.onFirstNode() : scenario;
             String name = LocalDateTime.now().format(RunCommand.STAMP) + "-doctor-" + scenario.name();
             Path directory = out != null ? Destination.empty(out) : Destination.fresh(Path.of("runs"), name);
             if (RootlessRun.isNeededFor(scenario.cluster())) {

@@ -1,6 +1,7 @@
 package io.minos.scenarios.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.check.OmittedFields;
 import io.minos.checker.check.RevisionMonotonic;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Recorder;
@@ -182,7 +183,7 @@ public class ManagedCluster implements SystemUnderTest {
 
     @Override
     public boolean answers(Operation operation) {
-        return answers(operation.f()) && store.answers(operation);
+        return answers(operation.f()) && spec.program().support().supports(operation) && store.answers(operation);
     }
 
     @Override
@@ -203,6 +204,9 @@ public class ManagedCluster implements SystemUnderTest {
         facts.putAll(digest.join());
         if (spec.program().hasSparseRevisions()) {
             facts.put(RevisionMonotonic.SPARSE, "true");
+        }
+        if (!spec.program().support().omittedFields().isEmpty()) {
+            facts.put(OmittedFields.FACT, String.join(", ", spec.program().support().omittedFields()));
         }
         facts.putAll(placement.facts());
         spec.bypass().ifPresent(traffic -> facts.put(Caveats.BYPASS, traffic));

@@ -17,6 +17,11 @@ public interface Generator {
 
     Step next(RandomGenerator random);
 
+    /** Returns whether an operation outside its workload's prefix is this generator's, which then observes it. */
+    default boolean claims(Operation operation) {
+        return false;
+    }
+
     /** What is known after one of this generator's operations has ended. */
     default Generator observe(Operation operation, Outcome<Answer> outcome) {
         return this;

@@ -55,7 +55,7 @@ public record Mix(List<Part> parts) implements Generator {
         }
         String key = operation.asked().firstKey();
         for (int i = 0; i < parts.size(); i++) {
-            if (key.startsWith(parts.get(i).prefix())) {
+            if (key.startsWith(parts.get(i).prefix()) || parts.get(i).generator().claims(operation)) {
                 return with(i, parts.get(i).generator().observe(operation, outcome));
             }
         }

@@ -1,7 +1,9 @@
 package io.minos.scenarios.load;
 
+import com.google.protobuf.ByteString;
 import io.minos.client.operation.ApiJson;
 import io.minos.client.operation.Operation;
+import io.minos.etcd.api.RangeRequest;
 import io.minos.scenarios.generator.api.RequestDraw;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +16,8 @@ public final class FinalReads {
 
     /** Returns a linearizable read of all keys of a key space, which a node answers from its own state. */
     public static Operation ofKeySpace(String space) {
-        return Operation.of(ApiJson.call(space, RequestDraw.everything(space)));
+        return Operation.of(ApiJson.call(space, space.endsWith("/") ? RequestDraw.everything(space)
+                : RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(space)).build()));
     }
 
     /** Linearizable reads of everything through each node first: then each has applied all there is, and tells its own state. */

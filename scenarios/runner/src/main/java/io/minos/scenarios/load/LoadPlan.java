@@ -88,7 +88,8 @@ public final class LoadPlan<C> {
         this.pace = new Pace(scenario.rate());
         this.generator = mix(scenario, supports);
         this.idle = new ArrayDeque<>(clients.working());
-        this.readers = new Readers<>(clients.reading(), Duration.ofSeconds(1).toNanos() / Math.max(1, readsPerSecond(scenario)), nowNanos);
+        this.readers = new Readers<>(clients.reading(), Duration.ofSeconds(1).toNanos() / Math.max(1, readsPerSecond(scenario)), nowNanos,
+                answers.test(Operation.of(new Action.Read("", true))));
         this.sessions = new Sessions<>(clients.roaming(), sessions(scenario), nowNanos);
         this.dueNanos = nowNanos;
         boolean compacts = answers.test(Operation.of(new Action.Compact(1)));

@@ -28,8 +28,11 @@ final class Readers<C> {
     private final List<Reader<C>> readers = new ArrayList<>();
     private final List<String> recent = new ArrayList<>();
     private final long intervalNanos;
+    /** Whether the store has serializable reads. */
+    private final boolean serializable;
 
-    Readers(List<C> clients, long intervalNanos, long nowNanos) {
+    Readers(List<C> clients, long intervalNanos, long nowNanos, boolean serializable) {
+        this.serializable = serializable;
         this.intervalNanos = intervalNanos;
         clients.forEach(client -> readers.add(new Reader<>(client, nowNanos)));
     }
@@ -62,7 +65,7 @@ final class Readers<C> {
             if (!reader.busy && reader.dueNanos <= nowNanos && !recent.isEmpty()) {
                 reader.busy = true;
                 reader.dueNanos = nowNanos + intervalNanos;
-                return Optional.of(new LoadPlan.Order<>(reader.client, Operation.of(new Action.Read(recent.get(random.nextInt(recent.size())), ++reader.reads % SERIALIZABLE_ONE_IN == 0))));
+                return Optional.of(new LoadPlan.Order<>(reader.client, Operation.of(new Action.Read(recent.get(random.nextInt(recent.size())), serializable && ++reader.reads % SERIALIZABLE_ONE_IN == 0))));
             }
         }
         return Optional.empty();

@@ -44,11 +44,13 @@ import java.util.stream.Stream;
  * @param skippedFaults the reason for each, by kind
  * @param skippedChecks the reason for each, by name; the judge reports them again with its verdict
  * @param retargeted whether faults for the leader or a follower hit any node, because the store names no leader
+ * @param storeLimits a sentence for each limit of the store that has shaped the plan
  */
 public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippedWorkloads,
-        Map<String, String> skippedFaults, Map<String, String> skippedChecks, boolean retargeted) {
+        Map<String, String> skippedFaults, Map<String, String> skippedChecks, boolean retargeted,
+        List<String> storeLimits) {
 
-    private static final Offer SINGLE_NODE = new Offer() {
+    static final Offer SINGLE_NODE = new Offer() {
         @Override
         public Optional<Lack> lacks(FaultKind kind) {
             return kind.isBetweenNodes() || kind == FaultKind.TRANSFER_LEADER
@@ -60,6 +62,13 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         skippedWorkloads = Collections.unmodifiableMap(new LinkedHashMap<>(skippedWorkloads));
         skippedFaults = Collections.unmodifiableMap(new LinkedHashMap<>(skippedFaults));
         skippedChecks = Collections.unmodifiableMap(new LinkedHashMap<>(skippedChecks));
+        storeLimits = List.copyOf(storeLimits);
+    }
+
+    /** Creates the plan for a store without such limits. */
+    public Plan(Scenario asked, Scenario scenario, Map<String, String> skippedWorkloads,
+            Map<String, String> skippedFaults, Map<String, String> skippedChecks, boolean retargeted) {
+        this(asked, scenario, skippedWorkloads, skippedFaults, skippedChecks, retargeted, List.of());
     }
 
     /**
@@ -69,6 +78,17 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
      * @throws ScenarioException if the run is refused
      */
     public static Plan of(Scenario asked, StoreProgram program, boolean askHosts) {
+        List<String> limits = new ArrayList<>(program.support().describe().stream().toList());
+        boolean shrinks = program.isSingleNode() && asked.cluster().nodes() > 1;
+        if (shrinks) {
+            limits.add("The store forms no cluster, so it runs on one node and not on " + asked.cluster().nodes() + ".");
+        }
+        Plan plan = forProgram(shrinks ? asked.onFirstNode() : asked, program, askHosts);
+        return new Plan(asked, plan.scenario, plan.skippedWorkloads, plan.skippedFaults, plan.skippedChecks,
+                plan.retargeted, limits);
+    }
+
+    private static Plan forProgram(Scenario asked, StoreProgram program, boolean askHosts) {
         Upgrades.requirePrograms(asked);
         if (Place.of(asked.cluster()) != Place.HOSTS) {
             program.missingExecutable().ifPresent(missing -> {
@@ -94,6 +114,9 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
      * @throws ScenarioException if there can be no cluster in that place
      */
     public static Offer offer(String name, Scenario.Cluster cluster, StoreProgram program, boolean askHosts) {
+        if (program.isSingleNode() && cluster.nodes() > 1) {
+            throw new ScenarioException(name + ": " + program.name() + " forms no cluster; ask for one node");
+        }
         if (Place.of(cluster) == Place.NAMESPACES) {
             NamespacePrivileges.missing().ifPresent(missing -> {
                 throw new ScenarioException(name + ": hosts: namespaces " + missing);
@@ -236,7 +259,7 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
 
     /** Returns a sentence for each way in which the run differs from the scenario. */
     public List<String> differences() {
-        List<String> sentences = new ArrayList<>();
+        List<String> sentences = new ArrayList<>(storeLimits);
         if (!skippedWorkloads.isEmpty()) {
             sentences.add("Skipped workloads: " + grouped(skippedWorkloads) + ".");
         }

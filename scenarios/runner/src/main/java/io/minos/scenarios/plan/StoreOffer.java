@@ -27,8 +27,9 @@ public final class StoreOffer implements Offer {
     }
 
     /** Returns what the store allows once it is installed with all its tools. */
-    public static StoreOffer declaredBy(StoreKind kind) {
-        return new StoreOffer(kind.capabilitiesOnceInstalled(), kind::wouldAnswer, Optional.empty());
+    public static Offer declaredBy(StoreKind kind) {
+        Offer offer = new StoreOffer(kind.capabilitiesOnceInstalled(), kind::wouldAnswer, Optional.empty());
+        return kind.wouldBeSingleNode() ? Plan.SINGLE_NODE.and(offer) : offer;
     }
 
     @Override

@@ -186,6 +186,9 @@ final class FinalPhase implements LoadDriver {
         Set<String> silent = new HashSet<>();
         Map<String, Map<String, Answer>> states = new LinkedHashMap<>();
         for (FinalReads.FinalRead read : FinalReads.of(system.nodes(), prefixes)) {
+            if (read.operation().serializable() && !system.answers(read.operation())) {
+                continue;
+            }
             String kind = read.node() + (read.operation().serializable() ? " serializable" : "");
             Optional<Answer> answer = silent.contains(kind) ? Optional.empty() : readUntil(deadline, read.node(), read.operation());
             if (answer.isEmpty() && down.contains(read.node())) {

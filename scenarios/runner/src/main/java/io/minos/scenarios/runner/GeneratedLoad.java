@@ -37,6 +37,7 @@ final class GeneratedLoad implements TimedLoad {
     private final Progress progress;
     private final FinalPhase finals;
     private final Watchers watchers;
+    private final RunningInformers informers;
     private @Nullable Load clients;
 
     private GeneratedLoad(Scenario scenario, SystemUnderTest system, Recorder recorder, ProcessIds ids,
@@ -47,6 +48,7 @@ final class GeneratedLoad implements TimedLoad {
         this.ids = ids;
         this.progress = progress;
         finals = new FinalPhase(scenario.timeout(), system, recorder, ids, scenario.writtenPrefixes());
+        informers = new RunningInformers(scenario.informers(), system, recorder, ids, random.split());
         watchers = new Watchers(scenario.workloads(Workload.Watch.class).findFirst(), scenario.writtenPrefixes(),
                 system, recorder, ids, random);
     }
@@ -120,7 +122,7 @@ final class GeneratedLoad implements TimedLoad {
 
     @Override
     public void close() {
-        try (watchers) {
+        try (watchers; informers) {
             disconnect();
         }
     }

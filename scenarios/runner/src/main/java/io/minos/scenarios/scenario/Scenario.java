@@ -149,7 +149,12 @@ public record Scenario(
 
     /** Returns the key spaces of its workloads of calls, whose keys may be any bytes. */
     public List<String> keySpaces() {
-        return workloads(Workload.OfCalls.class).map(Workload.OfCalls::prefix).toList();
+        return workloads(Workload.OfCalls.class).flatMap(workload -> workload.keySpaces().stream()).toList();
+    }
+
+    /** Returns how many informers of Kubernetes watch. */
+    public int informers() {
+        return workloads(Workload.Kubernetes.class).mapToInt(Workload.Kubernetes::informers).sum();
     }
 
     /** Returns about how long a run takes on an idle machine, with setup, recovery, final reads and judgement. */
@@ -175,6 +180,13 @@ public record Scenario(
      */
     Scenario with(Map<String, ?> changes) {
         return Components.changed(this, (name, value) -> changes.containsKey(name) ? changes.get(name) : value);
+    }
+
+    /** Returns the same on one node, and on the first of its hosts if it has any. */
+    public Scenario onFirstNode() {
+        Optional<Hosts> first = cluster.hosts()
+                .map(all -> all.areNamespaces() ? all : new Hosts(all.places().subList(0, 1)));
+        return with(Map.of("cluster", new Cluster(cluster.target(), 1, cluster.flags(), cluster.diskBytes(), first)));
     }
 
     /** The same with other faults. */

@@ -2,6 +2,7 @@ package io.minos.scenarios.scenario;
 
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.F;
+import io.minos.client.operation.KubernetesRequests;
 import io.minos.scenarios.generator.BankGenerator;
 import io.minos.scenarios.generator.CounterGenerator;
 import io.minos.scenarios.generator.Generator;
@@ -16,6 +17,7 @@ import io.minos.scenarios.generator.SetGenerator;
 import io.minos.scenarios.generator.TxnGenerator;
 import io.minos.scenarios.generator.api.ApiGenerator;
 import io.minos.scenarios.generator.api.RequestDraw;
+import io.minos.scenarios.generator.kubernetes.KubernetesGenerator;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -182,7 +184,64 @@ public sealed interface Workload {
     }
 
     /** A workload of {@link ApiCall}s, whose prefix is their key space. The check {@code api} judges its keys. */
-    sealed interface OfCalls extends Operating {}
+    sealed interface OfCalls extends Operating {
+        default List<String> keySpaces() {
+            return List.of(prefix());
+        }
+    }
+
+    /**
+     * The traffic of kube-apiserver.
+     *
+     * @param objects the number of names that pods have, and events
+     * @param informers how many clients list a resource and then watch it
+     * @param operationsPerCompaction of this workload, between two compactions; 0: it does not compact
+     */
+    record Kubernetes(int share, int objects, int informers, int operationsPerCompaction) implements OfCalls {
+        public Kubernetes {
+            positive("share", share);
+            within("objects", objects, 1, 1_000);
+            within("informers", informers, 0, 100);
+            if (operationsPerCompaction != 0) {
+                within("operationsPerCompaction, unless it is 0,", operationsPerCompaction, 10, Integer.MAX_VALUE);
+            }
+        }
+
+        public Kubernetes() {
+            this(4, 12, 4, 200);
+        }
+
+        @Override
+        public List<String> asks() {
+            return informers == 0 ? List.of(ApiCall.RANGE, ApiCall.TXN) : List.of(ApiCall.RANGE, ApiCall.TXN, F.WATCH);
+        }
+
+        @Override
+        public String prefix() {
+            return KubernetesGenerator.PREFIX;
+        }
+
+        @Override
+        public List<String> keySpaces() {
+            return operationsPerCompaction == 0 ? List.of(prefix()) : List.of(prefix(), KubernetesRequests.COMPACT_REV_KEY);
+        }
+
+        @Override
+        public Generator generator() {
+            return generator(f -> true);
+        }
+
+        @Override
+        public Generator generator(Predicate<String> supports) {
+            return new KubernetesGenerator(new KubernetesGenerator.Settings(objects,
+                    supports.test(F.COMPACT) ? operationsPerCompaction : 0, supports.test(ApiCall.LEASE_GRANT)));
+        }
+
+        @Override
+        public Workload smaller() {
+            return objects == 1 ? this : new Kubernetes(share, objects / 2, informers / 2, operationsPerCompaction);
+        }
+    }
 
     /**
      * Any request that etcd's schema allows, on a few keys that live for the whole run.
@@ -533,7 +592,10 @@ public sealed interface Workload {
 
     /** Limits the keys of one transaction, so that its parts stay within the 128 that etcd allows. */
     private static void txnKeys(String name, int value, int least) {
-        int most = 64;
+        within(name, value, least, 64);
+    }
+
+    private static void within(String name, int value, int least, int most) {
         if (value < least || value > most) {
             throw new IllegalArgumentException(name + " must be " + least + " to " + most + ", not " + value);
         }

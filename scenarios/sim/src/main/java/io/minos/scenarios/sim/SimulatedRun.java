@@ -12,6 +12,7 @@ import io.minos.node.sim.Observer;
 import io.minos.node.sim.SimulatedCluster;
 import io.minos.node.sim.SimulatedMember;
 import io.minos.node.sim.promise.Promises;
+import io.minos.scenarios.generator.kubernetes.Informers;
 import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
@@ -129,6 +130,7 @@ public final class SimulatedRun {
         tenants.begin();
         runUntil(simulated.settleWithin(), tenants::isReady, "auth");
         SimulatedWatchers watchers = new SimulatedWatchers(system, scenario.workloads(Workload.Watch.class).findFirst(), scenario.writtenPrefixes(), simulated.askProgressEvery());
+        Informers informers = SimulatedInformers.start(system, scenario.informers());
         LeaseHolders leases = new LeaseHolders(system, simulated.leases(), scenario.timeout());
         new SpaceKeeper(system);
         Phase.LOAD.record(recorder);
@@ -145,6 +147,8 @@ public final class SimulatedRun {
         Phase.FINAL.record(recorder);
         settling.read(prefixes());
         settling.readKeySpaces(scenario.keySpaces());
+        informers.stop();
+        runUntil(LOAD_ENDS_WITHIN, informers::areIdle, "answer");
         settling.deliver(watchers);
         settling.converge();
         settling.agree();

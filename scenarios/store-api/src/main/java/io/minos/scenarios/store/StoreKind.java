@@ -31,6 +31,11 @@ public interface StoreKind {
         return false;
     }
 
+    /** Returns whether it {@linkplain StoreProgram#isSingleNode forms no cluster}, for the same lists. */
+    default boolean wouldBeSingleNode() {
+        return false;
+    }
+
     /** Returns the {@link StoreProgram#capabilities} that the store has once it is installed, for the same lists. */
     default Set<Capability> capabilitiesOnceInstalled() {
         return Capability.ofStores();

@@ -126,13 +126,23 @@ public interface StoreProgram {
         return !ApiCall.NAMES.contains(f);
     }
 
+    /** Returns what a probe has found it to support of etcd's API, if it speaks only a part of that. */
+    default ApiSupport support() {
+        return ApiSupport.FULL;
+    }
+
+    /** Returns whether it cannot form a cluster, so that every scenario runs on one node. */
+    default boolean isSingleNode() {
+        return false;
+    }
+
     /**
      * The checks that have nothing to say about this store: it does not promise what they judge, or does not tell what they go by. They stand aside, unless a
      * scenario names them. Without revisions these are {@code revision}, {@code serializable-reads} and {@code durability}; what was lost is found by the checks
      * of the workloads then, which know the final reads too.
      */
     default List<String> notJudged() {
-        return List.of();
+        return support().notJudged();
     }
 
     /** Whether it raises an alarm when its data reach {@link NodePlace#bytesMax}, as etcd does at its quota. */

@@ -1,0 +1,67 @@
+package io.minos.scenarios.store.kine;
+
+import io.minos.checker.history.ApiCall;
+import io.minos.checker.history.F;
+import io.minos.nemesis.cluster.Capability;
+import io.minos.scenarios.store.ApiSupport;
+import io.minos.scenarios.store.Executables;
+import io.minos.scenarios.store.StoreKind;
+import io.minos.scenarios.store.StoreProgram;
+import io.minos.scenarios.store.probe.ScratchNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Finds the kine on the PATH, or the one at a path, and probes it once. Its versions differ in what they support. */
+public final class KineKind implements StoreKind {
+    private static final Map<Path, ApiSupport> PROBED = new HashMap<>();
+
+    @Override
+    public String name() {
+        return "kine";
+    }
+
+    @Override
+    public List<String> targets() {
+        return List.of("kine", "kine:PATH");
+    }
+
+    @Override
+    public StoreProgram program(String path) throws IOException {
+        Path executable = Executables.find("kine", path,
+                "there is no kine on the PATH; install a release of k3s-io/kine, or give --target kine:PATH");
+        return new KineProgram(executable, support(executable));
+    }
+
+    private static synchronized ApiSupport support(Path executable) throws IOException {
+        if (!PROBED.containsKey(executable)) {
+            try {
+                PROBED.put(executable, ScratchNode.probe(new KineProgram(executable, ApiSupport.FULL)));
+            } catch (IOException e) {
+                throw new IOException("cannot probe " + executable + ": " + e.getMessage()
+                        + "; name a kine that was built with SQLite", e);
+            }
+        }
+        return PROBED.get(executable);
+    }
+
+    /** Every kine has what Kubernetes needs; the rest is for the probe to find. */
+    @Override
+    public boolean wouldAnswer(String f) {
+        return Set.of(ApiCall.RANGE, ApiCall.TXN, F.WATCH).contains(f);
+    }
+
+    /** kine's README allows a SQLite database only one instance. */
+    @Override
+    public boolean wouldBeSingleNode() {
+        return true;
+    }
+
+    @Override
+    public Set<Capability> capabilitiesOnceInstalled() {
+        return Set.of();
+    }
+}
