@@ -18,17 +18,25 @@ import io.minos.client.operation.Operation;
 import io.minos.etcd.api.DeleteRangeRequest;
 import io.minos.etcd.api.KeyValue;
 import io.minos.etcd.api.LeaseRevokeRequest;
+import io.minos.etcd.api.MemberAddRequest;
 import io.minos.etcd.api.RangeRequest;
 import io.minos.etcd.api.RangeResponse;
 import io.minos.etcd.api.TxnRequest;
 import io.minos.etcd.api.WatchCreateRequest;
 import io.minos.etcd.api.WatchResponse;
+import io.minos.nemesis.cluster.Capability;
 import io.minos.scenarios.store.ApiSupport;
+import io.minos.scenarios.store.etcd.EtcdBinary;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ApiProbeTest {
     /** Fails the requests for which the function has a failure. Every range finds one key with this version. */
@@ -81,6 +89,27 @@ class ApiProbeTest {
     @Test
     void a_store_that_refuses_nothing_is_held_to_every_field() throws IOException {
         assertThat(ApiProbe.of(new FakeEndpoint(0, request -> null))).isEqualTo(ApiSupport.FULL);
+    }
+
+    @Test
+    void faults_that_need_a_refused_rpc_lose_their_capability() throws IOException {
+        ApiSupport support = ApiProbe.of(new FakeEndpoint(1,
+                request -> request instanceof MemberAddRequest ? refusal(2, "member add is not supported") : null));
+
+        assertThat(support.restrict(Capability.ofStores())).doesNotContain(Capability.MEMBERS).contains(Capability.OPERATORS);
+    }
+
+    @Test
+    void a_program_is_started_for_a_probe_once_and_only_if_it_is_not_etcd(@TempDir Path directory) throws IOException {
+        for (String name : List.of("etcd", "other")) {
+            Path script = Files.writeString(directory.resolve(name), "#!/bin/sh\ncase $1 in --version) echo " + name
+                    + " Version: 3.6.0;; --name=*) echo " + name + " >>\"${0%/*}/started\";; esac\n");
+            Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+
+            assertThat(new EtcdBinary(script).answers(F.TXN)).isTrue();
+            assertThat(new EtcdBinary(script).support()).isEqualTo(ApiSupport.FULL);
+        }
+        assertThat(directory.resolve("started")).hasContent("other");
     }
 
     @Test

@@ -1,8 +1,12 @@
 package io.minos.scenarios.store;
 
+import io.minos.checker.history.F;
 import io.minos.client.operation.Operation;
+import io.minos.nemesis.cluster.Capability;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * What a probe found a store to support of etcd's API.
@@ -30,6 +34,15 @@ public record ApiSupport(List<String> accepted, List<String> refused, List<Strin
     /** Returns whether the store has this operation with these options. */
     public boolean supports(Operation operation) {
         return supports(operation.f()) && !(refused.contains(SERIALIZABLE_READS) && operation.asked().serializable());
+    }
+
+    /** Returns these capabilities without those that need an RPC which the store refuses. */
+    public Set<Capability> restrict(Set<Capability> capabilities) {
+        return capabilities.stream().filter(capability -> switch (capability) {
+            case MEMBERS -> supports(F.MEMBER_ADD) && supports(F.MEMBER_REMOVE);
+            case OPERATORS, BACKUPS -> supports(F.DEFRAGMENT) && supports(F.COMPACT);
+            default -> true;
+        }).collect(Collectors.toSet());
     }
 
     /** Returns the checks that have no basis in this store. Both judge what a node has in its own state. */

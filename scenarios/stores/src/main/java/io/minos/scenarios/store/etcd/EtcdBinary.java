@@ -3,16 +3,20 @@ package io.minos.scenarios.store.etcd;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.network.Namespaces;
 import io.minos.scenarios.process.Question;
+import io.minos.scenarios.store.ApiSupport;
 import io.minos.scenarios.store.NodePlace;
+import io.minos.scenarios.store.probe.ScratchNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -21,6 +25,8 @@ import java.util.stream.Stream;
 public record EtcdBinary(Path executable) implements EtcdProgram {
     /** A run asks for many flags, and what a program says of itself takes its time. */
     private static final Map<Path, String> HELP = new ConcurrentHashMap<>();
+    private static final Map<Path, ApiSupport> PROBED = new ConcurrentHashMap<>();
+    private static final Duration SCRATCH_NODE_WITHIN = Duration.ofSeconds(10);
 
     @Override
     public List<String> command() {
@@ -35,6 +41,25 @@ public record EtcdBinary(Path executable) implements EtcdProgram {
     @Override
     public Optional<Path> file() {
         return Optional.of(executable);
+    }
+
+    /** A program that says that it is etcd is not probed, so none of etcd's bugs can become a skip. */
+    @Override
+    public ApiSupport support() {
+        return PROBED.computeIfAbsent(executable, path -> version().isEmpty() ? probed() : ApiSupport.FULL);
+    }
+
+    private ApiSupport probed() {
+        try {
+            return ScratchNode.probe(this, SCRATCH_NODE_WITHIN);
+        } catch (IOException notServing) {
+            return ApiSupport.FULL; // The run finds out why, and says so.
+        }
+    }
+
+    @Override
+    public Set<Capability> capabilities() {
+        return support().restrict(Capability.ofStores());
     }
 
     /** Beside it, and so of its version. Before 3.5 there was no etcdutl, and since 3.6 etcdctl restores nothing. */

@@ -108,7 +108,7 @@ public interface EtcdProgram extends StoreProgram {
 
     @Override
     default boolean answers(String f) {
-        return true;
+        return support().supports(f);
     }
 
     @Override

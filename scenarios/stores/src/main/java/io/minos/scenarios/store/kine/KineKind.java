@@ -10,6 +10,7 @@ import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.probe.ScratchNode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import java.util.Set;
 /** Finds the kine on the PATH, or the one at a path, and probes it once. Its versions differ in what they support. */
 public final class KineKind implements StoreKind {
     private static final Map<Path, ApiSupport> PROBED = new HashMap<>();
+    private static final Duration SERVES_WITHIN = Duration.ofSeconds(30);
 
     @Override
     public String name() {
@@ -39,7 +41,7 @@ public final class KineKind implements StoreKind {
     private static synchronized ApiSupport support(Path executable) throws IOException {
         if (!PROBED.containsKey(executable)) {
             try {
-                PROBED.put(executable, ScratchNode.probe(new KineProgram(executable, ApiSupport.FULL)));
+                PROBED.put(executable, ScratchNode.probe(new KineProgram(executable, ApiSupport.FULL), SERVES_WITHIN));
             } catch (IOException e) {
                 throw new IOException("cannot probe " + executable + ": " + e.getMessage()
                         + "; name a kine that was built with SQLite", e);

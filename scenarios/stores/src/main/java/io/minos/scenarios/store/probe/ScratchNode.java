@@ -30,7 +30,6 @@ import java.util.stream.Stream;
  * reach a cluster that is judged, and the plan is complete before that cluster starts.
  */
 public final class ScratchNode {
-    private static final Duration SERVES_WITHIN = Duration.ofSeconds(30);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final String NAME = "n1";
 
@@ -39,16 +38,16 @@ public final class ScratchNode {
     /**
      * Starts one node of the program, finds out what it supports, and removes it.
      *
-     * @throws IOException if the node does not serve; the message is one line
+     * @throws IOException if the node does not serve in this time; the message is one line
      */
-    public static ApiSupport probe(StoreProgram program) throws IOException {
+    public static ApiSupport probe(StoreProgram program, Duration within) throws IOException {
         Path directory = Files.createTempDirectory("minos-probe");
         try {
             List<InetSocketAddress> ports = Ports.free(1 + program.peerPorts()).stream()
                     .map(port -> new InetSocketAddress("127.0.0.1", port)).toList();
             List<InetSocketAddress> peerPorts = ports.subList(1, ports.size());
             return probe(program, new NodePlace(NAME, Files.createDirectory(directory.resolve("data")), peerPorts,
-                    ports.get(0), Map.of(NAME, peerPorts), OptionalLong.empty()), directory.resolve("log"));
+                    ports.get(0), Map.of(NAME, peerPorts), OptionalLong.empty()), directory.resolve("log"), within);
         } finally {
             try (Stream<Path> files = Files.walk(directory)) {
                 files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
@@ -56,7 +55,8 @@ public final class ScratchNode {
         }
     }
 
-    private static ApiSupport probe(StoreProgram program, NodePlace place, Path log) throws IOException {
+    private static ApiSupport probe(StoreProgram program, NodePlace place, Path log, Duration within)
+            throws IOException {
         List<String> command = new ArrayList<>(Tether.words());
         command.addAll(program.command(place, program.flagsWhenJudged()));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
@@ -64,20 +64,21 @@ public final class ScratchNode {
         TiedProcess node = TiedProcess.start(builder);
         try (GrpcTransport transport = GrpcTransport.start("probe")) {
             Endpoint endpoint = new GrpcEndpoint(transport, "http://127.0.0.1:" + place.client().getPort(), TIMEOUT);
-            awaitService(endpoint, node, log);
+            awaitService(endpoint, node, log, within);
             return ApiProbe.of(endpoint);
         } finally {
             node.end();
         }
     }
 
-    private static void awaitService(Endpoint endpoint, TiedProcess node, Path log) throws IOException {
-        long deadline = System.nanoTime() + SERVES_WITHIN.toNanos();
+    private static void awaitService(Endpoint endpoint, TiedProcess node, Path log, Duration within)
+            throws IOException {
+        long deadline = System.nanoTime() + within.toNanos();
         while (endpoint.call(Rpc.RANGE, KubernetesRequests.get("ready")).join().success().isEmpty()) {
             if (!node.root().isAlive()) {
                 throw new IOException("it ended with status " + node.root().exitValue() + lastLine(log));
             } else if (System.nanoTime() - deadline > 0) {
-                throw new IOException("it did not serve within " + SERVES_WITHIN.toSeconds() + " s" + lastLine(log));
+                throw new IOException("it did not serve within " + within.toSeconds() + " s" + lastLine(log));
             }
             Pause.brief();
         }
