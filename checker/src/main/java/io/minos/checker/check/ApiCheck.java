@@ -8,11 +8,13 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.model.etcd.KeySpace;
 import io.minos.checker.model.etcd.Request;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Impossible;
 import io.minos.checker.verdict.Shapes;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -51,9 +53,7 @@ public final class ApiCheck implements Check {
                 + "at a revision between the request and the response.", history);
         List<KeySpaces.Space> spaces = KeySpaces.of(history, budget).all();
         for (KeySpaces.Space space : spaces) {
-            refusedWrites(space, ruling);
-            successes(space, new CallOutcomes(history, space.leases()), ruling);
-            space.replay().anomalies().forEach(ruling::anomaly);
+            anomalies(space, history).forEach(ruling::anomaly);
             completeness(space, history, ruling);
         }
         List<Operation> calls = history.operations(ApiCall.class);
@@ -71,17 +71,29 @@ public final class ApiCheck implements Check {
                 + ", each as the model of etcd gives it");
     }
 
-    private static void successes(KeySpaces.Space space, CallOutcomes outcomes, Ruling ruling) {
+    /** Returns the violations in a key space, first those that are most likely the cause of others. */
+    static List<Anomaly> anomalies(KeySpaces.Space space, History history) {
+        List<Anomaly> anomalies = refusedWrites(space);
+        CallOutcomes outcomes = new CallOutcomes(history, space.leases());
         for (ModelledCall call : space.calls()) {
             if (call.response() != null) {
-                outcomes.againstSuccess(call).ifPresent(reason -> ruling.anomaly("wrong-success", "#" + call.operation().index()
-                        + " (" + call.call().rpc() + ") succeeded, but " + reason + ".", null, call.operation()));
+                outcomes.againstSuccess(call).ifPresent(reason -> anomalies.add(wrongSuccess(call, reason)));
             }
         }
+        anomalies.addAll(space.replay().anomalies());
+        return anomalies;
+    }
+
+    private static Anomaly wrongSuccess(ModelledCall call, String reason) {
+        Operation operation = call.operation();
+        return new Anomaly("wrong-success", "#" + operation.index() + " (" + call.call().rpc() + ") succeeded, but " + reason + ".",
+                null, List.of(operation.index()), List.of(operation.describe() + "."))
+                .shaped(KeySpace.putsAndDeletesOneKey(call.request()) ? Shapes.PUT_AND_DELETE_ACCEPTED : null);
     }
 
     /** Finds values that only a request which certainly failed has tried to write. */
-    private static void refusedWrites(KeySpaces.Space space, Ruling ruling) {
+    private static List<Anomaly> refusedWrites(KeySpaces.Space space) {
+        List<Anomaly> anomalies = new ArrayList<>();
         Set<List<String>> possible = new HashSet<>();
         space.calls().stream().filter(call -> !call.operation().failed()).flatMap(ApiCheck::puts)
                 .forEach(put -> possible.add(List.of(put.key(), put.value())));
@@ -89,13 +101,14 @@ public final class ApiCheck implements Check {
             if (call.operation().failed()) {
                 puts(call).filter(put -> !put.value().isEmpty() && !possible.contains(List.of(put.key(), put.value())))
                         .flatMap(put -> space.sightings().of(put.key(), put.value()).stream()).findFirst()
-                        .ifPresent(sighting -> ruling.anomaly(refusedWrite(call, sighting)));
+                        .ifPresent(sighting -> anomalies.add(refusedWrite(call, sighting)));
             }
         }
+        return anomalies;
     }
 
     private static Stream<Request.Put> puts(ModelledCall call) {
-        return call.requested().stream().filter(Request.Put.class::isInstance).map(Request.Put.class::cast);
+        return call.request().leaves().stream().filter(Request.Put.class::isInstance).map(Request.Put.class::cast);
     }
 
     private static Anomaly refusedWrite(ModelledCall call, KeySightings.Sighting sighting) {
@@ -114,7 +127,7 @@ public final class ApiCheck implements Check {
         return operation.node() == null ? "" : " on " + operation.node();
     }
 
-    private static void completeness(KeySpaces.Space space, History history, Ruling ruling) {
+    static void completeness(KeySpaces.Space space, History history, Ruling ruling) {
         ReplayResult replay = space.replay();
         if (replay.wasOutOfTime()) {
             ruling.unfinished("the time ran out in the replay of " + space.prefix() + "*");

@@ -58,6 +58,8 @@ final class CallOutcomes {
         Optional<EtcdError> invalid = KeySpace.invalid(call.request(), txnOperationsMax);
         if (invalid.isPresent()) {
             return Optional.of("etcd refuses it with \"" + invalid.get().text() + "\"");
+        } else if (KeySpace.putsAndDeletesOneKey(call.request())) {
+            return Optional.of("a transaction must not put and delete the same key");
         } else if (!call.call().readOnly() && payloadBytes(call) > requestBytesMax) {
             return Optional.of("it is larger than max-request-bytes, " + requestBytesMax);
         }
@@ -120,10 +122,13 @@ final class CallOutcomes {
      */
     boolean explainsRefusal(ModelledCall call, List<Request> taken, KeySpace keys) {
         if (TOO_LARGE.equals(call.operation().error())) {
-            return payloadBytes(call) + OVERHEAD_BYTES * (call.requested().size() + 1L) > requestBytesMax;
+            return payloadBytes(call) + OVERHEAD_BYTES * (call.request().leaves().size() + 1L) > requestBytesMax;
         }
         EtcdError error = Objects.requireNonNull(ERRORS.get(call.operation().error()));
         Optional<EtcdError> invalid = KeySpace.invalid(call.request(), txnOperationsMax);
+        if (error == EtcdError.DUPLICATE_KEY && KeySpace.putsAndDeletesOneKey(call.request())) {
+            return true;
+        }
         return invalid.isPresent() ? invalid.get() == error : taken.stream().anyMatch(part -> causes(part, error, call, keys));
     }
 
@@ -153,7 +158,7 @@ final class CallOutcomes {
     }
 
     private static long payloadBytes(ModelledCall call) {
-        return call.requested().stream()
+        return call.request().leaves().stream()
                 .mapToLong(part -> part instanceof Request.Put put ? put.key().length() + put.value().length() : 0).sum();
     }
 }

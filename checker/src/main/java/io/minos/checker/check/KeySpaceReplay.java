@@ -89,7 +89,7 @@ final class KeySpaceReplay {
         if (!call.call().serializable() && call.request() instanceof Request.Txn || call.request() instanceof Request.Put) {
             Told told = Told.of(history);
             futureRefusals.add(new Refusal(call, told.newestBefore(operation.index()), told.oldestAfter(operation.completed())));
-        } else if (!outcomes.explainsRefusal(call, call.requested(), KeySpace.EMPTY)) {
+        } else if (!outcomes.explainsRefusal(call, call.request().leaves(), KeySpace.EMPTY)) {
             result.wrongRefusal(call, null);
         }
     }

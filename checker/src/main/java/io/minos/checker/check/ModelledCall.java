@@ -8,7 +8,6 @@ import io.minos.checker.model.etcd.KeyRange;
 import io.minos.checker.model.etcd.Request;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,17 +38,6 @@ record ModelledCall(Operation operation, Request request, @Nullable Answer respo
     /** Returns the revision of the state in which the call began, by its response. */
     long revisionBefore() {
         return operation.revision() - (call().madeRevision() ? 1 : 0);
-    }
-
-    /** Returns every operation of the request, in both branches and at any depth. */
-    List<Request> requested() {
-        return leaves(request).toList();
-    }
-
-    private static Stream<Request> leaves(Request request) {
-        return request instanceof Request.Txn txn
-                ? Stream.concat(txn.success().stream(), txn.failure().stream()).flatMap(ModelledCall::leaves)
-                : Stream.of(request);
     }
 
     /** Returns the operations that were performed, by the branches that the response claims. */

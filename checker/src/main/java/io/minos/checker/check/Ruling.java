@@ -127,7 +127,7 @@ public final class Ruling {
     /** Sees to it that the smallest of each fingerprint is among the anomalies, in place of the last ones. */
     private List<Violations> violations() {
         List<Violations> violations = new ArrayList<>();
-        List<Anomaly> smallest = alike.values().stream().map(each -> Objects.requireNonNull(each.smallest)).limit(ANOMALIES_MAX).toList();
+        List<Anomaly> smallest = alike.values().stream().map(each -> Objects.requireNonNull(each.smallest)).toList();
         List<Anomaly> missing = smallest.stream().filter(each -> !anomalies.contains(each)).toList();
         for (int i = anomalies.size() - 1; i > 0 && anomalies.size() + missing.size() > ANOMALIES_MAX; i--) {
             if (!smallest.contains(anomalies.get(i))) anomalies.remove(i);

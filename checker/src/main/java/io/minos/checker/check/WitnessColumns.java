@@ -52,9 +52,13 @@ public final class WitnessColumns {
         if (operation.failed() || operation.action().serializable()) return;
         Action action = operation.action();
         boolean ok = operation.ok();
-        if (action instanceof ApiCall) {
-            // The check api judges its keys. Here it is one of the writers that the columns do not have.
+        if (action instanceof ApiCall call) {
+            // The check api judges its keys. Here it only occupies its revision, by a put of a key that no bytes can spell.
             columns.others();
+            if (call.madeRevision() && operation.index() < Integer.MAX_VALUE && operation.revision() < Integer.MAX_VALUE) {
+                columns.operation(operation.index(), operation.completed(), operation.revision());
+                columns.put(call.space() + "\u2026", Long.toString(operation.index()));
+            }
             return;
         }
         // A key on a lease goes when nobody asks for it.

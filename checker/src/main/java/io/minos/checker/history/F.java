@@ -29,7 +29,7 @@ package io.minos.checker.history;
  *
  * runner (process "runner"): type info
  * run                     {"seed","scenario","target","nodes":[…],"version",…}   first line; HistoryWriter adds "historyVersion"; "limitsMillis": how long the service may be away
- * phase                   {"name":"setup|load|overtime|heal|recovery|resumed|final|done"}
+ * phase                   {"name":"setup|load|overtime|heal|recovery|resumed|final|held-back|done"}
  * leader                  {"node","term"}            as seen by the runner's probe
  * node-state              {"node","state":"started|ready|exited","detail"}
  * probe                   {"ok":bool,"node"}         the availability probe, where one runs

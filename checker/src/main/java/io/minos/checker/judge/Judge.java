@@ -6,6 +6,7 @@ import io.minos.checker.availability.AvailabilityReckoning;
 import io.minos.checker.check.Check;
 import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.check.Guarantees;
+import io.minos.checker.check.HeldBackRequests;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
@@ -97,7 +98,9 @@ public final class Judge {
      * @param notRun the checks that the caller left out although the history concerns them
      */
     public Judgement judge(History history, List<Check> checks, Map<String, Supplier<Stream<String>>> logs, List<SkippedCheck> notRun) {
-        List<CompletableFuture<CheckResult>> running = checks.stream().map(check -> CompletableFuture.supplyAsync(() -> run(check, history), executor)).toList();
+        History main = HeldBackRequests.without(history);
+        List<CompletableFuture<CheckResult>> running = checks.stream()
+                .map(check -> CompletableFuture.supplyAsync(() -> run(check, check instanceof HeldBackRequests ? history : main), executor)).toList();
         List<CheckResult> counted = new ArrayList<>();
         List<String> excused = new ArrayList<>();
         List<SkippedCheck> skipped = new ArrayList<>(notRun);
@@ -114,7 +117,7 @@ public final class Judge {
         Verdict verdict = results.stream().map(CheckResult::verdict).reduce(Verdict.VALID, Verdict::and);
         boolean nothing = results.isEmpty() || history.operations().isEmpty();
         if (nothing) verdict = verdict.and(Verdict.UNKNOWN);
-        AvailabilityReckoning reckoning = AvailabilityReckoning.of(history);
+        AvailabilityReckoning reckoning = AvailabilityReckoning.of(main);
         Counts counts = counts(history);
         String reason = reason(verdict, results, counts, reckoning.faults()) + failFast(history);
         Experiments experiments = new Experiments(history, reckoning.faults());

@@ -48,7 +48,9 @@ public final class KnownBugs {
     /** The first that fits is named. */
     private static final List<Row> ROWS = List.of(
             etcd(18667, "a transaction that writes, and reads a compacted or future revision, is refused by one member and applied by the others",
-                    Set.of("api"), Set.of(Shapes.REFUSED_TXN_APPLIED), "3.4 to 3.4.99", "3.5 to 3.5.99", "3.6 until 3.7.0"),
+                    Set.of("api", "held-back-requests"), Set.of(Shapes.REFUSED_TXN_APPLIED), "3.4 until 3.7.0"),
+            etcd(22445, "a transaction that puts and deletes one key is accepted if the delete is open-ended or nested (also issue 16380)",
+                    Set.of("api", "held-back-requests"), Set.of(Shapes.PUT_AND_DELETE_ACCEPTED), "3.4 to 3.7.99"),
             etcd(20221, "a watch from a revision that its member has not reached is told of what was before it",
                     Set.of("watch"), Set.of(Shapes.PROGRESS_BEFORE_START, Shapes.EVENT_BEFORE_START), "3.4 until 3.4.38", "3.5 until 3.5.22", "3.6 until 3.6.2"),
             etcd(18089, "compacting at the revision of a deletion drops its event",
@@ -96,6 +98,11 @@ public final class KnownBugs {
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
+    }
+
+    /** Returns the names of these bugs, such as "etcd issue 18667". */
+    public List<String> names() {
+        return rows.stream().map(row -> row.bug.name()).distinct().toList();
     }
 
     static List<KnownBug> all() {

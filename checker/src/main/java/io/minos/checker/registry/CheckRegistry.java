@@ -24,6 +24,7 @@ import io.minos.checker.check.FaultsEffective;
 import io.minos.checker.check.FreshReads;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.Guarantees.Reads;
+import io.minos.checker.check.HeldBackRequests;
 import io.minos.checker.check.InnerPromises;
 import io.minos.checker.check.Isolation;
 import io.minos.checker.check.KeyVersions;
@@ -112,6 +113,7 @@ public final class CheckRegistry {
             of(context -> new RaftLog(context.logs()), EXCUSABLE, NEEDS_LOGS),
             of(CheckRegistry::nodeLogs, NEEDS_LOGS),
             of(new InnerPromises(), SIMULATED),
+            of(new HeldBackRequests(), IMPLIED).judging(ApiCall.RANGE).needing(STRICT),
             of(new RecoveryCheck(), IMPLIED),
             of(new AvailabilityCheck(), SIMULATED),
             of(new FaultsEffective()),

@@ -10,7 +10,7 @@ import java.util.Map;
  * @param check the checker: "linearizable-register", "set", "watch", "durability", …
  * @param promise in words, what was promised
  * @param reason one line: why this verdict ("1,204 operations on 31 keys, each key linearizable")
- * @param anomalies each violation, as data; the first is the one to show; at most 20, {@code anomalyCount} says how many there were
+ * @param anomalies each violation, as data; the first is the one to show; at most 20 or one of each fingerprint, {@code anomalyCount} says how many there were
  * @param violations all of them, by fingerprint, the first found first
  * @param facts figures of the check, in order of insertion, for tables
  * @param millis time the check took

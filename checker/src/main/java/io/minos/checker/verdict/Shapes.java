@@ -21,5 +21,8 @@ public final class Shapes {
     /** A transaction was refused because it reads a compacted or future revision, and its writes took effect. */
     public static final String REFUSED_TXN_APPLIED = "refused-txn-applied";
 
+    /** A transaction that puts and deletes one key was not refused. */
+    public static final String PUT_AND_DELETE_ACCEPTED = "put-and-delete-accepted";
+
     private Shapes() {}
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThatCode;
 
 import io.minos.checker.judge.JudgementFile;
+import io.minos.checker.known.KnownBugs;
+import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.store.Stores;
@@ -57,6 +59,25 @@ class RealEtcdTest {
 
         out.getBuffer().setLength(0);
         assertThat(execute("recheck", run.toString())).as(out.toString()).isZero();
+    }
+
+    @Test
+    void the_whole_api_agrees_with_the_model_and_a_known_divergence_is_found_after_everything_else() throws Exception {
+        boolean diverges = KnownBugs.of("etcd", Stores.program("etcd").version()).names().contains("etcd issue 18667");
+        Path scenario = Files.writeString(directory.resolve("whole.yaml"), """
+                name: whole
+                workloads: [{kind: api}]
+                rate: 500
+                duration: 3s
+                """);
+
+        execute("run", scenario.toString(), "--target", "etcd", "--seed", "1", "--out", directory.resolve("run").toString());
+
+        List<CheckResult> checks = JudgementFile.read(directory.resolve("run/result.json")).checks();
+        assertThat(checks).filteredOn(check -> check.verdict() != Verdict.VALID).extracting(CheckResult::check)
+                .as(out.toString()).isEqualTo(diverges ? List.of("held-back-requests") : List.of());
+        assertThat(checks).extracting(CheckResult::check).contains("api");
+        assertThat(out.toString().contains("This looks like etcd issue 18667")).isEqualTo(diverges);
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.minos.reports.Caveats;
 import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Hosts;
+import io.minos.scenarios.scenario.KnownBugTriggers;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
@@ -51,6 +52,31 @@ class PlanTest {
 
         assertThat(plan.scenario()).isEqualTo(asked);
         assertThat(plan.differences()).isEmpty();
+    }
+
+    private static Plan avoiding(String version) {
+        Offer etcd = new Offer() {
+            @Override
+            public Optional<KnownBugTriggers> knownBugs() {
+                return Optional.of(new KnownBugTriggers("etcd", version));
+            }
+        };
+        return Plan.of(ScenarioFile.parse("f.yaml", "name: s\navoidKnownBugs: true\ncompactEvery: 1s\n"
+                + "workloads: [{kind: api}, {kind: watch, future: true}]\n"), Place.LOCAL.and(etcd));
+    }
+
+    @Test
+    void only_the_triggers_of_the_bugs_that_the_version_has_are_avoided_and_each_is_named() {
+        assertThat(avoiding("3.7.0").scenario()).isEqualTo(avoiding("3.7.0").asked());
+        assertThat(avoiding("3.6.14").differences())
+                .containsExactly("Skipped workloads: api.revisionsInWrites (triggers etcd issue 18667).");
+
+        Plan old = avoiding("3.4.23");
+
+        assertThat(old.skippedWorkloads()).containsOnlyKeys("api.revisionsInWrites", "watch.future", "compactEvery");
+        assertThat(old.scenario().compactEvery()).isZero();
+        assertThat(old.scenario().workloads(Workload.Api.class)).noneMatch(Workload.Api::revisionsInWrites).hasSize(1);
+        assertThat(old.scenario().workloads(Workload.Watch.class)).noneMatch(Workload.Watch::future).hasSize(1);
     }
 
     @Test

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class ScenarioFileTest {
     private static final String TOP =
-            "name, description, cluster, workloads, faults, duration, rate, concurrency, timeout, compactEvery, checks, promises, limits, hypothesis, abort, blastRadius, seed, simulation";
+            "name, description, cluster, workloads, faults, duration, rate, concurrency, timeout, compactEvery, checks, avoidKnownBugs, promises, limits, hypothesis, abort, blastRadius, seed, simulation";
     private static final String SMALL = "name: small\nworkloads: [{kind: register}]\n";
 
     @Test
@@ -141,7 +141,7 @@ class ScenarioFileTest {
                 Arguments.of("name: x\nworkloads: [{kind: queue}]\n", "f.yaml: workloads[0].kind cannot be \"queue\"; allowed are api, bank, counter, kubernetes, lease, list-append, lock, long-fork, readers, register, sessions, set, txn, watch"),
                 Arguments.of("name: x\nworkloads: [{kind: set, keys: 3}]\n", "f.yaml: workloads[0].keys is not a field; there are kind, share, elementsPerSet"),
                 Arguments.of("name: x\nworkloads: [{kind: set, share: 0}]\n", "f.yaml: workloads[0] share must be positive, not 0"),
-                Arguments.of("name: x\nworkloads: [{kind: watch}]\n", "f.yaml: workloads must name at least one that writes: register, set, txn, bank, list-append, counter, long-fork, lease or lock"),
+                Arguments.of("name: x\nworkloads: [{kind: watch}]\n", "f.yaml: workloads must name at least one that writes, such as register or api"),
                 Arguments.of("name: x\nworkloads: [{kind: lock, contendersPerLock: 1}]\n", "f.yaml: workloads[0] contendersPerLock must be 2 or more, not 1"),
                 Arguments.of("name: x\nworkloads: [{kind: lock, dozePercent: 101}]\n", "f.yaml: workloads[0] dozePercent must be 0 to 100, not 101"),
                 Arguments.of("name: x\nworkloads: [{kind: lease, held: 0}]\n", "f.yaml: workloads[0] held must be positive, not 0"),

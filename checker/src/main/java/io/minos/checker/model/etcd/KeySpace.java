@@ -41,6 +41,11 @@ public final class KeySpace {
         return Validation.of(request, txnOperationsMax);
     }
 
+    /** Returns whether a transaction breaks the rule that no key is put and deleted, even where etcd fails to notice. */
+    public static boolean putsAndDeletesOneKey(Request request) {
+        return Validation.putsAndDeletesOneKey(request);
+    }
+
     /**
      * Performs a valid range, put, delete, transaction or revocation.
      *

@@ -1,6 +1,7 @@
 package io.minos.checker.model.etcd;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** What a client asks for, as in etcd's rpc.proto. Where that has a default, so does the shortest constructor. */
 public sealed interface Request {
@@ -68,6 +69,13 @@ public sealed interface Request {
     record LeaseGrant(long id, long ttlSeconds) implements Request {}
 
     record LeaseRevoke(long id) implements Request {}
+
+    /** Returns the operations of a transaction, in both branches and at any depth; any other request by itself. */
+    default List<Request> leaves() {
+        return this instanceof Txn txn
+                ? Stream.concat(txn.success().stream(), txn.failure().stream()).flatMap(part -> part.leaves().stream()).toList()
+                : List.of(this);
+    }
 
     /** Whether it changes nothing, whatever there is. */
     default boolean readsOnly() {

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** What etcd refuses whatever it holds (api/v3rpc/key.go). */
 final class Validation {
@@ -24,6 +25,25 @@ final class Validation {
         if (shape.isPresent()) return shape;
         boolean collides = new Branch().collides(txn.success()) || new Branch().collides(txn.failure());
         return collides ? Optional.of(EtcdError.DUPLICATE_KEY) : Optional.empty();
+    }
+
+    /** Returns whether two operations of one branch, at any depth, put and delete the same key. etcd misses some of these. */
+    static boolean putsAndDeletesOneKey(Request request) {
+        if (!(request instanceof Request.Txn txn)) return false;
+        for (List<Request> branch : List.of(txn.success(), txn.failure())) {
+            for (int i = 0; i < branch.size(); i++) {
+                if (putsAndDeletesOneKey(branch.get(i))) return true;
+                for (Request leaf : branch.get(i).leaves()) {
+                    if (leaf instanceof Request.DeleteRange delete && putsWithin(delete.range(), branch, i)) return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private static boolean putsWithin(KeyRange range, List<Request> branch, int except) {
+        return IntStream.range(0, branch.size()).filter(i -> i != except).boxed().flatMap(i -> branch.get(i).leaves().stream())
+                .anyMatch(leaf -> leaf instanceof Request.Put put && range.contains(put.key()));
     }
 
     private static Optional<EtcdError> single(Request request) {

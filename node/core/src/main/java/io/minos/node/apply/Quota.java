@@ -33,7 +33,7 @@ public final class Quota {
         return KEY_OVERHEAD + request.getKey().size() + request.getValue().size();
     }
 
-    /** The dearer branch's puts. */
+    /** The dearer branch's puts, at any depth, as in etcd 3.7 (quota.go, costTxnReq). */
     public static long cost(TxnRequest request) {
         return Math.max(cost(request.getSuccessList()), cost(request.getFailureList()));
     }
@@ -49,6 +49,7 @@ public final class Quota {
     }
 
     private static long cost(List<RequestOp> operations) {
-        return operations.stream().filter(RequestOp::hasRequestPut).mapToLong(operation -> cost(operation.getRequestPut())).sum();
+        return operations.stream().mapToLong(operation -> operation.hasRequestPut() ? cost(operation.getRequestPut())
+                : operation.hasRequestTxn() ? cost(operation.getRequestTxn()) : 0).sum();
     }
 }

@@ -276,6 +276,13 @@ class StateMachineTest {
         assertThat(node.ok(alarm(AlarmAction.GET, 0, AlarmType.NONE), AlarmResponse.class).getAlarmsList()).hasSize(1);
     }
 
+    @Test
+    void a_put_in_a_nested_transaction_counts_against_the_quota() {
+        TxnRequest inner = TxnRequest.newBuilder().addFailure(RequestOp.newBuilder().setRequestPut(put("k", "v"))).build();
+
+        assertThat(Quota.cost(TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestTxn(inner)).build())).isEqualTo(Quota.cost(put("k", "v")));
+    }
+
     /** The documents' walk: fill, alarm, compact, defragment, disarm. */
     @Test
     void a_quota_of_16_MiB_takes_about_15_values_of_1_MiB_and_compaction_with_defragmentation_makes_room() {

@@ -90,8 +90,11 @@ final class RunCommand extends Subcommand {
     private @Nullable String timeLimit;
 
     @Option(names = "--workload", paramLabel = "KIND", split = ",", description = "In place of the scenario's workloads: register, set, txn, bank, list-append, counter, long-fork, "
-            + "lease, lock, watch, readers, sessions; several with commas.")
+            + "api, lease, lock, watch, readers, sessions; several with commas.")
     private List<String> workloads = List.of();
+
+    @Option(names = "--avoid-known-bugs", description = "Leave out the requests that trigger a known bug of the store's version.")
+    private boolean avoidKnownBugs;
 
     @Option(names = "--rate", paramLabel = "N", converter = RateConverter.class,
             description = "Operations a second, or max: as fast as the store answers.")
@@ -207,7 +210,8 @@ final class RunCommand extends Subcommand {
     }
 
     private Scenario chosen(String name) {
-        return Upgrades.over(withWorkloads(Catalogue.find(name, overrides())), upgrades);
+        Scenario scenario = Upgrades.over(withWorkloads(Catalogue.find(name, overrides())), upgrades);
+        return avoidKnownBugs ? scenario.avoidingKnownBugs() : scenario;
     }
 
     static long freshSeed() {
@@ -238,7 +242,7 @@ final class RunCommand extends Subcommand {
         return attach.in(new RunLine("run", scenario)).with("--target", target).with("--classpath", classpath.isEmpty() ? null : classpath)
                 .with("--upgrade-to", upgrades.isEmpty() ? null : String.join(",", upgrades)).with("--nodes", nodes).with("--hosts", hosts).with("--time-limit", timeLimit)
                 .with("--workload", workloads.isEmpty() ? null : String.join(",", workloads)).with("--rate", rateText()).with("--concurrency", concurrency)
-                .with("--toxiproxy", toxiproxy).flag("--fail-fast", failFast).with("--seed", seedUsed).toString();
+                .with("--toxiproxy", toxiproxy).flag("--avoid-known-bugs", avoidKnownBugs).flag("--fail-fast", failFast).with("--seed", seedUsed).toString();
     }
 
     private @Nullable String rateText() {

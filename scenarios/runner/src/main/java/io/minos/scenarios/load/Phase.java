@@ -20,11 +20,13 @@ public enum Phase {
     RESUMED,
     /** The final reads. */
     FINAL,
+    /** Only on a version that some requests are known to corrupt: these requests, after everything else. */
+    HELD_BACK,
     DONE;
 
     /** Returns the name that the history has for this phase. */
     public String text() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /** Records that this phase begins now. */

@@ -3,6 +3,7 @@ package io.minos.scenarios.plan;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Moment;
+import io.minos.scenarios.scenario.KnownBugTriggers;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -34,6 +35,11 @@ public interface Offer {
     /** Returns the checks for which the store or the cluster provides no basis. */
     default List<String> notJudged() {
         return List.of();
+    }
+
+    /** Returns what triggers the known bugs of the store's version, if that version is known. */
+    default Optional<KnownBugTriggers> knownBugs() {
+        return Optional.empty();
     }
 
     /** Returns whether a run is worth its time even if none of its faults can be injected. */
@@ -68,6 +74,11 @@ public interface Offer {
             @Override
             public List<String> notJudged() {
                 return Stream.concat(first.notJudged().stream(), other.notJudged().stream()).toList();
+            }
+
+            @Override
+            public Optional<KnownBugTriggers> knownBugs() {
+                return first.knownBugs().or(other::knownBugs);
             }
 
             @Override

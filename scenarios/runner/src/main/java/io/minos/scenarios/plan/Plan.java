@@ -11,6 +11,7 @@ import io.minos.nemesis.process.Placeholders;
 import io.minos.reports.Caveats;
 import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.scenario.Endpoints;
+import io.minos.scenarios.scenario.KnownBugTriggers;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.Upgrades;
@@ -138,6 +139,10 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
 
     /** Plans a run on an existing cluster, as {@link #of(Scenario, StoreProgram, boolean)} does. */
     public static Plan of(Scenario asked, Endpoints existing, boolean askHosts) {
+        if (asked.avoidKnownBugs()) {
+            throw new ScenarioException(asked.name() + ": known bugs can be avoided only on nodes that Minos starts,"
+                    + " whose version it knows beforehand; turn their triggers off in the scenario");
+        }
         Scenario adapted = existing.adapt(asked);
         return of(adapted, Place.of(adapted.cluster()).and(new MachineOffer(adapted.cluster().hosts(), askHosts)));
     }
@@ -146,13 +151,19 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
     public static Plan of(Scenario asked, Offer offer) {
         Map<String, String> workloads = unsupportedWorkloads(asked, offer);
         Map<String, String> faults = impossibleFaults(asked, offer);
-        Scenario left = asked
+        Scenario supported = asked
                 .with(asked.workloads().stream().filter(workload -> !workloads.containsKey(workload.kind())).toList())
                 .withFaults(asked.faults().stream().filter(fault -> !faults.containsKey(fault.kind().text())).toList());
+        Scenario left = supported;
         left.faults().forEach(fault -> requireInputs(asked.name(), fault, offer));
         if (Place.of(asked.cluster()) == Place.ATTACHED && left.faults().stream().anyMatch(FaultSpec::runsOnHost)) {
             throw new ScenarioException(asked.name() + ": a command with where: host needs the members' hosts:"
                     + " add --hosts");
+        }
+        if (asked.avoidKnownBugs()) {
+            Map<String, String> triggers = offer.knownBugs().map(bugs -> bugs.in(supported)).orElse(Map.of());
+            workloads.putAll(triggers);
+            left = KnownBugTriggers.without(supported, triggers.keySet());
         }
         boolean retargeted = offer.lacks(Capability.LEADER).isPresent()
                 && left.faults().stream().anyMatch(fault -> fault.target().needsLeader());

@@ -2,6 +2,7 @@ package io.minos.scenarios.plan;
 
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Moment;
+import io.minos.scenarios.scenario.KnownBugTriggers;
 import io.minos.scenarios.store.StoreKind;
 import io.minos.scenarios.store.StoreProgram;
 import java.util.List;
@@ -60,6 +61,11 @@ public final class StoreOffer implements Offer {
     @Override
     public boolean reveals(Moment trigger) {
         return installed.map(program -> program.tells(trigger)).orElse(true);
+    }
+
+    @Override
+    public Optional<KnownBugTriggers> knownBugs() {
+        return installed.map(program -> new KnownBugTriggers(program.name(), program.version()));
     }
 
     @Override

@@ -8,8 +8,12 @@ import io.minos.checker.registry.CheckSelection;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
+import io.minos.scenarios.load.Phase;
+import io.minos.scenarios.scenario.KnownBugTriggers;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
+import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
@@ -30,6 +34,9 @@ final class GeneratedLoad implements TimedLoad {
         }
     }
 
+    private static final int HELD_BACK_REQUESTS = 1_000;
+    private static final Duration HELD_BACK_WITHIN = Duration.ofSeconds(10);
+
     private final Scenario scenario;
     private final SystemUnderTest system;
     private final Recorder recorder;
@@ -39,6 +46,7 @@ final class GeneratedLoad implements TimedLoad {
     private final Watchers watchers;
     private final RunningInformers informers;
     private @Nullable Load clients;
+    private @Nullable RandomGenerator random;
 
     private GeneratedLoad(Scenario scenario, SystemUnderTest system, Recorder recorder, ProcessIds ids,
             SplittableRandom random, Progress progress) {
@@ -55,7 +63,14 @@ final class GeneratedLoad implements TimedLoad {
 
     @Override
     public void connect(RandomGenerator random) {
-        clients = new Load(scenario, system, recorder, ids, random, progress);
+        this.random = random;
+        clients = new Load(withoutCorruption(), system, recorder, ids, random, progress);
+    }
+
+    private Scenario withoutCorruption() {
+        Map<String, ?> facts = system.facts();
+        return new KnownBugTriggers(String.valueOf(facts.get("target")), String.valueOf(facts.get("targetVersion")))
+                .withoutCorruption(scenario);
     }
 
     private Load clients() {
@@ -111,6 +126,22 @@ final class GeneratedLoad implements TimedLoad {
         if (!finals.hasLostQuorum()) {
             watchers.awaitRevision(finals::lastRevision);
         }
+        if (recovered && !withoutCorruption().equals(scenario)) {
+            sendHeldBackRequests();
+        }
+    }
+
+    /** Runs the workload {@code api} once more, now with the requests that would have spoiled the rest of the run. */
+    private void sendHeldBackRequests() throws InterruptedException {
+        watchers.close();
+        progress.phase(Phase.HELD_BACK.text());
+        Phase.HELD_BACK.record(recorder);
+        Scenario alone = KnownBugTriggers.heldBackLoad(scenario);
+        try (Load load = new Load(alone, system, recorder, ids, Objects.requireNonNull(random), progress)) {
+            load.workUntil(System.nanoTime() + HELD_BACK_WITHIN.toNanos(), () -> load.sent() >= HELD_BACK_REQUESTS);
+            load.finish();
+        }
+        finals.readKeySpaces(alone.keySpaces());
     }
 
     private void disconnect() {

@@ -3,6 +3,7 @@ package io.minos.scenarios.runner;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Action;
+import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
 import io.minos.checker.history.ObjectAction;
@@ -120,7 +121,8 @@ final class Load implements AutoCloseable {
 
     private static boolean isWrite(Action response) {
         return response instanceof Action.Write || response instanceof LeaseAction.Put || response instanceof LockAction.Try attempt && attempt.entered()
-                || response instanceof Action.Txn txn && txn.writes() || response instanceof ObjectAction object && object.writes();
+                || response instanceof Action.Txn txn && txn.writes() || response instanceof ObjectAction object && object.writes()
+                || response instanceof ApiCall call && call.madeRevision();
     }
 
     void finish() throws InterruptedException {
@@ -134,6 +136,11 @@ final class Load implements AutoCloseable {
         if (failure != null) {
             throw new IllegalStateException("a client process failed: " + failure.getMessage(), failure);
         }
+    }
+
+    /** Returns how many requests the clients that share the load have sent. */
+    long sent() {
+        return worked;
     }
 
     /** As {@link LoadPlan#leaseEnds}. */

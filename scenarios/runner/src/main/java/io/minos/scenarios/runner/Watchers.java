@@ -92,6 +92,9 @@ final class Watchers implements AutoCloseable {
     /** Ends every stream, and returns when each end is recorded. */
     @Override
     public void close() {
+        if (ending) {
+            return;
+        }
         ending = true;
         thread.execute(() -> watchers.forEach(Watcher::end));
         thread.shutdown();

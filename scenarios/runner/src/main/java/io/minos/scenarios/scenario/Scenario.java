@@ -39,6 +39,7 @@ import java.util.stream.Stream;
  * @param seed of all that is random; empty: a new one each run
  * @param experiment what is stated before anything breaks
  * @param promises what the store guarantees
+ * @param avoidKnownBugs whether the load leaves out what triggers a known bug of the store's version
  */
 public record Scenario(
         String name,
@@ -55,8 +56,11 @@ public record Scenario(
         Map<Measure, Duration> limits,
         OptionalLong seed,
         Experiment experiment,
-        Guarantees promises) {
+        Guarantees promises,
+        boolean avoidKnownBugs) {
     public static final int NODES_MAX = 9;
+    /** The key of scenario and suite files. */
+    public static final String AVOID_KNOWN_BUGS = "avoidKnownBugs";
     public static final int CONCURRENCY_MAX = 200;
     private static final int MAELSTROM_CONCURRENCY_MAX = 10_000;
     private static final int NAME_LENGTH_MAX = 200;
@@ -105,7 +109,7 @@ public record Scenario(
         require(name.matches("[A-Za-z0-9-]+"), "name must consist of letters, digits and dashes, not \"" + name + "\"");
         require(name.length() <= NAME_LENGTH_MAX, "name must have at most " + NAME_LENGTH_MAX + " characters, since it is part of a directory's name");
         require(cluster.isMaelstrom() || !workloads.isEmpty(), "workloads must name at least one");
-        require(cluster.isMaelstrom() || workloads.stream().anyMatch(Workload.Operating.class::isInstance), "workloads must name at least one that writes: register, set, txn, bank, list-append, counter, long-fork, lease or lock");
+        require(cluster.isMaelstrom() || workloads.stream().anyMatch(Workload.Operating.class::isInstance), "workloads must name at least one that writes, such as register or api");
         require(workloads.stream().noneMatch(Workload.Readers.class::isInstance) || workloads.stream().anyMatch(Workload.Register.class::isInstance), "readers read registers: workloads must name register as well");
         require(workloads.stream().map(Workload::kind).distinct().count() == workloads.size(), "workloads must not name a kind twice");
         require(!duration.isNegative() && !duration.isZero(), "duration must be positive");
@@ -121,7 +125,7 @@ public record Scenario(
     /** The store states no promises. */
     public Scenario(String name, String description, Cluster cluster, List<Workload> workloads, List<FaultSpec> faults, Duration duration, double rate, int concurrency, Duration timeout,
             Duration compactEvery, List<String> checks, Map<Measure, Duration> limits, OptionalLong seed, Experiment experiment) {
-        this(name, description, cluster, workloads, faults, duration, rate, concurrency, timeout, compactEvery, checks, limits, seed, experiment, Guarantees.UNSTATED);
+        this(name, description, cluster, workloads, faults, duration, rate, concurrency, timeout, compactEvery, checks, limits, seed, experiment, Guarantees.UNSTATED, false);
     }
 
     /** Nothing is stated of it as an experiment. */
@@ -134,6 +138,11 @@ public record Scenario(
     public Scenario(String name, String description, Cluster cluster, List<Workload> workloads, List<FaultSpec> faults, Duration duration, double rate, int concurrency, Duration timeout,
             Duration compactEvery, List<String> checks, OptionalLong seed) {
         this(name, description, cluster, workloads, faults, duration, rate, concurrency, timeout, compactEvery, checks, Map.of(), seed);
+    }
+
+    /** Returns this scenario with {@link #avoidKnownBugs}. */
+    public Scenario avoidingKnownBugs() {
+        return with(Map.of(AVOID_KNOWN_BUGS, true));
     }
 
     /** Those of one family, such as {@link Workload.Operating}. */

@@ -30,6 +30,7 @@ public final class ScenarioContent {
                 "seed", OptionalLong.empty(),
                 "cluster", new Scenario.Cluster(target, nodes, cluster.flags(), cluster.diskBytes(), Optional.empty()),
                 "workloads", performed.workloads(),
+                "compactEvery", performed.compactEvery(),
                 "faults", written.faults().stream().filter(fault -> performed.faultKinds().contains(fault.kind()))
                         .toList()))).toString();
     }

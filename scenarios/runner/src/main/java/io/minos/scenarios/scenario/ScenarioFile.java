@@ -41,7 +41,8 @@ public final class ScenarioFile {
     private static final String LIMITS = "limits";
 
     private static final List<String> TOP = Stream.of(List.of("name", "description", "cluster", "workloads", "faults", "duration",
-            "rate", "concurrency", "timeout", "compactEvery", "checks", Guarantees.FIELD, LIMITS), Experiment.FIELDS, List.of("seed", SIMULATION)).flatMap(List::stream).toList();
+            "rate", "concurrency", "timeout", "compactEvery", "checks", Scenario.AVOID_KNOWN_BUGS, Guarantees.FIELD, LIMITS),
+            Experiment.FIELDS, List.of("seed", SIMULATION)).flatMap(List::stream).toList();
     private static final String ATTACH = "attach";
     private static final String MAELSTROM = "maelstrom";
     private static final List<String> CLUSTER = Stream.of(List.of("target", "nodes", "flags", "disk", Hosts.FIELD), Programs.FIELDS, List.of(ATTACH, MAELSTROM)).flatMap(List::stream).toList();
@@ -49,7 +50,6 @@ public final class ScenarioFile {
     private static final List<String> COMMANDS = List.of("inject", "heal", "evidence");
     private static final List<String> MOMENTS = List.of("leaderElected", "followerLags", "leaseEnds", "snapshotOnItsWay");
     private static final List<String> FAULT = Stream.concat(Stream.of("kind", "target", "parameters", "at", "afterOperations", "when", "every", "overlaps", "for"), COMMANDS.stream()).toList();
-
 
     private ScenarioFile() {}
 
@@ -111,7 +111,8 @@ public final class ScenarioFile {
                 limits(top.section(LIMITS, Measure.texts())),
                 top.whole("seed").map(OptionalLong::of).orElse(OptionalLong.empty()),
                 Experiment.read(top),
-                PromisesSection.read(top)));
+                PromisesSection.read(top),
+                top.truth(Scenario.AVOID_KNOWN_BUGS, false)));
     }
 
     /** The store that a scenario file describes by commands. */

@@ -28,6 +28,9 @@ public final class ScenarioText {
         if (!s.checks().isEmpty()) {
             text.field("checks", s.checks());
         }
+        if (s.avoidKnownBugs()) {
+            text.field(Scenario.AVOID_KNOWN_BUGS, "true");
+        }
         PromisesSection.write(s.promises(), text);
         Map<String, Object> limits = new LinkedHashMap<>();
         s.limits().forEach((measure, limit) -> limits.put(measure.text(), YamlText.duration(limit)));

@@ -23,10 +23,10 @@ import java.util.function.Predicate;
 
 /** Reads suites, as strictly as scenarios are read. */
 public final class SuiteFile {
-    private static final List<String> TOP = List.of("scenarios", "targets", "seeds", "duration", "rate");
+    private static final List<String> TOP = List.of("scenarios", "targets", "seeds", "duration", "rate", Scenario.AVOID_KNOWN_BUGS);
 
     /** @param overrides one for each target */
-    private record Content(List<String> sources, List<Overrides> overrides, SeedRange seeds) {}
+    private record Content(List<String> sources, List<Overrides> overrides, SeedRange seeds, boolean avoidKnownBugs) {}
 
     private SuiteFile() {}
 
@@ -35,7 +35,8 @@ public final class SuiteFile {
         String yaml = ScenarioFile.text(file);
         Content content = ScenarioException.located(yaml, () -> content(file, ScenarioFile.fields(file.toString(), yaml, TOP)));
         List<List<Scenario>> scenarios = content.sources.stream()
-                .map(source -> content.overrides.stream().map(changed -> Catalogue.find(source, changed)).toList()).toList();
+                .map(source -> content.overrides.stream().map(changed -> Catalogue.find(source, changed))
+                        .map(scenario -> content.avoidKnownBugs ? scenario.avoidingKnownBugs() : scenario).toList()).toList();
         long count = (content.seeds.last() - content.seeds.first() + 1) * content.sources.size() * content.overrides.size();
         List<SuiteRun> runs = new ArrayList<>();
         for (long seed = content.seeds.first(); seed <= content.seeds.last(); seed++) {
@@ -67,7 +68,8 @@ public final class SuiteFile {
         Optional<Duration> duration = positive(fields, "duration", name -> fields.duration(name, Duration.ZERO), Duration::isZero);
         Optional<Double> rate = positive(fields, "rate", name -> fields.perSecond(name, 0), value -> !(value > 0));
         List<Overrides> overrides = targets.stream().map(target -> new Overrides(target, Optional.empty(), duration, rate, Optional.empty())).toList();
-        return new Content(sources, overrides, seeds(fields, Suite.RUNS_MAX / (sources.size() * overrides.size())));
+        return new Content(sources, overrides, seeds(fields, Suite.RUNS_MAX / (sources.size() * overrides.size())),
+                fields.truth(Scenario.AVOID_KNOWN_BUGS, false));
     }
 
     /** What stands in a list, each once. */

@@ -1,5 +1,5 @@
 name: default
-description: registers, sets, transactions and watches under five faults, one after the other (about a minute)
+description: registers, sets, transactions, watches and arbitrary requests under five faults, one after the other (about a minute)
 
 cluster:
   target: reference
@@ -11,11 +11,12 @@ workloads:
   - {kind: readers, rate: 30}   # at each node, a process that only reads: it finds who answers on his own authority
   - {kind: set, share: 2, elementsPerSet: 300}
   - {kind: txn, share: 2, groups: 3, keysPerGroup: 3, transactionsPerGroup: 60}
+  - {kind: api}                 # any request of etcd's KV API, on ten keys that live for the whole run
   - {kind: sessions}            # clients that go from node to node
   - {kind: watch, streams: 5, old: 2}
 
-concurrency: 8
-rate: 200               # operations a second
+concurrency: 12
+rate: 300               # operations a second
 timeout: 3s
 compactEvery: 15s
 duration: 48s
