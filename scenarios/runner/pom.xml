@@ -8,9 +8,10 @@
     <dependency><groupId>io.minos</groupId><artifactId>store-api</artifactId></dependency>
     <!-- with SnakeYAML, which resolves aliases -->
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></dependency>
-    <!-- Its Netty reads PEM files; with Bouncy Castle also the keys of cfssl and kubeadm (PKCS#1, SEC1): AccessTest -->
+    <!-- Its Netty reads PEM files; with Bouncy Castle also the keys of cfssl and kubeadm (PKCS#1, SEC1): AccessTest.
+         Bouncy Castle also makes the certificates of a cluster with TLS. -->
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty-shaded</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-protobuf</artifactId></dependency>
-    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
   </dependencies>
 </project>

@@ -9,6 +9,7 @@ import static io.minos.client.Failure.Stage.SENT;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * What each failure means, as data: an error is definite only where the server or the connection proves that nothing was
@@ -29,6 +30,10 @@ public final class ErrorTable {
     public record Row(String name, Predicate<Failure> condition, boolean definite, String reason) {}
 
     private static final int DEADLINE_EXCEEDED = 4;
+    private static final int UNIMPLEMENTED = 12;
+    /** As grpc-go says it, and as grpc-java does. */
+    private static final Pattern NO_HANDLER =
+            Pattern.compile("unknown (service|method) .*|method \\w+ not implemented|Method not found: .*|Method \\S+ is unimplemented");
 
     private static final List<Row> ROWS = List.of(
             definite("connection-refused", broken(NOT_SENT, REFUSED), "nobody listened, so no byte was sent"),
@@ -80,7 +85,12 @@ public final class ErrorTable {
             definite("members", text("etcdserver: member ID already exist", "etcdserver: Peer URLs already exists", "etcdserver: member not found",
                     "etcdserver: too many learner members in cluster"),
                     "server.go, applyConfChange: what ValidateConfigurationChange refuses is applied by no member"),
+            definite("unimplemented", f -> f instanceof Failure.Refusal r && r.grpcCode() == UNIMPLEMENTED && NO_HANDLER.matcher(r.text()).matches(),
+                    "grpc-go's server.go, handleStream, and the stubs that protoc generates: no handler took the request"),
 
+            indefinite("message-too-large", prefix("grpc: received message larger than max"),
+                    "grpc-go's rpc_util.go, recvMsg: a server says so before its handler runs, but a gateway or proxy says the same of a response. "
+                            + "Rpc.failed makes it definite if the size in the text is the request's"),
             indefinite("no-leader", text("etcdserver: no leader"),
                     "v3_server.go, waitLeader: said after others were asked to act and did not answer; interceptor.go says the same before anything was tried"),
             indefinite("not-promoted", text("etcdserver: can only promote a learner member", "etcdserver: can only promote a learner member which is in sync with leader"),
@@ -96,7 +106,7 @@ public final class ErrorTable {
                     "server.go, parseProposeCtxErr; node.go, stepWait: said after the proposal was handed over"),
             indefinite("corrupt", text("etcdserver: corrupt cluster"),
                     "apply.go, applierV3Corrupt (since 3.6 apply/corrupt.go): members that differ need not all refuse"),
-            indefinite("deadline-exceeded", code(DEADLINE_EXCEEDED), "node.go, stepWait, and the gateway: whoever waited gave up, not who acts"),
+            indefinite("deadline-exceeded", code(DEADLINE_EXCEEDED).or(text("context deadline exceeded")), "node.go, stepWait, and the gateway: whoever waited gave up, not who acts"),
 
             definite("no-such-path", f -> f instanceof Failure.Gibberish g && (g.httpStatus() == 404 || g.httpStatus() == 405), "no handler took the request"),
             indefinite("unexpected-answer", f -> f instanceof Failure.Gibberish, "some other server or a proxy may have answered after passing the request on"),

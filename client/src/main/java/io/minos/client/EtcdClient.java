@@ -32,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.eclipse.jetty.client.BytesRequestContent;
 import org.eclipse.jetty.client.CompletableResponseListener;
 import org.eclipse.jetty.client.ContentResponse;
@@ -42,15 +43,19 @@ import org.eclipse.jetty.http.HttpMethod;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client of one endpoint of etcd's JSON gateway, over connections of its own. Sends each request once; never retries, never
+ * A client of one endpoint of etcd, over connections of its own. Sends each request once; never retries, never
  * changes the endpoint. Every call ends, at the latest at its timeout, as an {@link Outcome}. Thread-safe.
+ *
+ * <p>Calls go through the JSON gateway, or by gRPC if an {@link EtcdConnector} made the client so. Pages such as
+ * {@code /metrics} and {@link #watch} always use HTTP; a watch by gRPC is one of the {@link #streams}.
  */
 public final class EtcdClient implements Endpoint {
     private static final String JSON = "application/json";
     /** What a call may outlast its timeout by before the client itself is judged broken. */
     private static final Duration GRACE = Duration.ofSeconds(10);
 
-    private final HttpTransport http;
+    private final Supplier<HttpTransport> http;
+    private final @Nullable GrpcEndpoint grpc;
     private final String endpoint;
     private final Duration timeout;
     private final Object owner = new Object();
@@ -62,10 +67,15 @@ public final class EtcdClient implements Endpoint {
      * @param timeout for each call, from hand-over to the last byte of the answer; watches have none
      */
     public EtcdClient(HttpTransport http, String endpoint, Duration timeout) {
+        this(() -> http, endpoint, timeout, null);
+    }
+
+    EtcdClient(Supplier<HttpTransport> http, String endpoint, Duration timeout, @Nullable GrpcEndpoint grpc) {
         if (timeout.isNegative() || timeout.isZero()) {
             throw new IllegalArgumentException("timeout must be positive: " + timeout);
         }
         this.http = http;
+        this.grpc = grpc;
         this.endpoint = endpoint;
         this.timeout = timeout;
     }
@@ -77,6 +87,9 @@ public final class EtcdClient implements Endpoint {
     /** The future completes on a thread of the transport: do not block there. */
     @Override
     public <Q extends Message, R extends Message> CompletableFuture<Outcome<R>> call(Rpc<Q, R> rpc, Q request) {
+        if (grpc != null) {
+            return grpc.call(rpc, request);
+        }
         var exchange = new Exchange<>(rpc, request);
         post(rpc.path(), ProtoJson.write(request), owner)
                 .timeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
@@ -90,6 +103,19 @@ public final class EtcdClient implements Endpoint {
     @Override
     public boolean mayBlock() {
         return false;
+    }
+
+    @Override
+    public Optional<Streams> streams() {
+        return Optional.ofNullable(grpc);
+    }
+
+    /** Connections to the gateway end by themselves when they have been idle for some time. */
+    @Override
+    public void close() {
+        if (grpc != null) {
+            grpc.close();
+        }
     }
 
     /** As {@link #call}, waiting for the outcome. */
@@ -153,7 +179,7 @@ public final class EtcdClient implements Endpoint {
     }
 
     private CompletableFuture<Outcome<StatusResponse>> debugVarsOr(Outcome<StatusResponse> refusal) {
-        return get("/debug/vars").thenApply(page -> {
+        return page("/debug/vars").thenApply(page -> {
             Optional<StatusResponse> status = PublicPages.raftStatus(page);
             statusRefusal = status.isPresent() ? refusal : null;
             return status.map(Outcome::ok).orElse(refusal);
@@ -162,7 +188,7 @@ public final class EtcdClient implements Endpoint {
 
     /** Asks for the member's version, which needs no login; empty if it does not answer within the timeout. */
     public CompletableFuture<Optional<String>> version() {
-        return get("/version").thenApply(PublicPages::version);
+        return page("/version").thenApply(PublicPages::version);
     }
 
     public Outcome<AlarmResponse> alarms() {
@@ -191,16 +217,17 @@ public final class EtcdClient implements Endpoint {
 
     /** The member's {@code /metrics}, in Prometheus' text format; empty if it does not tell them within the timeout. */
     CompletableFuture<String> metrics() {
-        return get("/metrics");
+        return page("/metrics");
     }
 
-    private CompletableFuture<String> get(String path) {
-        Request request = http.post(endpoint + path, this).method(HttpMethod.GET).timeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
+    /** Returns a page such as {@code /version}; empty if the member does not send it within the timeout. */
+    public CompletableFuture<String> page(String path) {
+        Request request = http.get().post(endpoint + path, this).method(HttpMethod.GET).timeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
         return new CompletableResponseListener(request).send().thenApply(ContentResponse::getContentAsString).exceptionally(failure -> "");
     }
 
     Request post(String path, byte[] body, Object connectionOwner) {
-        return http.post(endpoint + path, connectionOwner).body(new BytesRequestContent(JSON, body));
+        return http.get().post(endpoint + path, connectionOwner).body(new BytesRequestContent(JSON, body));
     }
 
     /** Gathers one answer. */

@@ -32,7 +32,6 @@ public final class GrpcEndpoint implements Endpoint, Streams {
     private final GrpcTransport transport;
     private final URI endpoint;
     private final long timeoutNanos;
-    private final boolean requiresLeader;
     private final GrpcConnection connection;
     /** Those of the streams that have a window of their own. */
     private final Set<GrpcConnection> streamConnections = ConcurrentHashMap.newKeySet();
@@ -45,11 +44,6 @@ public final class GrpcEndpoint implements Endpoint, Streams {
      * @param timeout for each call; streams have none
      */
     public GrpcEndpoint(GrpcTransport transport, String endpoint, Duration timeout) {
-        this(transport, endpoint, timeout, false);
-    }
-
-    /** @param requiresLeader whether a member without a leader is asked to refuse calls, and to end watches */
-    public GrpcEndpoint(GrpcTransport transport, String endpoint, Duration timeout, boolean requiresLeader) {
         if (timeout.isNegative() || timeout.isZero()) {
             throw new IllegalArgumentException("timeout must be positive: " + timeout);
         }
@@ -59,7 +53,6 @@ public final class GrpcEndpoint implements Endpoint, Streams {
         }
         this.transport = transport;
         this.timeoutNanos = timeout.toNanos();
-        this.requiresLeader = requiresLeader;
         this.connection = new GrpcConnection(transport, this.endpoint, WINDOW_BYTES);
     }
 
@@ -100,7 +93,7 @@ public final class GrpcEndpoint implements Endpoint, Streams {
             if (keepAlives != null) {
                 keepAlives.finish();
             }
-            keepAlives = new KeepAliveStream(connection, token, requiresLeader);
+            keepAlives = new KeepAliveStream(connection, token, transport.nextRequiresLeader());
         }
         return keepAlives;
     }
@@ -117,7 +110,7 @@ public final class GrpcEndpoint implements Endpoint, Streams {
 
     @Override
     public <Q extends Message, R extends Message> Sender<Q> open(Rpc<Q, R> rpc, Options options, Listener<R> listener) {
-        boolean withLeader = requiresLeader || options.requiresLeader();
+        boolean withLeader = options.requiresLeader() || transport.nextRequiresLeader();
         if (options.windowBytes() == 0) {
             return GrpcStream.open(connection, rpc, transport.token(), withLeader, listener);
         }
@@ -179,6 +172,7 @@ public final class GrpcEndpoint implements Endpoint, Streams {
         private final Rpc<Q, R> rpc;
         private final Q request;
         private final CompletableFuture<Outcome<R>> outcome;
+        private final boolean requiresLeader = transport.nextRequiresLeader();
         private @Nullable ClientCall<Message, R> call;
         private @Nullable R response;
 
@@ -208,7 +202,7 @@ public final class GrpcEndpoint implements Endpoint, Streams {
         public void onClose(Status status, Metadata trailers) {
             if (!outcome.isDone()) {
                 outcome.complete(status.isOk() && response != null
-                        ? Outcome.ok(response) : rpc.failed(request, failure(status)));
+                        ? Outcome.ok(response) : rpc.failed(request, failure(status), requiresLeader));
             }
         }
     }

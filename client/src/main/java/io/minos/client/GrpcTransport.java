@@ -19,6 +19,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -28,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 /** The threads that many {@link GrpcEndpoint}s share, and who they say they are. Thread-safe. */
 public final class GrpcTransport implements Closeable {
     private static final int THREADS = Math.max(1, Math.min(4, Runtime.getRuntime().availableProcessors() / 2));
-    /** gRPC takes 30 days and more to mean that a channel never goes idle, and then keeps no timer for it. */
-    private static final int IDLE_DAYS = 31;
+    /** A connection without a call or stream ends after this time, and the next call makes a new one. */
+    private static final int IDLE_SECONDS = 20;
     /** gRPC logs broken connections, which are outcomes here. The field keeps the logger from being collected. */
     private static final Logger GRPC_LOG = Logger.getLogger("io.grpc");
 
@@ -41,9 +42,11 @@ public final class GrpcTransport implements Closeable {
     private final Set<GrpcConnection> connections;
     private final @Nullable SSLContext tls;
     private final Supplier<String> token;
+    private final BooleanSupplier requiresLeader;
 
-    private GrpcTransport(
-            EventLoopGroup loops, Set<GrpcConnection> connections, @Nullable SSLContext tls, Supplier<String> token) {
+    private GrpcTransport(EventLoopGroup loops, Set<GrpcConnection> connections, @Nullable SSLContext tls,
+            Supplier<String> token, BooleanSupplier requiresLeader) {
+        this.requiresLeader = requiresLeader;
         this.loops = loops;
         this.connections = connections;
         this.tls = tls;
@@ -53,17 +56,29 @@ public final class GrpcTransport implements Closeable {
     /** Its threads are daemons whose names start with {@code name}. */
     public static GrpcTransport start(String name) {
         var loops = new NioEventLoopGroup(THREADS, new DefaultThreadFactory(name + "-grpc", true));
-        return new GrpcTransport(loops, ConcurrentHashMap.newKeySet(), null, () -> "");
+        return new GrpcTransport(loops, ConcurrentHashMap.newKeySet(), null, () -> "", () -> false);
     }
 
     /** Returns a transport on the same threads that uses this context for {@code https} endpoints. */
     public GrpcTransport withTls(SSLContext context) {
-        return new GrpcTransport(loops, connections, context, token);
+        return new GrpcTransport(loops, connections, context, token, requiresLeader);
     }
 
     /** Returns a transport on the same threads that sends this token, looked up for each call; empty means none. */
     public GrpcTransport withToken(Supplier<String> current) {
-        return new GrpcTransport(loops, connections, tls, current);
+        return new GrpcTransport(loops, connections, tls, current, requiresLeader);
+    }
+
+    /**
+     * Returns a transport on the same threads that asks, for each call and stream, whether it is to require a leader.
+     * A member without one then refuses it at once, and ends such a stream when it has had none for some time.
+     */
+    public GrpcTransport withRequireLeader(BooleanSupplier decision) {
+        return new GrpcTransport(loops, connections, tls, token, decision);
+    }
+
+    boolean nextRequiresLeader() {
+        return requiresLeader.getAsBoolean();
     }
 
     String token() {
@@ -85,7 +100,7 @@ public final class GrpcTransport implements Closeable {
      */
     ManagedChannel channel(URI endpoint, EventLoop loop, int windowBytes) {
         boolean secure = "https".equals(endpoint.getScheme());
-        int port = endpoint.getPort() >= 0 ? endpoint.getPort() : secure ? 443 : 80;
+        int port = port(endpoint);
         var builder = NettyChannelBuilder.forAddress(new InetSocketAddress(endpoint.getHost(), port))
                 .overrideAuthority(endpoint.getHost() + ":" + port)
                 .eventLoopGroup(loop)
@@ -93,10 +108,17 @@ public final class GrpcTransport implements Closeable {
                 .directExecutor()
                 .offloadExecutor(Runnable::run)
                 .disableRetry()
-                .idleTimeout(IDLE_DAYS, TimeUnit.DAYS)
+                .idleTimeout(IDLE_SECONDS, TimeUnit.SECONDS)
                 .flowControlWindow(windowBytes)
                 .maxInboundMessageSize(Integer.MAX_VALUE); // as etcd's own client
         return (secure ? builder.sslContext(http2Tls()) : builder.usePlaintext()).build();
+    }
+
+    static int port(URI endpoint) {
+        if (endpoint.getPort() >= 0) {
+            return endpoint.getPort();
+        }
+        return "https".equals(endpoint.getScheme()) ? 443 : 80;
     }
 
     private SslContext http2Tls() {

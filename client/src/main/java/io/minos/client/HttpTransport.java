@@ -73,6 +73,11 @@ public final class HttpTransport implements Closeable {
         return new HttpTransport(http, authorization);
     }
 
+    /** Returns a transport on the same threads and sockets that sends another authorization. */
+    HttpTransport withAuthorization(Supplier<String> other) {
+        return new HttpTransport(http, other);
+    }
+
     /** @param owner whose connection it goes over: requests of different owners never share one */
     Request post(String url, Object owner) {
         Request request = http.newRequest(url).method(HttpMethod.POST).tag(owner);

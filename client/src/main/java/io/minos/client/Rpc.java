@@ -38,6 +38,8 @@ import io.minos.etcd.api.PutResponse;
 import io.minos.etcd.api.RangeRequest;
 import io.minos.etcd.api.RangeResponse;
 import io.minos.etcd.api.RequestOp;
+import io.minos.etcd.api.SnapshotRequest;
+import io.minos.etcd.api.SnapshotResponse;
 import io.minos.etcd.api.StatusRequest;
 import io.minos.etcd.api.StatusResponse;
 import io.minos.etcd.api.TxnRequest;
@@ -81,18 +83,35 @@ public record Rpc<Q extends Message, R extends Message>(String path, R answer, P
     /** The answer's token says who asks, in the header {@code Authorization}. */
     public static final Rpc<AuthenticateRequest, AuthenticateResponse> AUTHENTICATE = reading("/v3/auth/authenticate", AuthenticateResponse.getDefaultInstance());
     public static final Rpc<HashKVRequest, HashKVResponse> HASH_KV = reading("/v3/maintenance/hash", HashKVResponse.getDefaultInstance());
+    /** For {@link Streams#open}: the database in pieces, and after them the SHA-256 of all. */
+    public static final Rpc<SnapshotRequest, SnapshotResponse> SNAPSHOT =
+            new Rpc<>("/v3/maintenance/snapshot", SnapshotResponse.getDefaultInstance(), q -> true, true);
     /** For {@link Streams#open}. */
     public static final Rpc<WatchRequest, WatchResponse> WATCH = new Rpc<>("/v3/watch", WatchResponse.getDefaultInstance(), q -> true, true);
 
     /** By a member that does not lead: {@code LeaseRenew} in etcd's v3_server.go, {@code PromoteMember} in its server.go. */
     private static final Set<String> SENT_ON = Set.of(LEASE_KEEP_ALIVE.path, MEMBER_PROMOTE.path);
+    /** These never wait for a leader ({@code waitLeader} in v3_server.go), so only interceptor.go says "no leader" to them. */
+    private static final Set<String> PROPOSED_AT_ONCE =
+            Set.of(PUT.path, DELETE.path, TXN.path, COMPACT.path, LEASE_GRANT.path, LEASE_REVOKE.path);
 
     /**
      * What it means that this request had no answer. A request that changes nothing has certainly had no effect. A refusal of one
      * that a member sends on, to one leader after the other until one answers, says nothing of those asked before.
      */
     public Outcome<R> failed(Q request, Failure failure) {
+        return failed(request, failure, false);
+    }
+
+    /** @param requiredLeader whether the call had the metadata that makes a member without a leader refuse it */
+    Outcome<R> failed(Q request, Failure failure, boolean requiredLeader) {
         CallError error = ErrorTable.classify(failure);
+        if (requiredLeader && PROPOSED_AT_ONCE.contains(path) && error.name().equals("no-leader")) {
+            return Outcome.of(error.asDefinite());
+        }
+        if (error.name().equals("message-too-large") && error.detail().contains("(" + request.getSerializedSize() + " vs. ")) {
+            return Outcome.of(error.asDefinite());
+        }
         if (SENT_ON.contains(path) && failure instanceof Failure.Refusal) {
             return Outcome.of(error.asIndefinite());
         }

@@ -81,7 +81,10 @@ class ErrorTableTest {
                 // the text decides only when it is exactly etcd's: an error that merely mentions it proves nothing
                 refused(503, 14, "upstream said: etcdserver: too many requests", "unknown-error", false),
                 // nor does a code: the gateway asks its own server, and gives the same codes to what it missed of the answer
-                refused(429, 8, "grpc: received message larger than max (5000000 vs. 4194304)", "unknown-error", false),
+                refused(429, 8, "grpc: received message larger than max (5000000 vs. 4194304)", "message-too-large", false),
+                refused(0, 12, "unknown service etcdserverpb.KV", "unimplemented", true),
+                refused(0, 12, "the second half of this transaction is not supported", "unknown-error", false),
+                refused(0, 2, "context deadline exceeded", "deadline-exceeded", false),
                 refused(400, 3, "something that a version to come says after the proposal", "unknown-error", false),
                 refused(403, 7, "a proxy's own opinion", "unknown-error", false));
     }

@@ -121,7 +121,7 @@ class GrpcEndpointTest {
         var token = new AtomicReference<>("first");
         try (var server = new ScriptedGrpcServer(0, renewal(0), (request, call) -> call.sendMessage(
                 LeaseKeepAliveResponse.newBuilder().setID(((LeaseKeepAliveRequest) request).getID()).build()))) {
-            var client = new GrpcEndpoint(transport.withToken(token::get), server.url(), PATIENT, true);
+            var client = new GrpcEndpoint(transport.withToken(token::get).withRequireLeader(() -> true), server.url(), PATIENT);
             var one = client.call(Rpc.LEASE_KEEP_ALIVE, renewal(1));
             var two = client.call(Rpc.LEASE_KEEP_ALIVE, renewal(2));
             assertThat(one.get().orElseThrow().getID()).isEqualTo(1);

@@ -40,7 +40,7 @@ public record RunFacts(Map<String, Object> run, String directory) {
             entry("finalTargetSha256", "SHA-256 of the program at the end"),
             entry("scenarioSha256", "SHA-256 of the scenario"), entry("rate", "Rate wanted, per second"),
             entry("rateReached", "Rate reached, per second"), entry("concurrency", "Clients"),
-            entry("driver", "Driver's JVM"));
+            entry("protocol", "Clients' protocol"), entry("tls", "TLS"), entry("driver", "Driver's JVM"));
     /** Numbers that are names. */
     private static final Set<String> TEXTS = Set.of("seed");
 

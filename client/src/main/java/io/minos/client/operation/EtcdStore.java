@@ -90,6 +90,11 @@ public final class EtcdStore implements Store {
         return endpoint.mayBlock();
     }
 
+    @Override
+    public void disconnect() {
+        endpoint.close();
+    }
+
     static IllegalArgumentException unknown(Action asked) {
         return new IllegalArgumentException("No call of etcd is known for this operation: " + asked.says());
     }

@@ -61,6 +61,11 @@ public final class Namespace {
             }
 
             @Override
+            public void close() {
+                cluster.close();
+            }
+
+            @Override
             public OpenWatch watch(WatchCreateRequest request, WatchListener listener) {
                 return watch(request, false, listener);
             }

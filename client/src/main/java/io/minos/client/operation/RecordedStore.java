@@ -35,6 +35,11 @@ public final class RecordedStore {
         return store.mayBlock();
     }
 
+    /** As {@link Store#disconnect}. */
+    public void disconnect() {
+        store.disconnect();
+    }
+
     /** The caller must not use {@code process} again once an outcome was {@code Info}. */
     public CompletableFuture<Outcome<Answer>> perform(String process, Operation operation) {
         recorder.record(process, node, Type.INVOKE, operation.f(), operation.asked(), null, null);

@@ -24,4 +24,7 @@ public interface Store {
     default WatchedStream watch(String watch, WatchSpec spec, WatchSink sink) {
         throw new UnsupportedOperationException("this store has no watches");
     }
+
+    /** Releases this client's connections, when it has nothing under way and will not be used again. */
+    default void disconnect() {}
 }

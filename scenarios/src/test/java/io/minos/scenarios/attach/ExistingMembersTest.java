@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
-import io.minos.client.HttpTransport;
+import io.minos.client.EtcdConnector;
+import io.minos.client.Protocol;
 import io.minos.scenarios.cluster.SystemUnderTest.Leadership;
 import io.minos.scenarios.scenario.Endpoints;
 import java.io.IOException;
@@ -33,13 +34,13 @@ class ExistingMembersTest {
             "progress":{"f000000000000001":{"match":1,"next":2}}}}
             """;
 
-    private final HttpTransport http = HttpTransport.start("test");
+    private final EtcdConnector connector = EtcdConnector.start("test");
     private final List<HttpServer> servers = new ArrayList<>();
 
     @AfterEach
     void close() {
         servers.forEach(server -> server.stop(0));
-        http.close();
+        connector.close();
     }
 
     private URI member(String id, int cluster, String debugVars) throws IOException {
@@ -66,7 +67,7 @@ class ExistingMembersTest {
 
     @Test
     void leader_version_and_lag_are_known_although_status_is_refused() throws IOException {
-        var members = new ExistingMembers(http, new Endpoints(List.of(member(1, 7, 60), member(2, 7, 100))));
+        var members = new ExistingMembers(connector, Protocol.GATEWAY, new Endpoints(List.of(member(1, 7, 60), member(2, 7, 100))));
 
         assertThat(members.versions()).containsExactly("3.6.8");
         assertThat(members.nodes(Map.of(), Path.of("")).answers("n1", Duration.ofSeconds(30))).isTrue();
@@ -80,14 +81,14 @@ class ExistingMembersTest {
     void members_of_two_clusters_are_still_told_apart() throws IOException {
         var endpoints = new Endpoints(List.of(member(1, 7, 1), member(2, 8, 1)));
 
-        assertThatThrownBy(() -> new ExistingMembers(http, endpoints)).hasMessageContaining("of another cluster");
+        assertThatThrownBy(() -> new ExistingMembers(connector, Protocol.GATEWAY, endpoints)).hasMessageContaining("of another cluster");
     }
 
     @Test
     void a_member_that_hides_debug_vars_too_is_refused_with_a_remedy() throws IOException {
         var endpoints = new Endpoints(List.of(member("1", 7, "<html>Forbidden</html>")));
 
-        assertThatThrownBy(() -> new ExistingMembers(http, endpoints)).isInstanceOf(IOException.class)
+        assertThatThrownBy(() -> new ExistingMembers(connector, Protocol.GATEWAY, endpoints)).isInstanceOf(IOException.class)
                 .hasMessageContainingAll("/debug/vars", "root role");
     }
 }

@@ -4,6 +4,7 @@ import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.installation.Launcher;
 import io.minos.scenarios.maelstrom.workload.Workloads;
 import io.minos.scenarios.plan.Plan;
+import io.minos.scenarios.scenario.Connections;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Overrides;
@@ -86,6 +87,13 @@ final class RunCommand extends Subcommand {
     @Option(names = "--hosts", paramLabel = "HOSTS", description = "Where the nodes run: namespaces (a network for each), or a command prefix each: '{n1: ssh a, n2: ssh b}'.")
     private @Nullable String hosts;
 
+    @Option(names = "--gateway", paramLabel = "SHARE",
+            description = "The share of the clients that use etcd's JSON gateway, 0%% to 100%%; the others use gRPC.")
+    private @Nullable String gateway;
+
+    @Option(names = "--tls", description = "Use TLS for clients and peers, with certificates that Minos makes.")
+    private boolean tls;
+
     @Option(names = "--time-limit", paramLabel = "TIME", description = "Duration of the load, such as 90s or 2m; the faults' times are stretched with it.")
     private @Nullable String timeLimit;
 
@@ -141,7 +149,8 @@ final class RunCommand extends Subcommand {
 
     /** Its workloads stand in place of scenarios; another command runs them. */
     private int maelstrom(String program) {
-        if (seeds != null || budget != null || dryRun || keep || failFast || toxiproxy != null || !workloads.isEmpty() || !upgrades.isEmpty() || attach.endpoints().isPresent()) {
+        if (gateway != null || tls || seeds != null || budget != null || dryRun
+                || keep || failFast || toxiproxy != null || !workloads.isEmpty() || !upgrades.isEmpty() || attach.endpoints().isPresent()) {
             throw new ScenarioException("--target maelstrom:COMMAND takes --nodes, --time-limit, --rate, --concurrency, --seed and --out; 'maelstrom --help' has more, and a scenario file with cluster.maelstrom has all");
         }
         List<String> words = new ArrayList<>(scenarios);
@@ -210,7 +219,7 @@ final class RunCommand extends Subcommand {
     }
 
     private Scenario chosen(String name) {
-        Scenario scenario = Upgrades.over(withWorkloads(Catalogue.find(name, overrides())), upgrades);
+        Scenario scenario = Upgrades.over(withConnections(withWorkloads(Catalogue.find(name, overrides()))), upgrades);
         return avoidKnownBugs ? scenario.avoidingKnownBugs() : scenario;
     }
 
@@ -229,6 +238,14 @@ final class RunCommand extends Subcommand {
         return LongStream.rangeClosed(range.first(), range.last()).boxed().toList();
     }
 
+    private Scenario withConnections(Scenario from) {
+        if (from.cluster().isMaelstrom() && (gateway != null || tls)) {
+            throw new ScenarioException("--gateway and --tls do not apply to a Maelstrom program");
+        }
+        Connections shared = gateway == null ? from.cluster().connections() : from.cluster().connections().withGateway(gateway);
+        return from.with(tls ? shared.withTls() : shared);
+    }
+
     private Scenario withWorkloads(Scenario from) {
         try {
             return workloads.isEmpty() ? from : from.with(ScenarioFile.workloads("--workload", workloads));
@@ -242,6 +259,7 @@ final class RunCommand extends Subcommand {
         return attach.in(new RunLine("run", scenario)).with("--target", target).with("--classpath", classpath.isEmpty() ? null : classpath)
                 .with("--upgrade-to", upgrades.isEmpty() ? null : String.join(",", upgrades)).with("--nodes", nodes).with("--hosts", hosts).with("--time-limit", timeLimit)
                 .with("--workload", workloads.isEmpty() ? null : String.join(",", workloads)).with("--rate", rateText()).with("--concurrency", concurrency)
+                .with("--gateway", gateway).flag("--tls", tls)
                 .with("--toxiproxy", toxiproxy).flag("--avoid-known-bugs", avoidKnownBugs).flag("--fail-fast", failFast).with("--seed", seedUsed).toString();
     }
 

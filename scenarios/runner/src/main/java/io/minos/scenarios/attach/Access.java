@@ -32,8 +32,12 @@ public record Access(SSLContext tls, String user, String password) {
 
     /** Returns the error for a message, with the option that helps if there is one. */
     static String explained(CallError error) {
-        return error + REMEDIES.stream()
-                .filter(remedy -> Pattern.compile(remedy.getKey()).matcher(error.detail()).find())
+        return withRemedy(error.toString());
+    }
+
+    static String withRemedy(String problem) {
+        return problem + REMEDIES.stream()
+                .filter(remedy -> Pattern.compile(remedy.getKey()).matcher(problem).find())
                 .findFirst().map(remedy -> ": " + remedy.getValue()).orElse("");
     }
 

@@ -10,9 +10,10 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.Recorder;
 import io.minos.client.CallError;
+import io.minos.client.ClientMix;
 import io.minos.client.Endpoint;
 import io.minos.client.EtcdClient;
-import io.minos.client.HttpTransport;
+import io.minos.client.EtcdConnector;
 import io.minos.client.Rpc;
 import io.minos.client.coverage.RequestCounter;
 import io.minos.client.operation.EtcdStore;
@@ -74,7 +75,8 @@ public class ExistingCluster implements SystemUnderTest {
     private final Optional<Hosts> hosts;
     private final Endpoints endpoints;
     private final AtomicReference<String> token = new AtomicReference<>("");
-    private final HttpTransport http;
+    private final EtcdConnector connector;
+    private final ClientMix mix;
     private @Nullable Login login;
     private final ExistingMembers members;
     private final Capabilities capabilities;
@@ -99,12 +101,13 @@ public class ExistingCluster implements SystemUnderTest {
         long lease = (1L << 60) + (new SecureRandom().nextLong(1L << (60 - LEASE_BITS)) << LEASE_BITS);
         this.prefix = "minos/run-" + LocalDateTime.now().format(STAMP) + "-" + Long.toHexString(lease >>> LEASE_BITS) + "/";
         this.namespace = new Namespace(prefix, lease);
-        this.http = HttpTransport.start("attached", access.tls(), token::get);
+        this.connector = EtcdConnector.start("attached").withTls(access.tls()).withToken(token::get);
         try {
+            mix = ExistingMembers.protocol(connector, endpoints, scenario.cluster().connections().gatewayPercent());
             if (!access.user().isEmpty()) {
                 login = new Login(access.user(), access.password(), nodes().stream().map(node -> client(node, LOGIN_TIMEOUT)).toList(), token::set);
             }
-            members = new ExistingMembers(http, endpoints);
+            members = new ExistingMembers(connector, mix.own(), endpoints);
             capabilities = capabilities(directory.resolve("commands"), Long.toHexString(lease >>> LEASE_BITS));
         } catch (IOException | RuntimeException e) {
             close();
@@ -113,7 +116,7 @@ public class ExistingCluster implements SystemUnderTest {
     }
 
     private EtcdClient client(String node, Duration timeout) {
-        return new EtcdClient(http, endpoints.url(node).toString(), timeout);
+        return connector.client(mix.own(), endpoints.url(node).toString(), timeout);
     }
 
     /** @param run a name that no other run has on the members' hosts */
@@ -171,6 +174,7 @@ public class ExistingCluster implements SystemUnderTest {
             facts.put(Provenance.MIXED_VERSIONS, "true");
         }
         facts.put("attached", endpoints.toString());
+        facts.put(ClientMix.FACT, mix.describe());
         network.ifPresent(hosts -> facts.put("network", hosts.describe()));
         facts.put("keysUnder", prefix);
         facts.put(RevisionMonotonic.SHARED, "true");
@@ -190,7 +194,9 @@ public class ExistingCluster implements SystemUnderTest {
     }
 
     private void serve(String node, Operation operation) throws IOException {
-        Optional<CallError> problem = connect(node, TIMEOUT).perform(operation).join().problem();
+        Store client = connectDirectly(node, TIMEOUT);
+        Optional<CallError> problem = client.perform(operation).join().problem();
+        client.disconnect();
         if (problem.isPresent()) {
             throw new IOException(members.named(node) + " does not serve: " + problem.get());
         }
@@ -198,13 +204,17 @@ public class ExistingCluster implements SystemUnderTest {
 
     @Override
     public Store connect(String node, Duration timeout) {
-        return new EtcdStore(namespace.of(new Muted(requests.counting(client(node, timeout)), () -> left))); // what is deleted when the run leaves would be taken for lost
+        return guest(mix.connect(connector, endpoints.url(node).toString(), timeout));
+    }
+
+    private Store guest(Endpoint member) {
+        return new EtcdStore(namespace.of(new Muted(requests.counting(member), () -> left))); // what is deleted when the run leaves would be taken for lost
     }
 
     /** There is no other way. */
     @Override
     public Store connectDirectly(String node, Duration timeout) {
-        return connect(node, timeout);
+        return guest(client(node, timeout));
     }
 
     @Override
@@ -245,6 +255,7 @@ public class ExistingCluster implements SystemUnderTest {
             Endpoint guest = namespace.of(client(node, TIMEOUT));
             problem = guest.call(Rpc.LEASE_REVOKE, LeaseRevokeRequest.getDefaultInstance()).join().problem().filter(error -> !error.name().equals("lease-not-found"))
                     .or(() -> guest.call(Rpc.DELETE, DeleteRangeRequest.newBuilder().setRangeEnd(ByteString.copyFrom(new byte[1])).build()).join().problem());
+            guest.close();
             if (problem.isEmpty()) {
                 return problem;
             }
@@ -267,7 +278,7 @@ public class ExistingCluster implements SystemUnderTest {
         if (login != null) {
             login.close();
         }
-        http.close();
+        connector.close();
     }
 
     // What belongs to those who run the cluster.

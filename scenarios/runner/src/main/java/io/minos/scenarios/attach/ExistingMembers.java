@@ -1,9 +1,12 @@
 package io.minos.scenarios.attach;
 
+import io.minos.client.ClientMix;
+import io.minos.client.Diagnosis;
 import io.minos.client.EtcdClient;
-import io.minos.client.HttpTransport;
+import io.minos.client.EtcdConnector;
 import io.minos.client.LeaderPoll;
 import io.minos.client.Outcome;
+import io.minos.client.Protocol;
 import io.minos.client.StatePoll;
 import io.minos.etcd.api.MemberListResponse;
 import io.minos.etcd.api.StatusResponse;
@@ -24,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -32,15 +36,17 @@ final class ExistingMembers {
     private static final Duration POLL_TIMEOUT = Duration.ofMillis(700);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    private final HttpTransport http;
+    private final EtcdConnector connector;
+    private final Protocol protocol;
     private final Endpoints endpoints;
     private final Map<Long, String> nodeOfMember = new LinkedHashMap<>();
     private final Map<String, EtcdClient> polled = new LinkedHashMap<>();
     private final Set<String> versions = new LinkedHashSet<>();
 
     /** @throws IOException one of them does not answer, or they are not one cluster; one line */
-    ExistingMembers(HttpTransport http, Endpoints endpoints) throws IOException {
-        this.http = http;
+    ExistingMembers(EtcdConnector connector, Protocol protocol, Endpoints endpoints) throws IOException {
+        this.connector = connector;
+        this.protocol = protocol;
         this.endpoints = endpoints;
         long cluster = 0;
         for (String node : endpoints.nodes()) {
@@ -57,6 +63,25 @@ final class ExistingMembers {
             versions.add(status.getVersion());
             polled.put(node, client(node, POLL_TIMEOUT));
         }
+    }
+
+    /**
+     * Returns how clients speak to the members, after each has answered that way. If no share is given they use gRPC,
+     * unless a member serves only the gateway, as one behind a proxy for HTTP/1 does.
+     *
+     * @throws IOException a member does not answer; one line with the cause
+     */
+    static ClientMix protocol(EtcdConnector connector, Endpoints endpoints, OptionalInt gatewayPercent) throws IOException {
+        var mix = new ClientMix(gatewayPercent.orElse(0));
+        for (String node : endpoints.nodes()) {
+            Diagnosis found = Diagnosis.of(connector, endpoints.url(node).toString(), mix);
+            if (found.finding() == Diagnosis.Finding.OTHER_PROTOCOL && gatewayPercent.isEmpty()) {
+                return protocol(connector, endpoints, OptionalInt.of(100));
+            } else if (found.finding() != Diagnosis.Finding.SERVES) {
+                throw new IOException(node + " (" + endpoints.url(node) + ") " + Access.withRemedy(found.explanation()));
+            }
+        }
+        return mix;
     }
 
     /** Returns a status with the member's id, its cluster's id and its version. */
@@ -81,7 +106,7 @@ final class ExistingMembers {
     }
 
     private EtcdClient client(String node, Duration timeout) {
-        return new EtcdClient(http, endpoints.url(node).toString(), timeout);
+        return connector.client(protocol, endpoints.url(node).toString(), timeout);
     }
 
     /** Returns the node's name and URL, for a message. */
@@ -132,7 +157,8 @@ final class ExistingMembers {
 
             @Override
             public boolean answers(String node, Duration deadline) {
-                return client(node, deadline).raftStatus().join() instanceof Outcome.Ok;
+                EtcdClient client = client(node, deadline);
+                return client.raftStatus().whenComplete((status, failure) -> client.close()).join() instanceof Outcome.Ok;
             }
 
             @Override

@@ -41,6 +41,11 @@ record Muted(Endpoint endpoint, BooleanSupplier muted) implements Endpoint {
         });
     }
 
+    @Override
+    public void close() {
+        endpoint.close();
+    }
+
     private void unlessMuted(Runnable telling) {
         if (!muted.getAsBoolean()) {
             telling.run();

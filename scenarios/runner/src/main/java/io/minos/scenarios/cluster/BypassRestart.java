@@ -4,12 +4,14 @@ import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.reports.Reports;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.scenario.ScenarioException;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.util.function.Consumer;
 
 /**
  * Performs a run, and starts it again in network namespaces if its nodes turn out during setup to reach each other
- * past the proxies, where no network fault would hit them.
+ * past the proxies, where no network fault would hit them. It also starts it again if the store turns out to
+ * serve only the JSON gateway, because the history has already named the protocol.
  */
 public final class BypassRestart {
     /** One attempt at a run. */
@@ -24,6 +26,11 @@ public final class BypassRestart {
         Bypassed(String traffic) {
             super(traffic);
         }
+    }
+
+    /** Ends the setup of a cluster that does not serve gRPC. */
+    static final class GatewayOnly extends RuntimeException {
+        private static final long serialVersionUID = 1;
     }
 
     private BypassRestart() {}
@@ -49,6 +56,11 @@ public final class BypassRestart {
             return run.on(cluster);
         } catch (Bypassed bypassed) {
             traffic = bypassed.getMessage();
+        } catch (GatewayOnly gatewayOnly) {
+            console.accept("The store serves the JSON gateway and not gRPC. Starting again with all clients on the"
+                    + " gateway; '--gateway 100%' would save the first start.");
+            deleteFiles(spec);
+            return perform(spec.onGateway(), console, run, inNamespaces);
         }
         NamespacePrivileges.missing().ifPresent(missing -> {
             throw new ScenarioException("the network faults would miss this store: " + traffic + "; running it in"
@@ -57,8 +69,12 @@ public final class BypassRestart {
         });
         console.accept("The nodes bypass the proxies: " + traffic + ". Starting again in network namespaces;"
                 + " 'hosts: namespaces' would save the first start.");
+        deleteFiles(spec);
+        return inNamespaces.on(spec.afterBypass(traffic));
+    }
+
+    private static void deleteFiles(ClusterSpec spec) throws IOException {
         FileTrees.delete(spec.directory());
         Files.deleteIfExists(spec.directory().resolveSibling(Reports.HISTORY));
-        return inNamespaces.on(spec.afterBypass(traffic));
     }
 }

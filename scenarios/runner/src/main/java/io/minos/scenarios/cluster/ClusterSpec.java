@@ -2,6 +2,7 @@ package io.minos.scenarios.cluster;
 
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
+import io.minos.scenarios.scenario.Connections;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.store.StoreProgram;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
@@ -54,9 +56,16 @@ public record ClusterSpec(StoreProgram program, Scenario.Cluster cluster, Path d
     /** Returns the same cluster in network namespaces, because this traffic has bypassed the proxies. */
     public ClusterSpec afterBypass(String traffic) {
         var moved = new Scenario.Cluster(cluster.target(), cluster.nodes(), cluster.flags(), cluster.diskBytes(),
-                Optional.of(new Hosts(List.of())));
+                Optional.of(new Hosts(List.of())), cluster.connections());
         return new ClusterSpec(program, moved, directory, toxiproxy, random, faults, fillsQuota, Optional.of(traffic),
                 imposedFlags);
+    }
+
+    /** Returns the same cluster with all clients on the JSON gateway, because the store serves nothing else. */
+    ClusterSpec onGateway() {
+        var changed = new Scenario.Cluster(cluster.target(), cluster.nodes(), cluster.flags(), cluster.diskBytes(),
+                cluster.hosts(), new Connections(OptionalInt.of(100), cluster.connections().tls()));
+        return new ClusterSpec(program, changed, directory, toxiproxy, random, faults, fillsQuota, bypass, imposedFlags);
     }
 
     /** Returns false if this kind needs devices, a spare node or a name server, and the cluster is made without. */

@@ -94,6 +94,15 @@ abstract class LocalNodes implements Placement {
     }
 
     @Override
+    public Path certificates(String node) {
+        return certificates().resolve(node);
+    }
+
+    private Path certificates() {
+        return spec.directory().toAbsolutePath().resolve("tls");
+    }
+
+    @Override
     public Capabilities stackOn(Capabilities cluster) {
         return cluster.with(Network.class, fabric()).with(Fabric.class, fabric()).with(NodeDisks.class, disks);
     }
@@ -110,5 +119,6 @@ abstract class LocalNodes implements Placement {
     final void removeDisks() throws IOException {
         disks.close();
         FileTrees.delete(directory);
+        FileTrees.delete(certificates());
     }
 }

@@ -74,6 +74,7 @@ public class ManagedCluster implements SystemUnderTest {
     private final Thread atShutdown = new Thread(this::abandon, "cluster-shutdown");
     private volatile @Nullable Journal journal;
     private boolean checksForBypass;
+    private boolean mayStartAgain;
     private boolean closed;
 
     /** Chooses ports and sets up the network and the disks. It starts no node yet. */
@@ -86,14 +87,25 @@ public class ManagedCluster implements SystemUnderTest {
         Optional<Hosts> hosts = spec.cluster().hosts();
         placement = hosts.isEmpty() ? new ThisMachine(spec, this::pids)
                 : hosts.get().areNamespaces() ? new InNamespaces(spec) : new OtherHosts(spec, hosts.get());
-        roster = new Roster(placement.places().stream().map(place -> member(place, withheld)).toList(),
+        List<NodePlace> places = places();
+        roster = new Roster(places.stream().map(place -> member(place, withheld)).toList(),
                 spec.cluster().nodes());
-        store = spec.program().nodes(placement.places(), node -> roster.member(node).process().isAlive(), this::recorded,
+        store = spec.program().nodes(places, node -> roster.member(node).process().isAlive(), this::recorded,
                 spec.directory());
+        spec.cluster().connections().gatewayPercent().ifPresent(store::useGateway);
         store.announceDirectAccess(placement::directAccess);
         processes = new NodeLifecycle(roster, store, placement);
         capabilities = withStore(placement.stackOn(withProcesses()));
         Runtime.getRuntime().addShutdownHook(atShutdown);
+    }
+
+    private List<NodePlace> places() throws IOException {
+        try {
+            return spec.cluster().connections().tls() ? NodeCertificates.issue(placement) : placement.places();
+        } catch (IOException | RuntimeException e) {
+            placement.close();
+            throw e;
+        }
     }
 
     private Member member(NodePlace place, Set<String> withheld) {
@@ -146,7 +158,11 @@ public class ManagedCluster implements SystemUnderTest {
     @Override
     public void start(Recorder recorder, ProcessIds ids) throws IOException {
         journal = (node, client, operation) -> new RecordedStore(recorder, client, node).perform(ids.next(), operation);
+        Map<String, String> announced = store.facts();
         processes.startAll(recorder);
+        if (mayStartAgain && !store.facts().equals(announced)) {
+            throw new BypassRestart.GatewayOnly();
+        }
         if (checksForBypass) {
             placement.bypass(this::readAtEveryNode).ifPresent(traffic -> {
                 throw new BypassRestart.Bypassed(traffic);
@@ -154,8 +170,9 @@ public class ManagedCluster implements SystemUnderTest {
         }
     }
 
-    /** Makes {@link #start} fail if the nodes bypass the proxies and a fault relies on those. */
+    /** Makes {@link #start} fail if the nodes bypass the proxies and a fault relies on those, or if they do not serve gRPC. */
     void checkForBypassAtStart() {
+        mayStartAgain = true;
         checksForBypass = spec.faults().stream().anyMatch(FaultKind::isBetweenNodes);
     }
 
@@ -163,7 +180,8 @@ public class ManagedCluster implements SystemUnderTest {
     private void readAtEveryNode() {
         var read = Operation.of(new Action.Read(OWN_PREFIX + "setup"));
         if (answers(read)) {
-            nodes().stream().map(node -> connect(node, FIRST_READ_WITHIN).perform(read)).toList()
+            nodes().stream().map(node -> connect(node, FIRST_READ_WITHIN))
+                    .map(client -> client.perform(read).whenComplete((outcome, failure) -> client.disconnect())).toList()
                     .forEach(CompletableFuture::join);
         }
     }
@@ -208,6 +226,10 @@ public class ManagedCluster implements SystemUnderTest {
         if (!spec.program().support().omittedFields().isEmpty()) {
             facts.put(OmittedFields.FACT, String.join(", ", spec.program().support().omittedFields()));
         }
+        facts.putAll(store.facts());
+        if (spec.cluster().connections().tls()) {
+            facts.put("tls", "for clients and peers, each with a certificate");
+        }
         facts.putAll(placement.facts());
         spec.bypass().ifPresent(traffic -> facts.put(Caveats.BYPASS, traffic));
         Map<String, String> imposed = new LinkedHashMap<>(
@@ -231,7 +253,7 @@ public class ManagedCluster implements SystemUnderTest {
 
     @Override
     public Store connectDirectly(String node, Duration timeout) {
-        return store.connect(node, entrances(this::address), timeout);
+        return store.connectDirectly(node, entrances(this::address), timeout);
     }
 
     /** Returns where clients reach the node, on the way that faults can hit. */

@@ -20,13 +20,17 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Starts and kills the nodes of one cluster, waits until they answer, and records their states. Thread-safe. */
 final class NodeLifecycle implements Processes {
 
+    private static final Logger log = LoggerFactory.getLogger(NodeLifecycle.class);
     private static final Duration READY_WITHIN = Duration.ofSeconds(90);
     private static final Duration READY_UNDER_FAULT_WITHIN = Duration.ofSeconds(5);
     private static final Duration UNREACHABLE_AFTER = Duration.ofSeconds(3);
+    private static final Duration EXPLAINED_AFTER = Duration.ofSeconds(8);
     private static final Duration BOOTSTRAP_WITHIN = Duration.ofSeconds(2);
     private static final long BOOTSTRAP_POLL_MILLIS = 5;
     private static final Duration ANSWER_WITHIN = Duration.ofMillis(700);
@@ -50,9 +54,36 @@ final class NodeLifecycle implements Processes {
         launchFounders();
         long deadline = System.nanoTime() + READY_WITHIN.toNanos();
         for (Member member : roster.founders()) {
-            awaitAnswer(member, roster.founders(), deadline, store::serves);
+            awaitAnswer(member, roster.founders(), deadline, servingOrExplained());
             record(member.name(), "ready", store.reason(member.name()));
         }
+    }
+
+    /** Returns a test for whether a new node serves, which finds out every few seconds why it does not. */
+    private Predicate<String> servingOrExplained() {
+        long startNanos = System.nanoTime();
+        return new Predicate<>() {
+            private long diagnosisNanos = startNanos + UNREACHABLE_AFTER.toNanos();
+            private boolean explained;
+
+            @Override
+            public boolean test(String node) {
+                if (store.serves(node)) {
+                    return true;
+                }
+                if (System.nanoTime() - diagnosisNanos > 0 && roster.member(node).process().isAlive()) {
+                    store.diagnose(node).ifPresent(why -> {
+                        throw new ScenarioException(node + " " + why);
+                    });
+                    diagnosisNanos = System.nanoTime() + UNREACHABLE_AFTER.toNanos();
+                    if (!explained && System.nanoTime() - startNanos > EXPLAINED_AFTER.toNanos() && !store.reason(node).isEmpty()) {
+                        explained = true;
+                        log.warn("{} does not serve yet: {}; waiting up to {} s", node, store.reason(node), READY_WITHIN.toSeconds());
+                    }
+                }
+                return false;
+            }
+        };
     }
 
     /** Starts the nodes that form the cluster, and keeps them apart while they would only wait for each other. */

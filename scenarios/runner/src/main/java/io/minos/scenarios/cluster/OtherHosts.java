@@ -152,6 +152,11 @@ final class OtherHosts implements Placement {
     }
 
     @Override
+    public Path certificates(String node) {
+        return seats.get(node).directory().resolve("tls");
+    }
+
+    @Override
     public boolean seesData() {
         return false;
     }

@@ -51,6 +51,9 @@ interface Placement extends Closeable {
     /** The directory with the node's data, as commands on its machine see it. */
     Path data(String node);
 
+    /** Returns a directory for the node's certificate, on its machine; it is removed with the data. */
+    Path certificates(String node);
+
     /** Whether this process sees the nodes' data too. */
     default boolean seesData() {
         return true;

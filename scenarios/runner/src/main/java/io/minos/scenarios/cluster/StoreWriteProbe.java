@@ -36,7 +36,9 @@ final class StoreWriteProbe implements WriteProbe {
 
     @Override
     public boolean takesWrites(String node) {
-        return journal.perform(node, connection.apply(node), Operation.of(write("taken-by-" + node))).join().success().isPresent();
+        Store client = connection.apply(node);
+        return journal.perform(node, client, Operation.of(write("taken-by-" + node)))
+                .whenComplete((outcome, failure) -> client.disconnect()).join().success().isPresent();
     }
 
     private Action.Write write(String key) {
@@ -68,7 +70,8 @@ final class StoreWriteProbe implements WriteProbe {
                 : CompletableFuture.completedFuture(node);
         return listed.thenCompose(alarms -> journal.perform(node, client, Operation.of(new Action.Read(write.key()))))
                 .thenCompose(read -> journal.perform(node, client, Operation.of(write)))
-                .thenCompose(refused -> journal.perform(node, client, Operation.of(new Action.Delete(write.key()))));
+                .thenCompose(refused -> journal.perform(node, client, Operation.of(new Action.Delete(write.key()))))
+                .whenComplete((outcome, failure) -> client.disconnect());
     }
 
     @Override

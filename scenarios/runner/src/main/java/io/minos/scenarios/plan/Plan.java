@@ -10,6 +10,7 @@ import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.nemesis.process.Placeholders;
 import io.minos.reports.Caveats;
 import io.minos.reports.runs.Provenance;
+import io.minos.scenarios.scenario.Connections;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.KnownBugTriggers;
 import io.minos.scenarios.scenario.Scenario;
@@ -91,6 +92,7 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
 
     private static Plan forProgram(Scenario asked, StoreProgram program, boolean askHosts) {
         Upgrades.requirePrograms(asked);
+        requireConnections(asked, program);
         if (Place.of(asked.cluster()) != Place.HOSTS) {
             program.missingExecutable().ifPresent(missing -> {
                 throw new ScenarioException(asked.name() + ": " + missing);
@@ -106,6 +108,18 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
                     + " add nodes, or aim it at the leader");
         }
         return alone;
+    }
+
+    private static void requireConnections(Scenario asked, StoreProgram program) {
+        Connections connections = asked.cluster().connections();
+        if (connections.tls() && !program.supportsTls()) {
+            throw new ScenarioException(asked.name() + ": Minos cannot set up TLS for " + program.name()
+                    + "; run it without cluster.tls and --tls");
+        }
+        if (connections.gatewayPercent().orElse(0) > 0 && !program.hasGateway()) {
+            throw new ScenarioException(asked.name() + ": " + program.name()
+                    + " has no JSON gateway; run it without cluster.gateway and --gateway");
+        }
     }
 
     /**
@@ -142,6 +156,10 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         if (asked.avoidKnownBugs()) {
             throw new ScenarioException(asked.name() + ": known bugs can be avoided only on nodes that Minos starts,"
                     + " whose version it knows beforehand; turn their triggers off in the scenario");
+        }
+        if (asked.cluster().connections().tls()) {
+            throw new ScenarioException(asked.name() + ": cluster.tls and --tls are for a cluster that Minos starts;"
+                    + " give an existing one https:// URLs and --cacert");
         }
         Scenario adapted = existing.adapt(asked);
         return of(adapted, Place.of(adapted.cluster()).and(new MachineOffer(adapted.cluster().hosts(), askHosts)));

@@ -31,7 +31,7 @@ final class ClientProcess implements AutoCloseable {
     /** It starts when it is first needed. */
     private final ExecutorService thread;
     private String process;
-    private List<RecordedStore> stores;
+    private volatile List<RecordedStore> stores;
     private int turn;
     private boolean indeterminate;
 
@@ -73,6 +73,7 @@ final class ClientProcess implements AutoCloseable {
         long startNanos = System.nanoTime();
         try {
             if (indeterminate) {
+                stores.forEach(RecordedStore::disconnect);
                 process = ids.next();
                 stores = connected();
             }
@@ -93,5 +94,6 @@ final class ClientProcess implements AutoCloseable {
     @Override
     public void close() {
         thread.shutdownNow();
+        stores.forEach(RecordedStore::disconnect);
     }
 }

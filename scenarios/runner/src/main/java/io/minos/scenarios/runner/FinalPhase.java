@@ -250,7 +250,8 @@ final class FinalPhase implements LoadDriver {
 
     private CompletableFuture<Outcome<Answer>> send(String node, BiFunction<String, Duration, Store> connection,
             Duration timeout, Operation operation) {
-        return new RecordedStore(recorder, connection.apply(node, timeout), node).perform(ids.next(), operation);
+        var client = new RecordedStore(recorder, connection.apply(node, timeout), node);
+        return client.perform(ids.next(), operation).whenComplete((outcome, failure) -> client.disconnect());
     }
 
     /**

@@ -77,7 +77,7 @@ public record Endpoints(List<URI> urls) {
             throw new ScenarioException(scenario.name() + ": hosts must lead to each of the " + urls.size()
                     + " members of the existing cluster, such as {n1: ssh a, n2: ssh b, n3: ssh c}");
         }
-        var cluster = new Scenario.Cluster(target(), urls.size(), Map.of(), scenario.cluster().diskBytes(), hosts);
+        var cluster = new Scenario.Cluster(target(), urls.size(), Map.of(), scenario.cluster().diskBytes(), hosts, scenario.cluster().connections());
         return scenario.with(Map.of("cluster", cluster, "compactEvery", Duration.ZERO));
     }
 

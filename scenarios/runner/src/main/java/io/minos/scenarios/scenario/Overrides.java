@@ -33,7 +33,8 @@ public record Overrides(Optional<String> target, Optional<Integer> nodes, Option
         double factor = (double) newDuration.toNanos() / s.duration().toNanos();
         try {
             int hosted = hosts.filter(all -> !all.areNamespaces()).map(all -> all.places().size()).orElse(s.cluster().nodes());
-            var cluster = new Scenario.Cluster(target.orElse(s.cluster().target()), nodes.orElse(hosted), s.cluster().flags(), s.cluster().diskBytes(), hosts.or(s.cluster()::hosts));
+            var cluster = new Scenario.Cluster(target.orElse(s.cluster().target()), nodes.orElse(hosted), s.cluster().flags(), s.cluster().diskBytes(), hosts.or(s.cluster()::hosts),
+                    s.cluster().connections());
             List<FaultSpec> faults = factor == 1 ? s.faults() : s.faults().stream().map(fault -> stretched(fault, factor)).toList();
             return s.with(Map.of("cluster", cluster, "faults", faults, "duration", newDuration, "rate", rate.orElse(s.rate()), "concurrency", concurrency.orElse(s.concurrency()),
                     "promises", target.map(named -> PromisesSection.inherited(s, named)).orElse(s.promises())));

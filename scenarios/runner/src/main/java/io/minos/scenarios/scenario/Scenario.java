@@ -71,8 +71,10 @@ public record Scenario(
      * @param flags passed to every node, by etcd's names, without the dashes
      * @param diskBytes size of each node's own file system
      * @param hosts empty: all nodes are on this machine
+     * @param connections the protocol of the clients, and whether they and the peers use TLS
      */
-    public record Cluster(String target, int nodes, Map<String, String> flags, long diskBytes, Optional<Hosts> hosts) {
+    public record Cluster(String target, int nodes, Map<String, String> flags, long diskBytes, Optional<Hosts> hosts,
+            Connections connections) {
         /** What a target begins with if the nodes are Maelstrom programs; the name of a scenario file follows. */
         public static final String MAELSTROM = "maelstrom:";
         public static final int MAELSTROM_NODES_MAX = 1_000;
@@ -83,6 +85,11 @@ public record Scenario(
             require(nodes >= 1 && nodes <= nodesMax, "nodes must be 1 to " + nodesMax + ", not " + nodes);
             require(diskBytes > 0, "disk must be positive");
             hosts.filter(all -> !all.areNamespaces() && all.places().size() != nodes).ifPresent(all -> require(false, "there must be a host for each of the " + nodes + " nodes, not " + all.places().size()));
+        }
+
+        /** Creates a cluster whose clients use gRPC in plaintext. */
+        public Cluster(String target, int nodes, Map<String, String> flags, long diskBytes, Optional<Hosts> hosts) {
+            this(target, nodes, flags, diskBytes, hosts, Connections.DEFAULT);
         }
 
         /** On this machine. */
@@ -195,7 +202,14 @@ public record Scenario(
     public Scenario onFirstNode() {
         Optional<Hosts> first = cluster.hosts()
                 .map(all -> all.areNamespaces() ? all : new Hosts(all.places().subList(0, 1)));
-        return with(Map.of("cluster", new Cluster(cluster.target(), 1, cluster.flags(), cluster.diskBytes(), first)));
+        return with(Map.of("cluster", new Cluster(cluster.target(), 1, cluster.flags(), cluster.diskBytes(), first,
+                cluster.connections())));
+    }
+
+    /** Returns the same scenario with other connections. */
+    public Scenario with(Connections others) {
+        return with(Map.of("cluster",
+                new Cluster(cluster.target(), cluster.nodes(), cluster.flags(), cluster.diskBytes(), cluster.hosts(), others)));
     }
 
     /** The same with other faults. */

@@ -28,7 +28,7 @@ public final class ScenarioContent {
                 "name", "scenario",
                 "description", "",
                 "seed", OptionalLong.empty(),
-                "cluster", new Scenario.Cluster(target, nodes, cluster.flags(), cluster.diskBytes(), Optional.empty()),
+                "cluster", new Scenario.Cluster(target, nodes, cluster.flags(), cluster.diskBytes(), Optional.empty(), cluster.connections()),
                 "workloads", performed.workloads(),
                 "compactEvery", performed.compactEvery(),
                 "faults", written.faults().stream().filter(fault -> performed.faultKinds().contains(fault.kind()))

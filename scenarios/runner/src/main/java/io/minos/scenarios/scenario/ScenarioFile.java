@@ -45,7 +45,8 @@ public final class ScenarioFile {
             Experiment.FIELDS, List.of("seed", SIMULATION)).flatMap(List::stream).toList();
     private static final String ATTACH = "attach";
     private static final String MAELSTROM = "maelstrom";
-    private static final List<String> CLUSTER = Stream.of(List.of("target", "nodes", "flags", "disk", Hosts.FIELD), Programs.FIELDS, List.of(ATTACH, MAELSTROM)).flatMap(List::stream).toList();
+    private static final List<String> CLUSTER = Stream.of(List.of("target", "nodes", "flags", "disk", Hosts.FIELD, Connections.GATEWAY, Connections.TLS),
+            Programs.FIELDS, List.of(ATTACH, MAELSTROM)).flatMap(List::stream).toList();
     /** Parameters that may stand beside the kind: a fault of the user's own has nothing else. */
     private static final List<String> COMMANDS = List.of("inject", "heal", "evidence");
     private static final List<String> MOMENTS = List.of("leaderElected", "followerLags", "leaseEnds", "snapshotOnItsWay");
@@ -140,7 +141,7 @@ public final class ScenarioFile {
         }
         Optional<Hosts> hosts = hosts(fields);
         int nodes = fields.integer("nodes", hosts.filter(all -> !all.areNamespaces()).map(all -> all.places().size()).orElse(3));
-        return new Scenario.Cluster(target, nodes, fields.texts("flags"), fields.size("disk", DISK_BYTES), hosts);
+        return new Scenario.Cluster(target, nodes, fields.texts("flags"), fields.size("disk", DISK_BYTES), hosts, Connections.read(fields));
     }
 
     /** Returns the section {@code cluster.maelstrom} of a file, which must be there. */
@@ -159,11 +160,12 @@ public final class ScenarioFile {
     }
 
     private static Scenario.Cluster attached(Fields cluster) {
-        refuseOthers(cluster, List.of(ATTACH, Hosts.FIELD), "is for a cluster that Minos starts, and " + ATTACH + " names one that runs");
+        refuseOthers(cluster, List.of(ATTACH, Hosts.FIELD, Connections.GATEWAY), "is for a cluster that Minos starts, and " + ATTACH + " names one that runs");
         Optional<Hosts> hosts = hosts(cluster);
+        Connections connections = Connections.read(cluster);
         try {
             Endpoints endpoints = Endpoints.parse(cluster.isList(ATTACH) ? String.join(",", cluster.list(ATTACH, Fields.Element::text)) : cluster.text(ATTACH));
-            return new Scenario.Cluster(endpoints.target(), endpoints.urls().size(), Map.of(), DISK_BYTES, hosts);
+            return new Scenario.Cluster(endpoints.target(), endpoints.urls().size(), Map.of(), DISK_BYTES, hosts, connections);
         } catch (IllegalArgumentException e) {
             throw cluster.complaint(cluster.pathOf(ATTACH), e.getMessage());
         }

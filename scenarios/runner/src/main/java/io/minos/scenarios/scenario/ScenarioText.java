@@ -55,6 +55,7 @@ public final class ScenarioText {
             fields.put("flags", cluster.flags());
         }
         cluster.hosts().ifPresent(hosts -> fields.put(Hosts.FIELD, hosts.written()));
+        cluster.connections().write(fields);
         return fields;
     }
 

@@ -7,6 +7,8 @@ import com.google.protobuf.ByteString;
 import io.grpc.Server;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
+import io.minos.client.EtcdConnector;
+import io.minos.client.Protocol;
 import io.minos.etcd.api.MaintenanceGrpc;
 import io.minos.etcd.api.SnapshotRequest;
 import io.minos.etcd.api.SnapshotResponse;
@@ -14,8 +16,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
 import java.security.MessageDigest;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,7 +47,10 @@ final class SnapshotTest {
     }
 
     private long taken() throws IOException {
-        return Snapshot.bytes(URI.create("http://127.0.0.1:" + server.getPort()), OutputStream.nullOutputStream());
+        try (var connector = EtcdConnector.start("test")) {
+            String url = "http://127.0.0.1:" + server.getPort();
+            return Snapshot.bytes(connector.client(Protocol.GRPC, url, Duration.ofSeconds(60)), OutputStream.nullOutputStream());
+        }
     }
 
     @Test

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.minos.client.EtcdConnector;
+import io.minos.client.Protocol;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -18,6 +21,7 @@ import org.junit.jupiter.api.Test;
 /** Against a member that says what a test wants of its versions. */
 final class TakeoverTest {
     private final List<String> posted = new ArrayList<>();
+    private final EtcdConnector connector = EtcdConnector.start("test");
     private HttpServer server;
     private Takeover takeover;
     private String versions = "";
@@ -31,11 +35,12 @@ final class TakeoverTest {
             reply(exchange, "{}");
         });
         server.start();
-        takeover = new Takeover("http://127.0.0.1:" + server.getAddress().getPort());
+        takeover = new Takeover(connector.client(Protocol.GATEWAY, "http://127.0.0.1:" + server.getAddress().getPort(), Duration.ofSeconds(60)));
     }
 
     @AfterEach
     void close() {
+        connector.close();
         server.stop(0);
     }
 

@@ -5,7 +5,10 @@ import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.URL;
+import java.util.Optional;
 import java.util.OptionalLong;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLContext;
 
 /** The time by the clock of a server, which answers over HTTP tell in whole seconds (RFC 9110, 6.6.1). */
 public final class DateHeader {
@@ -15,8 +18,15 @@ public final class DateHeader {
 
     /** Since 1970; empty: there is no answer, or none over HTTP. About a second at most. */
     public static OptionalLong seconds(InetSocketAddress server) {
+        return seconds(server, Optional.empty());
+    }
+
+    /** @param tls for a server that speaks HTTPS */
+    public static OptionalLong seconds(InetSocketAddress server, Optional<SSLContext> tls) {
         try {
-            var asked = (HttpURLConnection) new URL("http", server.getAddress().getHostAddress(), server.getPort(), "/version").openConnection(Proxy.NO_PROXY);
+            var url = new URL(tls.isPresent() ? "https" : "http", server.getAddress().getHostAddress(), server.getPort(), "/version");
+            var asked = (HttpURLConnection) url.openConnection(Proxy.NO_PROXY);
+            tls.ifPresent(context -> ((HttpsURLConnection) asked).setSSLSocketFactory(context.getSocketFactory()));
             asked.setConnectTimeout(MILLIS_MAX);
             asked.setReadTimeout(MILLIS_MAX);
             long millis = asked.getDate();

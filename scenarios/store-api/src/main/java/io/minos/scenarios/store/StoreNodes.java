@@ -32,6 +32,19 @@ public interface StoreNodes extends Closeable {
      */
     Store connect(String node, Map<String, InetSocketAddress> entrances, Duration timeout);
 
+    /** Returns a new connection for Minos's own requests, which goes past the faults to where the nodes listen. */
+    default Store connectDirectly(String node, Map<String, InetSocketAddress> addresses, Duration timeout) {
+        return connect(node, addresses, timeout);
+    }
+
+    /** Sets the share of the clients that use etcd's JSON gateway, 0 to 100. It is called before any node starts. */
+    default void useGateway(int percent) {}
+
+    /** Returns what the run's facts say about the way in which clients connect. */
+    default Map<String, String> facts() {
+        return Map.of();
+    }
+
     /** Whether clients can ask this, as far as is known by now. A workload does without what it can spare: a register without deletes is still one. */
     default boolean answers(Operation operation) {
         return true;
@@ -54,6 +67,16 @@ public interface StoreNodes extends Closeable {
     /** Why {@link #serves} has just said no, or yes with a reservation, for a person; empty: the node's log may tell. */
     default String reason(String node) {
         return "";
+    }
+
+    /**
+     * Examines a running node that has not served for some seconds. It may change how clients connect, and with that
+     * the {@link #facts}. About ten seconds at most.
+     *
+     * @return why waiting is useless, in words that follow the node's name; empty if it may still come to serve
+     */
+    default Optional<String> diagnose(String node) {
+        return Optional.empty();
     }
 
     /** Whether the node itself answers what needs no other node. */

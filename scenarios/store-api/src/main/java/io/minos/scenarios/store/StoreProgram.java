@@ -155,6 +155,16 @@ public interface StoreProgram {
         return false;
     }
 
+    /** Returns whether its nodes use the certificates of {@link NodePlace#tls}, for clients and for peers. */
+    default boolean supportsTls() {
+        return false;
+    }
+
+    /** Returns whether it has etcd's JSON gateway, so that {@link StoreNodes#useGateway} applies. */
+    default boolean hasGateway() {
+        return false;
+    }
+
     /** Whether {@link StoreNodes#leader} can tell who leads. If it cannot, a fault for the leader or a follower hits any node. */
     default boolean tellsLeader() {
         return true;

@@ -1,11 +1,14 @@
 package io.minos.scenarios.store.etcd;
 
 import com.google.protobuf.ByteString;
+import io.minos.client.ClientMix;
+import io.minos.client.Diagnosis;
 import io.minos.client.Endpoint;
 import io.minos.client.EtcdClient;
-import io.minos.client.HttpTransport;
+import io.minos.client.EtcdConnector;
 import io.minos.client.LeaderPoll;
 import io.minos.client.Outcome;
+import io.minos.client.Protocol;
 import io.minos.client.Rpc;
 import io.minos.client.StatePoll;
 import io.minos.client.coverage.RequestCounter;
@@ -22,6 +25,7 @@ import io.minos.scenarios.store.DateHeader;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.Leader;
 import io.minos.scenarios.store.NodePlace;
+import io.minos.scenarios.store.NodeTls;
 import io.minos.scenarios.store.PolledState;
 import io.minos.scenarios.store.StoreNodes;
 import io.minos.scenarios.store.StoreProgram;
@@ -40,10 +44,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 
 /** The members of an etcd cluster, and what they say of themselves when asked. */
 public class EtcdNodes implements StoreNodes {
-    private final HttpTransport http = HttpTransport.start("cluster");
+    private static final Duration GATEWAY_TIMEOUT = Duration.ofSeconds(1);
+
+    private final Optional<NodeTls.ClientCertificates> certificates;
+    private final EtcdConnector connector;
     private final Map<String, Member> members = new LinkedHashMap<>();
     private final RequestCounter requests = new RequestCounter();
     private final Predicate<String> runs;
@@ -52,17 +60,56 @@ public class EtcdNodes implements StoreNodes {
     /** Learned from each node's own answers; a node may have been several members, one after the other. */
     private final Map<Long, String> nodeOfMemberId = new ConcurrentHashMap<>();
     private final Map<String, Long> memberIds = new ConcurrentHashMap<>();
+    /** Why a node did not serve when it was last examined. */
+    private final Map<String, String> reasons = new ConcurrentHashMap<>();
+    /** Both change only while the cluster starts. */
+    private volatile ClientMix mix = new ClientMix(0);
+    private volatile boolean mixWasChosen;
 
     protected EtcdNodes(List<NodePlace> places, Predicate<String> runs, Journal journal) {
-        places.forEach(place -> members.put(place.name(), Member.of(place.name(), EtcdProgram.url(place.client()), http)));
+        certificates = places.stream().flatMap(place -> place.tls().stream()).findFirst().map(NodeTls::clients);
+        EtcdConnector plain = EtcdConnector.start("cluster");
+        connector = tls().map(plain::withTls).orElse(plain);
+        places.forEach(place -> members.put(place.name(), Member.of(place.name(), url(place.client()), connector, mix.own())));
         this.runs = runs;
         operator = new Operator(this, journal);
-        membership = new MemberChanges(this, journal, places.stream().collect(Collectors.toMap(NodePlace::name, place -> EtcdProgram.url(place.peers().get(place.name())))));
+        membership = new MemberChanges(this, journal, places.stream().collect(Collectors.toMap(NodePlace::name, place -> url(place.peers().get(place.name())))));
     }
 
     @Override
     public Store connect(String node, Map<String, InetSocketAddress> entrances, Duration timeout) {
-        return counted(new EtcdClient(http, EtcdProgram.url(entrances.get(node)), timeout));
+        return counted(mix.connect(connector, url(entrances.get(node)), timeout));
+    }
+
+    @Override
+    public Store connectDirectly(String node, Map<String, InetSocketAddress> addresses, Duration timeout) {
+        return counted(connector.client(mix.own(), url(addresses.get(node)), timeout));
+    }
+
+    /** Returns the TLS context of a client that is no user by its certificate. */
+    private Optional<SSLContext> tls() {
+        return certificates.map(authority -> authority.named(""));
+    }
+
+    private String url(InetSocketAddress address) {
+        return EtcdProgram.url(address, certificates.isPresent());
+    }
+
+    /** Returns a client that speaks gRPC whatever the load does; the caller closes it. */
+    EtcdClient grpc(String node, Duration timeout) {
+        return connector.client(Protocol.GRPC, member(node).url(), timeout);
+    }
+
+    @Override
+    public void useGateway(int percent) {
+        mixWasChosen = true;
+        mix = new ClientMix(percent);
+        members.replaceAll((name, member) -> Member.of(name, member.url(), connector, mix.own()));
+    }
+
+    @Override
+    public Map<String, String> facts() {
+        return Map.of(ClientMix.FACT, mix.describe());
     }
 
     /** Returns the store for a client whose operations are recorded: its requests count in the coverage table. */
@@ -92,18 +139,53 @@ public class EtcdNodes implements StoreNodes {
     public boolean serves(String node) {
         var read = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("ready")).build();
         Member member = member(node);
-        return member.status().await(Rpc.RANGE, read) instanceof Outcome.Ok && learn(node, member.status().status()).isPresent();
+        Outcome<?> outcome = member.status().await(Rpc.RANGE, read);
+        if (outcome instanceof Outcome.Ok && mix.needsGateway() && mix.own() == Protocol.GRPC) {
+            outcome = connector.client(Protocol.GATEWAY, member.url(), GATEWAY_TIMEOUT).await(Rpc.RANGE, read);
+        }
+        boolean serves = outcome instanceof Outcome.Ok && learn(node, member.status().status()).isPresent();
+        if (serves) {
+            reasons.remove(node);
+        }
+        return serves;
+    }
+
+    @Override
+    public String reason(String node) {
+        return reasons.getOrDefault(node, "");
+    }
+
+    /** If the scenario leaves the protocol open and the node serves only the gateway, all clients use that. */
+    @Override
+    public Optional<String> diagnose(String node) {
+        String url = member(node).url();
+        Diagnosis found = Diagnosis.of(connector, url, mix);
+        if (found.finding() == Diagnosis.Finding.OTHER_PROTOCOL && !mixWasChosen) {
+            useGateway(100);
+        } else if (found.finding() == Diagnosis.Finding.NO_ANSWER) {
+            reasons.put(node, url + " " + found.explanation());
+        } else if (found.finding() != Diagnosis.Finding.SERVES) {
+            return Optional.of("(" + url + ") " + found.explanation());
+        } else {
+            reasons.remove(node);
+        }
+        return Optional.empty();
     }
 
     @Override
     public boolean answers(String node, Duration within) {
-        return learn(node, new EtcdClient(http, member(node).url(), within).status()).isPresent();
+        EtcdClient client = connector.client(mix.own(), member(node).url(), within);
+        try {
+            return learn(node, client.status()).isPresent();
+        } finally {
+            client.close();
+        }
     }
 
     @Override
     public OptionalLong wallClock(String node) {
         URI url = URI.create(member(node).url());
-        return DateHeader.seconds(new InetSocketAddress(url.getHost(), url.getPort()));
+        return DateHeader.seconds(new InetSocketAddress(url.getHost(), url.getPort()), tls());
     }
 
     /**
@@ -172,7 +254,7 @@ public class EtcdNodes implements StoreNodes {
     @Override
     public Optional<String> takeover(String node, StoreProgram next) throws IOException {
         Member asked = runs.test(node) ? member(node) : running().findFirst().orElseThrow(() -> new IOException("no node runs"));
-        return next instanceof EtcdBinary ? new Takeover(asked.url()).by(next.version()) : Optional.empty();
+        return next instanceof EtcdBinary ? new Takeover(asked.putting()).by(next.version()) : Optional.empty();
     }
 
     /** Those for which the cluster has raised NOSPACE. */
@@ -188,6 +270,6 @@ public class EtcdNodes implements StoreNodes {
 
     @Override
     public void close() {
-        http.close();
+        connector.close();
     }
 }

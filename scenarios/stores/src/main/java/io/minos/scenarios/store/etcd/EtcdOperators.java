@@ -79,13 +79,13 @@ final class EtcdOperators implements Operators {
 
     @Override
     public String snapshot(String node) throws IOException {
-        return Snapshot.bytes(URI.create(nodes.member(node).url()), OutputStream.nullOutputStream()) + " bytes, as their hash says";
+        return Snapshot.bytes(nodes.grpc(node, Snapshot.TIMEOUT), OutputStream.nullOutputStream()) + " bytes, as their hash says";
     }
 
     @Override
     public void backUp(String node, Path file) throws IOException {
         try (OutputStream copy = Files.newOutputStream(file)) {
-            Snapshot.bytes(URI.create(nodes.member(node).url()), copy);
+            Snapshot.bytes(nodes.grpc(node, Snapshot.TIMEOUT), copy);
         }
     }
 

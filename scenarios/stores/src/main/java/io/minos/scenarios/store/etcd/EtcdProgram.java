@@ -4,6 +4,7 @@ import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.network.NameServer;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
+import io.minos.scenarios.store.NodeTls;
 import io.minos.scenarios.store.StoreNodes;
 import io.minos.scenarios.store.StoreProgram;
 import java.net.InetSocketAddress;
@@ -40,18 +41,42 @@ public interface EtcdProgram extends StoreProgram {
         List<String> words = new ArrayList<>(command());
         words.add("--name=" + node.name());
         words.add("--data-dir=" + node.data());
-        String client = (flags.containsKey("auto-tls") ? "https" : "http") + url(node.client()).substring("http".length());
+        String client = url(node.client(), node.tls().isPresent() || flags.containsKey("auto-tls"));
+        boolean tls = node.tls().isPresent();
         words.add("--listen-client-urls=" + client);
         words.add("--advertise-client-urls=" + client);
-        words.add("--listen-peer-urls=" + url(node.peer()));
-        words.add("--initial-advertise-peer-urls=" + url(node.peers().get(node.name())));
-        words.add("--initial-cluster=" + node.peers().entrySet().stream().map(peer -> peer.getKey() + "=" + url(peer.getValue())).collect(Collectors.joining(",")));
+        words.add("--listen-peer-urls=" + url(node.peer(), tls));
+        words.add("--initial-advertise-peer-urls=" + url(node.peers().get(node.name()), tls));
+        words.add("--initial-cluster=" + node.peers().entrySet().stream().map(peer -> peer.getKey() + "=" + url(peer.getValue(), tls)).collect(Collectors.joining(",")));
         words.add("--initial-cluster-token=minos");
         words.add(NEW);
         Map<String, String> all = new TreeMap<>(flags);
         node.bytesMax().ifPresent(bytes -> all.putIfAbsent("quota-backend-bytes", Long.toString(bytes)));
+        node.tls().ifPresent(files -> tlsFlags(files).forEach(all::putIfAbsent));
         named(all).forEach((flag, value) -> words.add("--" + flag + "=" + value));
         return words;
+    }
+
+    /** Returns the flags with which clients and peers alike must show a certificate. */
+    private static Map<String, String> tlsFlags(NodeTls files) {
+        Map<String, String> flags = new TreeMap<>();
+        for (String prefix : List.of("", "peer-")) {
+            flags.put(prefix + "cert-file", files.certificate().toString());
+            flags.put(prefix + "key-file", files.key().toString());
+            flags.put(prefix + "trusted-ca-file", files.authority().toString());
+            flags.put(prefix + "client-cert-auth", "true");
+        }
+        return flags;
+    }
+
+    @Override
+    default boolean supportsTls() {
+        return true;
+    }
+
+    @Override
+    default boolean hasGateway() {
+        return true;
     }
 
     @Override
@@ -135,6 +160,11 @@ public interface EtcdProgram extends StoreProgram {
 
     /** Of an address where clients or peers are served in cleartext. */
     static String url(InetSocketAddress address) {
-        return "http://" + NameServer.told(address) + ":" + address.getPort();
+        return url(address, false);
+    }
+
+    /** Returns the URL of an address where clients or peers are served. */
+    static String url(InetSocketAddress address, boolean tls) {
+        return (tls ? "https://" : "http://") + NameServer.told(address) + ":" + address.getPort();
     }
 }

@@ -1,7 +1,8 @@
 package io.minos.scenarios.store.etcd;
 
 import io.minos.client.EtcdClient;
-import io.minos.client.HttpTransport;
+import io.minos.client.EtcdConnector;
+import io.minos.client.Protocol;
 import java.time.Duration;
 
 /**
@@ -16,7 +17,8 @@ record Member(String name, String url, EtcdClient status, EtcdClient putting, Et
     private static final Duration PUT_TIMEOUT = Duration.ofMillis(2500);
     private static final Duration OPERATOR_TIMEOUT = Duration.ofSeconds(10);
 
-    static Member of(String name, String url, HttpTransport http) {
-        return new Member(name, url, new EtcdClient(http, url, STATUS_TIMEOUT), new EtcdClient(http, url, PUT_TIMEOUT), new EtcdClient(http, url, OPERATOR_TIMEOUT));
+    static Member of(String name, String url, EtcdConnector connector, Protocol protocol) {
+        return new Member(name, url, connector.client(protocol, url, STATUS_TIMEOUT),
+                connector.client(protocol, url, PUT_TIMEOUT), connector.client(protocol, url, OPERATOR_TIMEOUT));
     }
 }

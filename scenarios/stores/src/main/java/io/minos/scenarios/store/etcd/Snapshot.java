@@ -1,62 +1,82 @@
 package io.minos.scenarios.store.etcd;
 
 import com.google.protobuf.ByteString;
-import io.grpc.ManagedChannel;
-import io.grpc.StatusRuntimeException;
-import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
-import io.minos.etcd.api.MaintenanceGrpc;
+import io.minos.client.EtcdClient;
+import io.minos.client.Rpc;
+import io.minos.client.Streams;
+import io.minos.client.WatchEnd;
 import io.minos.etcd.api.SnapshotRequest;
 import io.minos.etcd.api.SnapshotResponse;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.io.OutputStream;
-import java.net.URI;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.Iterator;
+import java.time.Duration;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 
 /** A backup as {@code etcdctl snapshot save} takes it: a member's database in pieces, and after them the SHA-256 of all. */
 final class Snapshot {
-    private static final int SECONDS_MAX = 20;
-
-    /** Netty tells, through the JDK's own logging, what it finds on this machine. Kept here, as loggers are forgotten when nobody does. */
-    private static final Logger NETTY = Logger.getLogger("io.grpc.netty.shaded");
-
-    static {
-        NETTY.setLevel(Level.WARNING);
-    }
+    static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private Snapshot() {}
 
     /**
      * Takes one.
      *
+     * @param member speaks gRPC; it is closed afterwards
      * @param copy gets it, with its hash
      * @return its size
      * @throws IOException it broke off, or is not what its hash says
      */
-    static long bytes(URI member, OutputStream copy) throws IOException {
-        ManagedChannel channel = NettyChannelBuilder.forAddress(member.getHost(), member.getPort()).usePlaintext().build();
+    static long bytes(EtcdClient member, OutputStream copy) throws IOException {
+        BlockingQueue<Object> received = new LinkedBlockingQueue<>();
+        Streams.Sender<SnapshotRequest> stream = member.streams().orElseThrow().open(Rpc.SNAPSHOT, Streams.Options.DEFAULT,
+                new Streams.Listener<SnapshotResponse>() {
+                    @Override
+                    public void onResponse(SnapshotResponse piece) {
+                        received.add(piece.getBlob());
+                    }
+
+                    @Override
+                    public void onEnd(WatchEnd end) {
+                        received.add(end);
+                    }
+                });
         try {
-            return checked(MaintenanceGrpc.newBlockingStub(channel).withDeadlineAfter(SECONDS_MAX, TimeUnit.SECONDS).snapshot(SnapshotRequest.getDefaultInstance()), copy);
-        } catch (StatusRuntimeException e) {
-            throw new IOException("the snapshot broke off: " + e.getStatus(), e);
+            stream.send(SnapshotRequest.getDefaultInstance());
+            stream.halfClose();
+            return checked(stream, received, copy);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the snapshot was interrupted");
         } finally {
-            channel.shutdownNow();
+            member.close();
         }
     }
 
-    private static long checked(Iterator<SnapshotResponse> pieces, OutputStream copy) throws IOException {
+    /** @param received gets each piece that is requested, and then the stream's end */
+    private static long checked(Streams.Sender<?> stream, BlockingQueue<Object> received, OutputStream copy)
+            throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         MessageDigest digest = sha256();
         ByteString last = ByteString.EMPTY;
         long bytes = 0;
-        while (pieces.hasNext()) {
+        stream.request(1);
+        Object next = received.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+        while (next instanceof ByteString piece) {
+            stream.request(1);
             digest.update(last.asReadOnlyByteBuffer());
             bytes += last.size();
-            last = pieces.next().getBlob();
+            last = piece;
             last.writeTo(copy);
+            next = received.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+        }
+        if (!(next instanceof WatchEnd.Finished)) {
+            throw new IOException("the snapshot broke off: " + (next instanceof WatchEnd.Broken broken ? broken.error()
+                    : "it took more than " + TIMEOUT.toSeconds() + " s"));
         }
         if (!MessageDigest.isEqual(digest.digest(), last.toByteArray())) {
             throw new IOException("the snapshot of " + bytes + " bytes is not what its hash says");

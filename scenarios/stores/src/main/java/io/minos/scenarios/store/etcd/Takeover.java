@@ -2,9 +2,8 @@ package io.minos.scenarios.store.etcd;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.minos.nemesis.process.HttpAnswer;
+import io.minos.client.EtcdClient;
 import java.io.IOException;
-import java.net.URI;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,10 +20,10 @@ final class Takeover {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Of this member; or of another one, if it does not run. */
-    private final URI member;
+    private final EtcdClient member;
 
-    Takeover(String url) {
-        member = URI.create(url);
+    Takeover(EtcdClient member) {
+        this.member = member;
     }
 
     /**
@@ -52,13 +51,14 @@ final class Takeover {
         if (cluster < CAN_GO_DOWN || next < cluster - 1) {
             throw new IOException("etcd 3." + next + " does not start on data of etcd 3." + cluster);
         }
-        HttpAnswer answer = HttpAnswer.to("POST", member.resolve("/v3/maintenance/downgrade"), "{\"action\":\"ENABLE\",\"version\":\"3." + next + "\"}");
-        return Optional.of(answer.isGood() ? "the cluster is on its way down to 3." + next : "the cluster does not go down to 3." + next + " yet: " + answer.text());
+        return Optional.of(Downgrade.enable(member, "3." + next).problem()
+                .map(error -> "the cluster does not go down to 3." + next + " yet: " + error.detail())
+                .orElse("the cluster is on its way down to 3." + next));
     }
 
     private Optional<JsonNode> versions() {
         try {
-            return Optional.of(JSON.readTree(HttpAnswer.to("GET", member.resolve("/version"), "").text()));
+            return Optional.of(JSON.readTree(member.page("/version").join()));
         } catch (IOException e) {
             return Optional.empty();
         }
