@@ -50,6 +50,7 @@ public final class Summary {
         checks();
         counterexamples();
         faults();
+        coverage();
         recoveries();
         return out.toString();
     }
@@ -158,6 +159,13 @@ public final class Summary {
             row(String.valueOf(i + 1), escaped(fault.kind()), escaped(String.join(", ", fault.target())), Units.moment(fault.injectedNanos()),
                     fault.healedNanos() == null ? "never healed" : Units.duration(fault.healedNanos() - fault.injectedNanos()),
                     fault.effective() ? "yes" : "**not seen**", escaped(String.join("; ", fault.evidence())));
+        }
+    }
+
+    private void coverage() {
+        if (!judgement.coverage().isEmpty()) {
+            heading("Coverage");
+            new CoverageText(judgement.coverage()).markdown().forEach(this::line);
         }
     }
 

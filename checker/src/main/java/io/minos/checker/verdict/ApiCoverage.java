@@ -82,6 +82,16 @@ public record ApiCoverage(@JsonValue Map<String, Row> rows) {
         return dot < 0 ? name : name.substring(0, dot);
     }
 
+    /** Returns the row that a row belongs to: the field of a value, the message of a field; empty for an RPC. */
+    public static String parentOf(String name) {
+        return name.substring(0, Math.max(0, Math.max(name.lastIndexOf('.'), name.lastIndexOf('='))));
+    }
+
+    /** Returns the row of this name; one with no counts if the table lacks it. */
+    public Row row(String name) {
+        return rows.containsKey(name) ? rows.get(name) : new Row(0, 0, Map.of(), Map.of(), "");
+    }
+
     public boolean isEmpty() {
         return rows.isEmpty();
     }

@@ -15,8 +15,10 @@ import io.minos.etcd.api.TxnResponse;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +42,7 @@ final class ApiSchema {
             List<Field> fields) {}
 
     private final List<String> names = new ArrayList<>();
+    private final Set<String> firstValues = new HashSet<>();
     /** By the type of the request. Leader and Observe share theirs, and only the second is a stream. */
     private final Map<Descriptor, Method> calls = new HashMap<>();
     private final Map<Descriptor, Method> streams = new HashMap<>();
@@ -90,6 +93,9 @@ final class ApiSchema {
         int row = add(name);
         Map<EnumValueDescriptor, Integer> values = new HashMap<>();
         if (field.getJavaType() == FieldDescriptor.JavaType.ENUM) {
+            if (!field.isRepeated()) {
+                firstValues.add(name + "=" + field.getEnumType().getValues().get(0).getName());
+            }
             field.getEnumType().getValues().forEach(value -> values.put(value, add(name + "=" + value.getName())));
         }
         boolean isMessage = field.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
@@ -104,6 +110,11 @@ final class ApiSchema {
     /** Returns the name of each row, by its number. */
     List<String> names() {
         return List.copyOf(names);
+    }
+
+    /** Returns whether the row is the first value of an enum, which is its default. */
+    boolean isFirstValue(String name) {
+        return firstValues.contains(name);
     }
 
     /** Returns the rows of a request. */

@@ -1,5 +1,6 @@
 package io.minos.client.coverage;
 
+import io.minos.checker.verdict.ApiCoverage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -32,7 +33,9 @@ public final class CoverageRows {
         }
         String listed = name;
         while (!NOT_GENERATED.containsKey(listed) && !listed.isEmpty()) {
-            listed = parent(listed);
+            String parent = ApiCoverage.parentOf(listed);
+            // An enum has its first value while the field is left out, so the field's reason does not apply to that.
+            listed = ApiSchema.ETCD.isFirstValue(listed) ? ApiCoverage.parentOf(parent) : parent;
         }
         return NOT_GENERATED.getOrDefault(listed, "");
     }
@@ -42,14 +45,10 @@ public final class CoverageRows {
         return List.copyOf(NOT_GENERATED.keySet());
     }
 
-    private static String parent(String name) {
-        return name.substring(0, Math.max(0, Math.max(name.lastIndexOf('.'), name.lastIndexOf('='))));
-    }
-
     private static List<String> merged() {
         List<String> names = new ArrayList<>(ApiSchema.ETCD.names());
         for (String newer : NOT_IN_SCHEMA.keySet()) {
-            String parent = parent(newer);
+            String parent = ApiCoverage.parentOf(newer);
             int after = names.size() - 1;
             while (!parent.isEmpty() && !(names.get(after) + ".").replace('=', '.').startsWith(parent + ".")) {
                 after--;

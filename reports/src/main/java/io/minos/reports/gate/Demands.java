@@ -66,6 +66,8 @@ final class Demands {
             }
         });
         policy.checks().forEach(this::check);
+        findings.addAll(CoverageDemand.findings(policy.coverage(),
+                counted.stream().map(run -> run.run().judgement().coverage()).toList()));
         policy.least().forEach(this::amount);
         policy.limits().forEach(this::limit);
         if (policy.performance() != null) {

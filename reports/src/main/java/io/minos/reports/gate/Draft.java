@@ -3,6 +3,7 @@ package io.minos.reports.gate;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
+import io.minos.checker.verdict.ApiCoverage;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Measure;
 import io.minos.reports.gate.Policy.RunLimits;
@@ -39,6 +40,8 @@ public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate>
     /** An election that needs a second round can take several times as long as all that a few runs saw. */
     private static final Duration LIMIT_MIN = Duration.ofSeconds(10);
     private static final Duration MAX_AGE = Duration.ofDays(14);
+    /** An RPC that was answered this often is no accident of a seed. */
+    private static final long ANSWERS_MIN = 100;
     private static final MathContext TWO_DIGITS = new MathContext(2, RoundingMode.DOWN);
 
     public Draft(Policy policy, List<Fingerprint> violations) {
@@ -69,7 +72,7 @@ public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate>
         Map<String, Integer> checks = new LinkedHashMap<>();
         reliable(suites, WeighedRun::checks).forEach(check -> checks.put(check, 1));
         Policy policy = new Policy("", scenarios, targets, checks, amounts(candidates), 0, limits(candidates, suites),
-                null, null, List.of(), runLimits(all, scenarios.keySet()));
+                null, null, List.of(), runLimits(all, scenarios.keySet()), coverage(candidates));
         List<Fingerprint> violations = candidates.stream().flatMap(runs -> runs.own().stream())
                 .flatMap(run -> run.violations().stream()).map(Violation::fingerprint).distinct().toList();
         return new Draft(policy, violations, candidates.stream().map(CandidateRuns::candidate).toList());
@@ -113,6 +116,14 @@ public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate>
             }
         }
         return least;
+    }
+
+    private static List<CoverageDemand> coverage(List<CandidateRuns> candidates) {
+        List<ApiCoverage> tables = candidates.stream().map(runs -> ApiCoverage.merge(
+                runs.counted().stream().map(run -> run.run().judgement().coverage()).toList())).toList();
+        return ApiCoverage.merge(tables).rows().keySet().stream().filter(name -> ApiCoverage.parentOf(name).isEmpty())
+                .filter(rpc -> tables.stream().allMatch(table -> table.row(rpc).answered() >= ANSWERS_MIN))
+                .map(rpc -> new CoverageDemand(rpc, List.of(rpc), 1, List.of())).toList();
     }
 
     private static Map<Measure, Duration> limits(List<CandidateRuns> candidates,

@@ -25,10 +25,11 @@ import org.jspecify.annotations.Nullable;
  * @param performance null: not compared
  * @param bugs null: any confidence will do
  * @param runLimits how recent and how long a run must be to count
+ * @param coverage which parts of etcd's API the store must have answered
  */
 public record Policy(String name, Map<String, Integer> scenarios, Map<String, Integer> targets, Map<String, Integer> checks, Map<Amount, Long> least, int unknown,
         Map<Measure, Duration> limits, @Nullable Performance performance, @Nullable Bugs bugs, List<Waiver> waivers,
-        RunLimits runLimits) {
+        RunLimits runLimits, List<CoverageDemand> coverage) {
     public Policy {
         scenarios = ordered(scenarios);
         targets = ordered(targets);
@@ -36,6 +37,15 @@ public record Policy(String name, Map<String, Integer> scenarios, Map<String, In
         least = ordered(least);
         limits = ordered(limits);
         waivers = List.copyOf(waivers);
+        coverage = List.copyOf(coverage);
+    }
+
+    /** Demands no coverage. */
+    public Policy(String name, Map<String, Integer> scenarios, Map<String, Integer> targets,
+            Map<String, Integer> checks, Map<Amount, Long> least, int unknown, Map<Measure, Duration> limits,
+            @Nullable Performance performance, @Nullable Bugs bugs, List<Waiver> waivers, RunLimits runLimits) {
+        this(name, scenarios, targets, checks, least, unknown, limits, performance, bugs, waivers, runLimits,
+                List.of());
     }
 
     /** Counts runs of any age and length. */

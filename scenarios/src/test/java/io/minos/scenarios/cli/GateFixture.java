@@ -3,6 +3,7 @@ package io.minos.scenarios.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.checker.judge.JudgementFile;
+import io.minos.checker.verdict.ApiCoverage;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Experiment;
 import io.minos.checker.verdict.Judgement;
@@ -62,6 +63,7 @@ abstract class GateFixture {
         private final Map<String, Object> facts = new LinkedHashMap<>();
         private Verdict verdict = Verdict.VALID;
         private Experiment experiment = Experiment.NONE;
+        private ApiCoverage coverage = ApiCoverage.NONE;
         private long operations = 1000;
         private long outageSeconds = 2;
 
@@ -97,6 +99,11 @@ abstract class GateFixture {
             return this;
         }
 
+        FakeRun covering(ApiCoverage table) {
+            coverage = table;
+            return this;
+        }
+
         FakeRun aborted() {
             experiment = new Experiment(null, new Experiment.Abort(SECOND, "too many errors"), null, null);
             return this;
@@ -121,7 +128,8 @@ abstract class GateFixture {
                     List.of(new CheckResult("watch", "In order.", verdict, "a reason", List.of(), 0, Map.of(), 1)),
                     faults, new Availability(outages, List.of(), List.of()),
                     new Counts(operations, operations, 0, 0, Map.of()),
-                    List.of(new Performance("write", 200, 200, 0, 0, 50, 1000, 2000, 3000)), experiment);
+                    List.of(new Performance("write", 200, 200, 0, 0, 50, 1000, 2000, 3000)), experiment, List.of(),
+                    coverage);
             write(place.resolve("result.json"), JudgementFile.toJson(judgement));
             return this;
         }

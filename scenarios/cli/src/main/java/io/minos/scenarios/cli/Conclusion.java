@@ -8,6 +8,7 @@ import io.minos.checker.verdict.Experiment.Hypothesis;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.Caveats;
+import io.minos.reports.CoverageText;
 import io.minos.reports.FaultGroups;
 import io.minos.reports.Headline;
 import io.minos.reports.Reports;
@@ -47,6 +48,10 @@ final class Conclusion {
                     "faults", group.kind() + " " + group.target().replace(" ", ""), group.injected(), group.effective()));
         }
         judgement.faults().stream().filter(fault -> !groups.worthwhile() || !fault.effective()).forEach(fault -> print(out, fault));
+        if (!judgement.coverage().isEmpty()) {
+            out.printf(Locale.ROOT, "  %-8s %-22s %s%n", "note", "coverage",
+                    new CoverageText(judgement.coverage()).sentence());
+        }
         print(out, judgement.experiment(), said);
         if (judgement.experiment().driver() == null) {
             rate(judgement.run()).ifPresent(out::println);

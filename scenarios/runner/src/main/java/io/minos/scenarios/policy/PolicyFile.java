@@ -6,6 +6,7 @@ import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Measure;
 import io.minos.reports.gate.Amount;
 import io.minos.reports.gate.CandidatePattern;
+import io.minos.reports.gate.CoverageDemand;
 import io.minos.reports.gate.Finding;
 import io.minos.reports.gate.Policy;
 import io.minos.reports.gate.Policy.Bugs;
@@ -44,11 +45,12 @@ public final class PolicyFile {
     private static final String CONFIDENCE = "confidence";
     private static final String WAIVERS = "waivers";
 
-    private static final List<String> TOP = Stream.of(List.of(SCENARIOS, TARGETS, MAX_AGE, MIN_DURATION, CHECKS),
+    private static final List<String> TOP = Stream.of(
+            List.of(SCENARIOS, TARGETS, MAX_AGE, MIN_DURATION, CHECKS, CoverageDemand.RULE),
             Amount.texts(), List.of("unknown", LIMITS, PERFORMANCE, BUGS, WAIVERS)).flatMap(List::stream).toList();
     private static final List<String> WAIVER = List.of("fingerprint", "reason", "owner", "until");
 
-    private static final String COUNT = "a whole number from 1 on";
+    static final String COUNT = "a whole number from 1 on";
     private static final String PERCENT = "a percentage such as 20%";
     /** Runs list spans without success from this length on. */
     private static final Duration SHORTEST = Duration.ofSeconds(1);
@@ -78,12 +80,13 @@ public final class PolicyFile {
                 top.has(PERFORMANCE) ? performance(top.mapping(PERFORMANCE, Stream.concat(Stream.of(BASELINE), Speed.texts().stream()).toList())) : null,
                 top.has(BUGS) ? bugs(top.mapping(BUGS, List.of(ONE_RUN_IN, CONFIDENCE))) : null,
                 top.list(WAIVERS, element -> waiver(Fields.of(element.file(), element.path(), element.node(), WAIVER))),
-                runLimits(top, scenarios.keySet()));
+                runLimits(top, scenarios.keySet()), CoverageDemands.read(top));
     }
 
     /** Returns the line of the policy that a finding is about, or its first if the finding holds without a field. */
     public static int line(String yaml, Finding finding) {
-        return ScenarioFile.line(yaml, finding.rule() + (finding.subject().isEmpty() ? "" : "." + finding.subject()));
+        boolean wholeField = finding.subject().isEmpty() || finding.rule().equals(CoverageDemand.RULE);
+        return ScenarioFile.line(yaml, finding.rule() + (wholeField ? "" : "." + finding.subject()));
     }
 
     /** As {@link #runs}, of names that may end in {@code @} and a digest. */
@@ -206,7 +209,7 @@ public final class PolicyFile {
     }
 
     /** A demand whose value was forgotten, or left empty by a template, must not vanish from the gate. */
-    private static void requireValue(Fields fields, String name) {
+    static void requireValue(Fields fields, String name) {
         if (fields.has(name) && fields.optionalText(name).isEmpty()) {
             throw fields.complaint(fields.pathOf(name), "has no value; give one, or remove the field");
         }
@@ -220,7 +223,7 @@ public final class PolicyFile {
         return fields.complaint(fields.pathOf(name), "is missing");
     }
 
-    private static long count(String text) {
+    static long count(String text) {
         long count = Long.parseLong(text);
         if (count < 1) {
             throw new IllegalArgumentException(text);

@@ -2,6 +2,7 @@ package io.minos.scenarios.policy;
 
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.reports.RunFacts;
+import io.minos.reports.gate.CoverageDemand;
 import io.minos.reports.gate.Draft;
 import io.minos.reports.gate.Policy;
 import io.minos.reports.plot.Markup;
@@ -34,6 +35,10 @@ public final class PolicyText {
         yaml.mapping(PolicyFile.MIN_DURATION, lengths);
         yaml.comment("Checks that must have come to a verdict.");
         yaml.field("checks", List.copyOf(policy.checks().keySet()));
+        if (!policy.coverage().isEmpty()) {
+            yaml.comment("What the store must have answered. Also: {answered: Txn.*, times: 10, under: [kill]}");
+            yaml.field(CoverageDemand.RULE, policy.coverage().stream().map(CoverageDemand::subject).toList());
+        }
         yaml.comment("At least so much in all counted runs together: half of what these runs have.");
         policy.least().forEach((amount, count) -> yaml.field(amount.text(), count));
         yaml.comment("Runs that may be UNKNOWN.");

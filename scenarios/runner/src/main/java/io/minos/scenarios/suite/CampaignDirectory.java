@@ -2,6 +2,8 @@ package io.minos.scenarios.suite;
 
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.judge.JudgementFile;
+import io.minos.checker.verdict.ApiCoverage;
+import io.minos.checker.verdict.Judgement;
 import io.minos.reports.FileProblem;
 import io.minos.reports.Reports;
 import io.minos.scenarios.files.FileTrees;
@@ -15,9 +17,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,6 +39,9 @@ public final class CampaignDirectory implements AutoCloseable {
 
     private final Path directory;
     private final FileChannel lock;
+    /** By target, the sum of the coverage tables of the runs that {@link #inCoverage} names. */
+    private final Map<String, ApiCoverage> coverage = new TreeMap<>();
+    private final Set<String> inCoverage = new HashSet<>();
     private CampaignState campaign;
 
     private CampaignDirectory(Path directory, FileChannel lock, CampaignState campaign) {
@@ -130,7 +137,11 @@ public final class CampaignDirectory implements AutoCloseable {
     private CampaignRun asRecorded(CampaignRun run) {
         Path place = place(run.name());
         if (Files.exists(place.resolve(Reports.RESULT))) {
-            return run.judged(JudgementFile.read(place.resolve(Reports.RESULT)));
+            Judgement judgement = JudgementFile.read(place.resolve(Reports.RESULT));
+            if (!judgement.coverage().isEmpty() && inCoverage.add(run.name())) {
+                coverage.merge(run.target(), judgement.coverage(), (sum, one) -> ApiCoverage.merge(List.of(sum, one)));
+            }
+            return run.judged(judgement);
         }
         return Files.exists(place.resolve(FAILURE)) ? run.ended(Ending.FAILED, "Minos failed: see " + FAILURE + " in its directory.") : run;
     }
@@ -185,7 +196,7 @@ public final class CampaignDirectory implements AutoCloseable {
     private void write() {
         try {
             replace(CampaignState.FILE, campaign.toJson());
-            replace(Reports.SUMMARY, CampaignSummary.markdown(campaign));
+            replace(Reports.SUMMARY, CampaignSummary.markdown(campaign, coverage));
             replace(Reports.JUNIT, CampaignJunit.xml(campaign));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,5 +1,7 @@
 package io.minos.scenarios.suite;
 
+import io.minos.checker.verdict.ApiCoverage;
+import io.minos.reports.CoverageText;
 import io.minos.reports.Summary;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -22,11 +24,12 @@ final class CampaignSummary {
         this.campaign = campaign;
     }
 
-    static String markdown(CampaignState campaign) {
-        return new CampaignSummary(campaign).write();
+    /** @param coverage by target, of all its runs together */
+    static String markdown(CampaignState campaign, Map<String, ApiCoverage> coverage) {
+        return new CampaignSummary(campaign).write(coverage);
     }
 
-    private String write() {
+    private String write(Map<String, ApiCoverage> coverage) {
         List<CampaignRun> runs = campaign.runs().stream().filter(run -> run.ending() != Ending.ELSEWHERE).toList();
         line("# " + campaign.ending().text().toUpperCase(Locale.ROOT));
         line("");
@@ -35,6 +38,10 @@ final class CampaignSummary {
         skippedFaults(runs);
         violations(runs);
         notValid(runs.stream().filter(run -> run.ending() != Ending.VALID).sorted(Comparator.comparing(CampaignRun::ending).reversed()).toList());
+        coverage.forEach((target, table) -> {
+            heading("Coverage of all runs on " + escaped(target));
+            new CoverageText(table).markdown().forEach(this::line);
+        });
         if (!campaign.unusable().isEmpty()) {
             heading("Found and not counted: " + campaign.unusable().size());
             campaign.unusable().forEach(each -> line("- " + escaped(each)));

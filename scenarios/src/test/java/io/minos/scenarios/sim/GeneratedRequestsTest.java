@@ -1,0 +1,79 @@
+package io.minos.scenarios.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minos.checker.history.F;
+import io.minos.checker.verdict.ApiCoverage;
+import io.minos.client.coverage.CoverageRows;
+import io.minos.node.sim.WorldOptions;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.Workload;
+import java.lang.reflect.RecordComponent;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Plays every kind of workload in the simulator, and holds what was sent against the schema and the list of what no
+ * workload sends: client/src/main/resources/io/minos/client/coverage/not-generated.txt.
+ */
+class GeneratedRequestsTest {
+    private static ApiCoverage sent = ApiCoverage.NONE;
+
+    @BeforeAll
+    static void playEveryWorkload() throws ReflectiveOperationException {
+        List<Workload> withEveryOption = new ArrayList<>();
+        for (Workload workload : ScenarioFile.workloads()) {
+            withEveryOption.add(withEveryOption(workload));
+        }
+        sent = ApiCoverage.merge(List.of(play(ScenarioFile.workloads()), play(withEveryOption)));
+    }
+
+    private static Workload withEveryOption(Workload workload) throws ReflectiveOperationException {
+        RecordComponent[] components = workload.getClass().getRecordComponents();
+        Class<?>[] types = new Class<?>[components.length];
+        Object[] values = new Object[components.length];
+        for (int i = 0; i < components.length; i++) {
+            types[i] = components[i].getType();
+            values[i] = types[i] == boolean.class ? Boolean.TRUE : components[i].getAccessor().invoke(workload);
+        }
+        return workload.getClass().getConstructor(types).newInstance(values);
+    }
+
+    private static ApiCoverage play(List<Workload> workloads) {
+        var scenario = new Scenario("all", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 30), workloads,
+                List.of(), Duration.ofSeconds(12), 300, 12, Duration.ofSeconds(2), Duration.ofSeconds(3), List.of(),
+                OptionalLong.empty());
+        Played played = SimulatedRun.play(new SimulatedScenario(scenario, WorldOptions.quiet(3),
+                Duration.ofSeconds(60), 0, 0, Duration.ZERO, SimulatedScenario.WITHOUT_END), 1);
+        return played.history().stream().filter(event -> event.f().equals(F.COVERAGE))
+                .map(event -> ApiCoverage.ofEventValue(event.value())).findFirst()
+                .orElseThrow(() -> new AssertionError("the simulation ended early: " + played.violation()));
+    }
+
+    @Test
+    void every_rpc_field_and_enum_value_is_generated_or_listed_with_a_reason() {
+        List<String> missing = CoverageRows.names().stream()
+                .filter(name -> sent.row(name).sent() == 0 && CoverageRows.reason(name).isEmpty()).toList();
+
+        assertThat(missing.stream().filter(name -> !missing.contains(ApiCoverage.parentOf(name))))
+                .as("No workload sends these. Generate them, or add them to not-generated.txt with a reason").isEmpty();
+    }
+
+    @Test
+    void nothing_that_is_listed_is_generated() {
+        assertThat(CoverageRows.names().stream()
+                .filter(name -> sent.row(name).sent() > 0 && !CoverageRows.reason(name).isEmpty()))
+                .as("A workload sends these. Remove them from not-generated.txt").isEmpty();
+    }
+
+    @Test
+    void everything_that_is_listed_is_in_the_schema() {
+        assertThat(CoverageRows.notGenerated()).isSubsetOf(CoverageRows.names());
+    }
+}
