@@ -53,10 +53,11 @@ final class KeySightings {
                 }
             }
         }
+        RewrittenKeys rewritten = new RewrittenKeys(calls);
         for (WatchStream stream : watches) {
             for (WatchStream.Response response : stream.responses()) {
                 for (WatchStream.WatchEvent event : response.events()) {
-                    if (event.kv().key().startsWith(space)) {
+                    if (event.kv().key().startsWith(space) && !rewritten.contains(event)) {
                         add(event, stream.request());
                     }
                 }

@@ -3,6 +3,7 @@ package io.minos.checker.check;
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
+import io.minos.checker.history.WatchStream;
 import io.minos.checker.linear.Budget;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +28,16 @@ record KeySpaces(List<Space> all) {
         SortedSet<String> prefixes = new TreeSet<>();
         history.operations(ApiCall.class).forEach(operation -> prefixes.add(operation.action().firstKey()));
         return prefixes;
+    }
+
+    /** Returns the watches on all other keys. */
+    static List<WatchStream> otherWatches(History history) {
+        return history.watches().stream().filter(stream -> !stream.watch().binary()).toList();
+    }
+
+    /** Returns a key space that was only watched. */
+    static Space withoutCalls(String prefix, History history, Budget budget) {
+        return replayed(prefix, List.of(), CallLeases.of(List.of(), history), history, budget);
     }
 
     private static KeySpaces replayed(History history, Budget budget) {

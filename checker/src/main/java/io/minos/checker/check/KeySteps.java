@@ -58,7 +58,7 @@ final class KeySteps {
             if (operation.ok() && operation.revision() > 0 && operation.action() instanceof Action.Range) ranges.add(operation);
             else steps.add(operation);
         }
-        history.watches().forEach(steps::add);
+        KeySpaces.otherWatches(history).forEach(steps::add);
         steps.addLockQueues(history);
         ranges.forEachShown((range, kv) -> steps.shown(range, null, kv, range.revision()));
         NavigableMap<String, OfKey> sorted = new TreeMap<>(steps.keys);

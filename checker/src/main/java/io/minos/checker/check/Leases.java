@@ -113,7 +113,7 @@ final class Leases {
             lease(id).refused.add(operation);
         }
         for (Change change : Changes.of(history)) changed(change);
-        for (WatchStream stream : history.watches()) watched(stream);
+        for (WatchStream stream : KeySpaces.otherWatches(history)) watched(stream);
     }
 
     private void asked(Operation operation, LeaseAction action) {

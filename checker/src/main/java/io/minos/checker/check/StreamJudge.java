@@ -3,11 +3,13 @@ package io.minos.checker.check;
 import io.minos.checker.check.Timeline.Known;
 import io.minos.checker.check.Timeline.Place;
 import io.minos.checker.history.Action;
+import io.minos.checker.history.ByteText;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.WatchStream;
 import io.minos.checker.history.WatchStream.Response;
 import io.minos.checker.history.WatchStream.WatchEvent;
+import io.minos.checker.history.WatchedKeys;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Impossible;
 import io.minos.checker.verdict.Shapes;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** One watch stream against the promises. */
@@ -27,6 +30,11 @@ final class StreamJudge {
     private final Timeline timeline;
     private final CompactionRequests compactions;
     private final Ruling ruling;
+    private final WatchedKeys keys;
+    /** Null unless the watch is on a key space of calls. */
+    private final @Nullable KeySpaceEvents space;
+    /** Whether its node has accepted a watch from a negative revision meanwhile. */
+    private final boolean besideNegativeStart;
     /** The last event of each key on this stream. */
     private final Map<String, WatchEvent> lastEvents = new HashMap<>();
 
@@ -37,16 +45,23 @@ final class StreamJudge {
     private long firstDelivered;
     private long lastRevision;
     private long lastRevisionResponse = -1;
+    /** Whether the last response with events was a fragment, so that its last revision may have more events. */
+    private boolean inFragments;
     private long bookmark;
     private long prevsExcused;
 
-    StreamJudge(WatchStream stream, Timeline timeline, CompactionRequests compactions, Ruling ruling) {
+    StreamJudge(WatchStream stream, Timeline timeline, @Nullable KeySpaceEvents space, CompactionRequests compactions,
+            boolean besideNegativeStart, Ruling ruling) {
+        this.keys = stream.watch().keys();
+        this.space = space;
+        this.besideNegativeStart = besideNegativeStart;
         this.compactions = compactions;
         this.stream = stream;
         this.watch = stream.watch();
         this.timeline = timeline;
         this.ruling = ruling;
-        this.first = watch.startRevision();
+        // etcd refuses a negative start, or in older versions starts at a revision that it does not name.
+        this.first = Math.max(0, watch.startRevision());
     }
 
     /** Judges what was received, in the order it was. Progress after the watch's cancellation is that of the connection, and says nothing of it. */
@@ -54,9 +69,10 @@ final class StreamJudge {
         boolean canceled = false;
         for (Response response : stream.responses()) {
             // From now: the first revision after the one the server created the watch at.
-            if (response.created() && first == 0) first = response.revision() + 1;
+            if (response.created() && first == 0 && watch.startRevision() == 0) first = response.revision() + 1;
             if (response.progress() && !canceled) progress(response);
             for (WatchEvent event : response.events()) event(response, event);
+            if (!response.events().isEmpty()) inFragments = response.fragment();
             canceled |= response.canceled();
             if (response.canceled() && response.compactRevision() > 0) compacted(response);
         }
@@ -73,15 +89,17 @@ final class StreamJudge {
     private void event(Response response, WatchEvent event) {
         long revision = event.revision();
         String key = event.kv().key();
-        if (!key.startsWith(watch.prefix())) anomaly("filter", "The watch on " + watch.prefix() + "* was told of " + event + ".", key, response, List.of());
+        if (!keys.contains(key)) anomaly("filter", "The watch on " + keys + " was told of " + event + ".", key, response, List.of());
+        else if (!wants(key, event.delete())) anomaly("filter", "The watch's filter excludes " + event + ", which it received.", key, response, List.of());
+        if (!watch.prevKv() && event.prev() != null && response.watchId() != null) prevAnomaly("came with a previous value, which the watch did not ask for", response, event, null);
         if (first > 0 && revision < first) anomaly("resumable", Shapes.EVENT_BEFORE_START, "The watch from revision " + first + " was told of " + event + ".", key, response, List.of());
         if (revision <= bookmark) anomaly("bookmarkable", revision < lastRevision ? Shapes.BACK_IN_TIME : Shapes.PROGRESS_OUT_OF_STEP, "Progress had said revision " + bookmark + ", then came " + event + ".", key, response, List.of());
-        Place place = timeline.told(event);
-        order(response, event, place);
-        explained(response, event, place);
-        if (watch.prevKv()) prev(response, event, place.before());
-        if (!event.delete()) created(response, event, place.before() == null ? null : place.before().known());
-        follows(response, event, lastEvents.put(key, event), place);
+        if (space != null && space.isWithinTransaction(event)) {
+            order(response, event, false);
+            lastEvents.remove(key);
+        } else {
+            contents(response, event, timeline.told(event));
+        }
         if (firstDelivered == 0) firstDelivered = revision;
         if (revision >= lastRevision) {
             lastRevision = revision;
@@ -89,14 +107,50 @@ final class StreamJudge {
         }
     }
 
-    private void order(Response response, WatchEvent event, Place place) {
+    private boolean wants(String key, boolean delete) {
+        return !(delete ? watch.noDelete() : watch.noPut()) && keys.contains(key);
+    }
+
+    private boolean wants(Place place) {
+        return wants(place.known().key(), place.known().delete());
+    }
+
+    /** Returns the revision up to which the stream claims to have delivered every event. */
+    private long covered() {
+        return Math.max(inFragments ? lastRevision - 1 : lastRevision, bookmark);
+    }
+
+    private void contents(Response response, WatchEvent event, Place place) {
+        order(response, event, delivered.get(place.number()));
+        delivered.set(place.number());
+        if (space == null) explained(response, event, place);
+        else replayed(response, event, space);
+        if (watch.prevKv()) prev(response, event, place.before());
+        if (!event.delete()) created(response, event, place.before() == null ? null : place.before().known());
+        follows(response, event, lastEvents.put(event.kv().key(), event), place);
+    }
+
+    /** Where the replay is certain, the event must be its change in every field. Elsewhere somebody must have put its values. */
+    private void replayed(Response response, WatchEvent event, KeySpaceEvents space) {
+        String key = event.kv().key();
+        WatchEvent change = space.change(event).orElse(null);
+        if (space.isCertain(event) ? change == null : !event.delete() && !space.mayBeWritten(event.kv(), response.index())) {
+            anomaly("phantom", "No operation explains " + event + ".", key, response, List.of());
+        } else if (change == null || !space.isCertain(event)) {
+            if (!space.mayBeWritten(event.prev(), response.index())) prevAnomaly("came with a value before it that nobody wrote: " + event.prev(), response, event, null);
+        } else if (!change.kv().equals(event.kv())) {
+            anomaly("wrong-event", "The event " + event + " has " + KeyState.describe(event.kv()) + "; it must be " + change + " with " + KeyState.describe(change.kv()) + ".", key, response, List.of());
+        } else if (event.prev() != null && !event.prev().equals(change.prev())) {
+            prevAnomaly("came with the previous value " + KeyState.describe(event.prev()) + "; it must have " + (change.prev() == null ? "none" : KeyState.describe(change.prev())), response, event, null);
+        }
+    }
+
+    private void order(Response response, WatchEvent event, boolean toldBefore) {
         long revision = event.revision();
         String key = event.kv().key();
-        boolean toldBefore = delivered.get(place.number());
-        delivered.set(place.number());
         if (toldBefore) anomaly("unique", revision < lastRevision ? Shapes.BACK_IN_TIME : null, "Told twice: " + event + ".", key, response, List.of());
         else if (revision < lastRevision) anomaly("ordered", Shapes.BACK_IN_TIME, "After revision " + lastRevision + " came " + event + ".", key, response, List.of());
-        else if (revision == lastRevision && response.index() != lastRevisionResponse) anomaly("atomic", "Revision " + revision + " was split over two responses, the second with " + event + ".", key, response, List.of());
+        else if (revision == lastRevision && response.index() != lastRevisionResponse && !inFragments) anomaly("atomic", "Revision " + revision + " was split over two responses, the second with " + event + ".", key, response, List.of());
     }
 
     /** Somebody must have asked for it, and before it was told. */
@@ -117,6 +171,8 @@ final class StreamJudge {
         if (prev == null) {
             long create = event.kv().create();
             boolean wasThere = event.delete() || (create == 0 ? before != null && !before.delete() : create != event.revision());
+            // etcd forgets prev_kv when it reads the cancel request, and still sends the events that it has queued.
+            if (stream.wasCanceledByClientBefore(response)) return;
             // etcd reads the previous value when it sends the event, so only a compaction before that can have removed it.
             if (wasThere && (compactions.areUnrecorded() || compactions.removed(event.revision() - 1, response.index()))) prevsExcused++;
             else if (wasThere) prevAnomaly("came without the value before it", response, event, before);
@@ -125,7 +181,7 @@ final class StreamJudge {
         if (!prev.key().equals(key) || prev.mod() >= event.revision()) prevAnomaly("came with the value before it " + prev, response, event, before);
         else if (before != null && prev.mod() < before.revision()) prevAnomaly("came with an old value before it: " + prev, response, event, before);
         else if (before != null && prev.mod() == before.revision() && !prev.value().equals(before.value())) prevAnomaly("came with a wrong value before it: " + prev, response, event, before);
-        else if (attempts(prev, place).isEmpty()) prevAnomaly("came with a value before it that nobody wrote: " + prev, response, event, before);
+        else if (space == null && attempts(prev, place).isEmpty()) prevAnomaly("came with a value before it that nobody wrote: " + prev, response, event, before);
     }
 
     private List<Operation> attempts(Kv prev, @Nullable Place before) {
@@ -160,6 +216,8 @@ final class StreamJudge {
     private void follows(Response response, WatchEvent event, @Nullable WatchEvent last, Place place) {
         if (last == null || place.before() == null || place.before().revision() != last.revision()) return;
         long version = event.kv().version();
+        // A filter hides the put between two deletions, and the deletion before a creation.
+        if (watch.noPut() || watch.noDelete() && version == 1) return;
         boolean skips = event.delete() ? last.delete() : version > 0 && (last.delete() || last.kv().version() > 0) && version != last.kv().version() + 1;
         if (!skips) return;
         String summary = "After " + last + " came " + event + (event.delete() ? "" : " with version " + version) + ": a change in between was never delivered.";
@@ -169,8 +227,8 @@ final class StreamJudge {
     /** Reports the deletion if the stream covered every revision at which it can have happened. */
     void missing(UndatedDeletions.Deletion deletion) {
         long start = first > 0 ? first : firstDelivered;
-        long end = Math.max(lastRevision, bookmark);
-        if (start == 0 || start > deletion.after() + 1 || end < deletion.by() || !deletion.key().startsWith(watch.prefix())) return;
+        long end = covered();
+        if (start == 0 || start > deletion.after() + 1 || end < deletion.by() || !wants(deletion.key(), true)) return;
         String summary = "The deletion of " + deletion.key() + " after revision " + deletion.after() + " and by revision " + deletion.by()
                 + " was never delivered; the stream went on to revision " + end + ".";
         Known proof = new Known(deletion.key(), deletion.by(), null, null, Timeline.Source.READ, deletion.proof().index(), 0, List.of());
@@ -181,7 +239,11 @@ final class StreamJudge {
     private void leftOut(String summary, String key, long after, long by, boolean deletion, @Nullable Response at, List<Known> knowns) {
         boolean below = after < timeline.compactRevisionMax();
         String shape = deletion && timeline.compactedWithin(after, by) ? Shapes.DELETION_AT_COMPACTION : below ? Shapes.GAP_BELOW_COMPACTION : null;
-        anomaly(below ? "compacted" : "reliable", shape, summary, key, at, knowns);
+        anomaly(below ? "compacted" : "reliable", gap(shape), summary, key, at, knowns);
+    }
+
+    private @Nullable String gap(@Nullable String shape) {
+        return besideNegativeStart ? Shapes.GAP_BESIDE_NEGATIVE_START : shape;
     }
 
     /** Returns the number of events that lack their previous value because a compaction may have removed it. */
@@ -194,14 +256,14 @@ final class StreamJudge {
             anomaly("compacted", "Cancelled for compaction at revision " + response.compactRevision() + ", which no request had asked for.", null, response, List.of());
         }
         long next = Math.max(lastRevision + 1, first);
-        if (next >= response.compactRevision()) anomaly("compacted", "Cancelled for compaction at revision " + response.compactRevision() + ", although the next to be told was " + next + ".", null, response, List.of());
+        if (next >= response.compactRevision() && watch.startRevision() >= 0) anomaly("compacted", "Cancelled for compaction at revision " + response.compactRevision() + ", although the next to be told was " + next + ".", null, response, List.of());
     }
 
     /** Every proven event between the start and the last one told must have been told. How many there are. */
     long missing() {
         long start = first > 0 ? first : firstDelivered;
         if (start == 0) return 0;
-        List<Place> due = timeline.between(watch.prefix(), start, Math.max(lastRevision, bookmark));
+        List<Place> due = timeline.between(watch.prefix(), start, covered()).stream().filter(this::wants).toList();
         for (Place place : due) if (!delivered.get(place.number())) missing(place.known());
         return due.size();
     }
@@ -212,20 +274,20 @@ final class StreamJudge {
         String kind = below ? "compacted" : beforeFirst && watch.startRevision() > 0 ? "resumable" : "reliable";
         String summary = "Never told: " + known + (below ? ", compacted since, without the watch being cancelled" : "") + "; the stream went on to revision " + Math.max(lastRevision, bookmark) + ".";
         String shape = known.delete() && timeline.compactedAt(known.revision()) ? Shapes.DELETION_AT_COMPACTION : below ? Shapes.GAP_BELOW_COMPACTION : null;
-        anomaly(kind, shape, summary, known.key(), null, List.of(known));
+        anomaly(kind, gap(shape), summary, known.key(), null, List.of(known));
     }
 
     /** A stream that we ended must have been told, by then, of what happened long enough before. */
     void late(long healedNanos, long boundNanos) {
         Operation request = stream.request();
-        boolean cancelled = stream.responses().stream().anyMatch(Response::canceled);
+        boolean cancelled = stream.responses().stream().anyMatch(response -> response.canceled() && !stream.wasCanceledByClientBefore(response));
         if (!request.ok() || cancelled || first == 0 || healedNanos == Long.MAX_VALUE) return;
         for (Place place : timeline.between(watch.prefix(), Math.max(first, Math.max(lastRevision, bookmark) + 1), Long.MAX_VALUE)) {
             Known known = place.known();
             long since = Math.max(known.provenAt(), Math.max(healedNanos, request.invokedNanos()));
             long waited = request.completedNanos() - since;
-            if (waited < boundNanos) continue;
-            anomaly("live", "Not told within " + waited / 1_000_000 + " ms: " + known + ".", known.key(), null, List.of(known));
+            if (waited < boundNanos + watch.readPauseMillis() * 1_000_000 || !wants(place)) continue;
+            anomaly("live", gap(null), "Not told within " + waited / 1_000_000 + " ms: " + known + ".", known.key(), null, List.of(known));
         }
     }
 
@@ -244,7 +306,9 @@ final class StreamJudge {
         }
         if (at != null) steps.add("Response #" + at.index() + " at revision " + at.revision() + ": " + (at.events().isEmpty() ? "no events" : String.join(", ", at.events().stream().limit(8).map(Object::toString).toList())) + ".");
         Impossible impossible = new Impossible(stream.request().index(), at == null ? null : at.index(), possible(kind, knowns));
-        ruling.anomaly(new Anomaly(kind, summary, key, operations.stream().distinct().sorted().toList(), steps).shaped(shape).with(impossible));
+        UnaryOperator<String> shown = watch.binary() ? ByteText::escape : UnaryOperator.identity();
+        steps.replaceAll(shown);
+        ruling.anomaly(new Anomaly(kind, shown.apply(summary), watch.binary() ? null : key, operations.stream().distinct().sorted().toList(), steps).shaped(shape).with(impossible));
     }
 
     private static String before(Known known) {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Timeline {
     /** How an event is known. The first one to prove it counts. */
-    enum Source { ACKNOWLEDGED, READ, WATCHED }
+    enum Source { ACKNOWLEDGED, READ, REPLAYED, WATCHED }
 
     /**
      * @param value null: the key was deleted
@@ -124,9 +125,24 @@ final class Timeline {
                 Changes.shown(operation, kv -> shown(operation, kv));
             }
         }
-        if (Told.hasRevisions(history)) history.watches().forEach(this::watched);
+        complete(history, KeySpaces.otherWatches(history), event -> true);
+    }
+
+    /**
+     * The timeline of a key space of calls, which {@link #of} leaves out.
+     *
+     * @param counts whether an event of these watches belongs in it
+     */
+    Timeline(History history, List<Known> replayed, List<WatchStream> watches, Predicate<WatchEvent> counts) {
+        for (Operation operation : history.operations(Action.Compact.class)) compaction(operation);
+        replayed.forEach(this::add);
+        complete(history, watches, counts);
+    }
+
+    private void complete(History history, List<WatchStream> watches, Predicate<WatchEvent> counts) {
+        if (Told.hasRevisions(history)) watches.forEach(stream -> watched(stream, counts));
         sort();
-        for (WatchStream stream : history.watches()) byPrefix.computeIfAbsent(stream.watch().prefix(), this::under);
+        for (WatchStream stream : watches) byPrefix.computeIfAbsent(stream.watch().prefix(), this::under);
     }
 
     private void change(Change change) {
@@ -172,12 +188,12 @@ final class Timeline {
         }
     }
 
-    private void watched(WatchStream stream) {
+    private void watched(WatchStream stream, Predicate<WatchEvent> counts) {
         for (WatchStream.Response response : stream.responses()) {
             // Whoever compacted, a cancelled watch proves it.
             compacted(response.compactRevision());
             for (WatchEvent event : response.events()) {
-                if (!event.delete() && isKnown(event.kv())) continue;
+                if (!counts.test(event) || !event.delete() && isKnown(event.kv())) continue;
                 String value = event.delete() ? null : event.kv().value();
                 add(new Known(event.kv().key(), event.revision(), value, event.delete() ? null : event.kv(), Source.WATCHED, stream.request().index(), response.timeNanos(), attempts(event.kv().key(), value)));
             }

@@ -8,12 +8,18 @@ import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * etcd's promises to watchers, stream by stream, against the {@link Timeline} of everything the history proves. The kinds of
  * anomaly: filter, ordered, unique, atomic, reliable, resumable, bookmarkable, prev-value, create-flag, compacted, live, and
- * phantom and contradiction for events that nothing explains.
+ * phantom, wrong-event and contradiction for events that nothing explains. {@link WatchProtocol} has the rules that are not about events.
  */
 public final class WatchCheck implements Check {
     /** Why the check is skipped for a store whose nodes may apply writes in different orders. */
@@ -53,8 +59,16 @@ public final class WatchCheck implements Check {
     public CheckResult check(History history, Budget budget) {
         if (!Told.hasRevisions(history)) return new UnversionedWatches(name(), history, liveBoundNanos).judge();
         Ruling ruling = new Ruling(name(), "A watcher is told every change of its keys from its start, once, whole, in order, with the value before it, and in good time.", history);
-        Timeline timeline = Timeline.of(history);
-        for (Timeline.Contradiction contradiction : timeline.contradictions()) contradiction(contradiction, ruling);
+        WatchProtocol.check(history, ruling);
+        Map<String, KeySpaceEvents> spaces = new TreeMap<>();
+        if (history.watches().stream().anyMatch(stream -> stream.watch().binary())) {
+            KeySpaces.of(history, budget).all().forEach(space -> spaces.put(space.prefix(), new KeySpaceEvents(history, space)));
+        }
+        history.watches().stream().filter(stream -> stream.watch().binary()).forEach(stream -> spaces.computeIfAbsent(
+                spaceOf(stream, spaces.keySet()), prefix -> new KeySpaceEvents(history, KeySpaces.withoutCalls(prefix, history, budget))));
+        Stream.concat(Stream.of(Timeline.of(history)), spaces.values().stream().map(KeySpaceEvents::timeline))
+                .flatMap(timeline -> timeline.contradictions().stream()).forEach(contradiction -> contradiction(contradiction, ruling));
+        List<WatchStream> negative = history.watches().stream().filter(WatchCheck::wasAcceptedFromNegativeRevision).toList();
         long healed = healedNanos(history);
         List<UndatedDeletions.Deletion> undated = UndatedDeletions.of(history);
         long events = 0;
@@ -62,7 +76,9 @@ public final class WatchCheck implements Check {
         long progress = 0;
         long excused = 0;
         for (WatchStream stream : history.watches()) {
-            StreamJudge judge = new StreamJudge(stream, timeline, CompactionRequests.of(history), ruling);
+            KeySpaceEvents space = stream.watch().binary() ? spaces.get(spaceOf(stream, spaces.keySet())) : null;
+            StreamJudge judge = new StreamJudge(stream, space == null ? Timeline.of(history) : space.timeline(), space,
+                    CompactionRequests.of(history), negative.stream().anyMatch(other -> overlapOnOneNode(stream, other)), ruling);
             judge.received();
             expected += judge.missing();
             undated.forEach(judge::missing);
@@ -74,10 +90,32 @@ public final class WatchCheck implements Check {
         ruling.fact("streams", history.watches().size());
         ruling.fact("events", events);
         ruling.fact("progressNotifications", progress);
+        ruling.fact("fragments", count(history, WatchStream.Response::fragment));
+        ruling.fact("refusals", count(history, response -> response.created() && response.canceled()));
         ruling.fact("eventsProvenAndExpected", expected);
         if (events == 0) ruling.doubt("no watcher was told of any change");
         return ruling.result(Quantity.of(events, "event") + " on " + Quantity.of(history.watches().size(), "stream") + "; all " + expected + " that others prove were delivered"
                 + (excused == 0 ? "" : "; " + excused + " without a previous value, which a compaction may have removed"));
+    }
+
+    /** Returns the key space that contains the watch's keys, or else its own prefix. */
+    private static String spaceOf(WatchStream stream, Set<String> spaces) {
+        return spaces.stream().filter(stream.watch().prefix()::startsWith).findFirst().orElse(stream.watch().prefix());
+    }
+
+    private static long count(History history, Predicate<WatchStream.Response> which) {
+        return history.watches().stream().flatMap(stream -> stream.responses().stream()).filter(which).count();
+    }
+
+    private static boolean wasAcceptedFromNegativeRevision(WatchStream stream) {
+        return stream.watch().startRevision() < 0 && stream.responses().stream().noneMatch(response -> response.canceled()
+                && (response.created() || response.compactRevision() != 0));
+    }
+
+    private static boolean overlapOnOneNode(WatchStream one, WatchStream other) {
+        return Objects.equals(one.request().node(), other.request().node())
+                && one.request().invokedNanos() <= other.request().completedNanos()
+                && other.request().invokedNanos() <= one.request().completedNanos();
     }
 
     private static void contradiction(Timeline.Contradiction contradiction, Ruling ruling) {

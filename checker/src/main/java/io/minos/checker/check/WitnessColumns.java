@@ -32,7 +32,7 @@ public final class WitnessColumns {
             columns.accept(operation);
             if (columns.unfit) return columns;
         }
-        history.watches().forEach(columns::accept);
+        KeySpaces.otherWatches(history).forEach(columns::accept);
         history.notes().forEach(columns::note);
         return columns;
     }

@@ -258,12 +258,35 @@ public sealed interface Action extends Value
         }
     }
 
-    /** @param startRevision 0: from now */
+    /**
+     * @param prefix of all keys that it watches
+     * @param startRevision 0: from now
+     * @param key the first or only key, as {@link ByteText}; empty: it watches the whole prefix
+     * @param rangeEnd as in etcd, and as {@link ByteText}; empty: it watches one key
+     * @param binary whether the prefix is a key space of {@link ApiCall}s, and so its events are in {@link ByteText}
+     * @param id the watch id that the client chose; 0: the server chooses
+     * @param askProgress whether the client sends progress requests on the watch's stream
+     * @param stream the name of the stream that it shares with other watches; empty: it has one of its own
+     * @param readPauseMillis how long at a time the client stops reading that stream
+     */
     @Name(F.WATCH)
-    record Watch(String watch, String prefix, long startRevision, boolean prevKv) implements Action {
+    record Watch(String watch, String prefix, long startRevision, boolean prevKv, @Flag String key, @Flag String rangeEnd,
+            @Flag boolean binary, @Flag boolean noPut, @Flag boolean noDelete, @Flag boolean fragment, @Flag boolean noProgressNotify,
+            @Flag long id, @Flag boolean askProgress, @Flag String stream, @Flag long readPauseMillis) implements Action {
+        /** A watch of a whole prefix, with progress notifications, on a stream of its own. */
+        public Watch(String watch, String prefix, long startRevision, boolean prevKv) {
+            this(watch, prefix, startRevision, prevKv, "", "", false, false, false, false, false, 0, false, "", 0);
+        }
+
+        public WatchedKeys keys() {
+            return new WatchedKeys(prefix, key, rangeEnd);
+        }
+
         @Override
         public String says() {
-            return "watch " + prefix + "* from " + (startRevision == 0 ? "now" : "revision " + startRevision);
+            return "watch " + keys() + " from " + (startRevision == 0 ? "now" : "revision " + startRevision)
+                    + (noPut ? ", without puts" : "") + (noDelete ? ", without deletions" : "") + (fragment ? ", in fragments" : "")
+                    + (id == 0 ? "" : ", with id " + id) + (stream.isEmpty() ? "" : ", on stream " + stream);
         }
     }
 

@@ -161,6 +161,8 @@ final class ActionParser {
         boolean created = false;
         boolean canceled = false;
         boolean progress = false;
+        boolean fragment = false;
+        Long watchId = null;
         List<WatchStream.WatchEvent> events = new ArrayList<>();
         try (JsonParser json = value.traverse()) {
             json.nextToken();
@@ -174,6 +176,8 @@ final class ActionParser {
                     case "created" -> created = FieldTypes.bool(json, field);
                     case "canceled" -> canceled = FieldTypes.bool(json, field);
                     case "progress" -> progress = FieldTypes.bool(json, field);
+                    case "fragment" -> fragment = FieldTypes.bool(json, field);
+                    case "watchId" -> watchId = FieldTypes.integer(json, field);
                     case "events" -> {
                         FieldTypes.requireList(json, field);
                         while (json.nextToken() != JsonToken.END_ARRAY) events.add(watchEvent(json));
@@ -184,7 +188,7 @@ final class ActionParser {
         }
         if (!value.hasNonNull("events") && !created && !canceled && !progress) throw MalformedEvent.missing("events");
         if (!value.hasNonNull("revision") && !canceled) throw MalformedEvent.missing("revision");
-        return new WatchStream.Message(watch, revision, created, canceled, compactRevision, cancelReason, progress, events);
+        return new WatchStream.Message(watch, revision, created, canceled, compactRevision, cancelReason, progress, events, watchId, fragment);
     }
 
     private WatchStream.WatchEvent watchEvent(JsonParser json) throws IOException {

@@ -37,13 +37,13 @@ public final class KeyProjection {
         return said instanceof Message message ? 1 + message.events().size() : 1;
     }
 
-    /** Null: nothing is left. Ranges, compactions and what is said of watches speak of no key in particular, and stay. */
+    /** Null: nothing is left. Ranges, compactions and what is said of watches speak of no key in particular, and stay, except in a key space of calls. */
     public static @Nullable Value onto(Predicate<String> keys, Value said) {
         if (said instanceof Action.OfKey one) return keys.test(one.key()) ? one : null;
         if (said instanceof Action.Txn txn) return txn(keys, txn);
         if (said instanceof Action.Range range) return range(keys, range);
         if (said instanceof Message message) return message(keys, message);
-        return said instanceof Action.Compact || said instanceof Action.Watch ? said : null;
+        return said instanceof Action.Compact || said instanceof Action.Watch watch && !watch.binary() ? said : null;
     }
 
     private static @Nullable Value txn(Predicate<String> keys, Action.Txn txn) {
@@ -62,6 +62,7 @@ public final class KeyProjection {
     private static Value message(Predicate<String> keys, Message message) {
         var left = message.events().stream().filter(event -> keys.test(event.kv().key())).toList();
         return left.size() == message.events().size() ? message
-                : new Message(message.watch(), message.revision(), message.created(), message.canceled(), message.compactRevision(), message.cancelReason(), message.progress(), left);
+                : new Message(message.watch(), message.revision(), message.created(), message.canceled(), message.compactRevision(), message.cancelReason(), message.progress(), left,
+                        message.watchId(), message.fragment());
     }
 }

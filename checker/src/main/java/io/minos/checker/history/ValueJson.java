@@ -67,6 +67,8 @@ final class ValueJson {
         if (message.compactRevision() != 0) json.put("compactRevision", message.compactRevision());
         if (!message.cancelReason().isEmpty()) json.put("cancelReason", message.cancelReason());
         if (message.progress()) json.put("progress", true);
+        if (message.watchId() != null) json.put("watchId", message.watchId().longValue());
+        if (message.fragment()) json.put("fragment", true);
         ArrayNode events = json.putArray("events");
         for (WatchStream.WatchEvent event : message.events()) {
             ObjectNode one = events.addObject().put("type", event.delete() ? "delete" : "put");

@@ -49,7 +49,8 @@ public final class Values {
 
     WatchStream.Response response(Event event) {
         WatchStream.Message message = message(event);
-        return new WatchStream.Response(event.index(), event.timeNanos(), message.revision(), message.created(), message.canceled(), message.compactRevision(), message.progress(), message.events());
+        return new WatchStream.Response(event.index(), event.timeNanos(), message.revision(), message.created(), message.canceled(), message.compactRevision(), message.progress(), message.events(),
+                message.cancelReason(), message.watchId(), message.fragment());
     }
 
     /** @param event of f {@code watch-response} */

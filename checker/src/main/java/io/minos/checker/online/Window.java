@@ -58,9 +58,10 @@ final class Window {
         if (event.f().equals(F.WATCH_RESPONSE)) {
             if (watching.contains(event.process())) keep(event, values.message(event));
         } else if (event.type() == Event.Type.INVOKE) {
-            if (event.f().equals(F.WATCH)) watching.add(event.process());
+            Action action = values.action(event, null);
+            if (action instanceof Action.Watch watch && !watch.binary()) watching.add(event.process());
             open.put(event.process(), event);
-            keep(event, values.action(event, null));
+            keep(event, action);
         } else {
             Event invocation = open.remove(event.process());
             boolean answered = invocation != null && event.type() == Event.Type.OK;

@@ -14,6 +14,8 @@ public final class Shapes {
     public static final String DELETION_AT_COMPACTION = "deletion-at-compaction";
     /** Events are never told, have been compacted since, and the watch was not cancelled. */
     public static final String GAP_BELOW_COMPACTION = "gap-below-compaction";
+    /** Events are not delivered while the member has a watch from a negative revision, which it should have refused. */
+    public static final String GAP_BESIDE_NEGATIVE_START = "gap-beside-negative-start";
 
     /** A linearizable read is answered at an older revision than others had been told before it was asked for. */
     public static final String STALE_READ = "stale-read";

@@ -25,8 +25,9 @@ import io.minos.etcd.api.RequestOp;
 import io.minos.etcd.api.ResponseHeader;
 import io.minos.etcd.api.TxnRequest;
 import io.minos.etcd.api.TxnResponse;
-import io.minos.etcd.api.WatchCreateRequest;
 import io.minos.etcd.api.WatchResponse;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -101,17 +102,10 @@ public final class EtcdStore implements Store {
 
     @Override
     public WatchedStream watch(String watch, WatchSpec spec, WatchSink sink) {
-        var create = WatchCreateRequest.newBuilder()
-                .setKey(bytes(spec.prefix()))
-                .setRangeEnd(prefixEnd(bytes(spec.prefix())))
-                .setStartRevision(spec.startRevision())
-                .setPrevKv(spec.prevKv())
-                .setProgressNotify(true)
-                .build();
-        return endpoint.watch(create, spec.asksProgress(), new WatchListener() {
+        return endpoint.watch(WatchRequests.create(spec), spec.asksProgress(), new WatchListener() {
             @Override
             public void onResponse(WatchResponse response) {
-                sink.response(wording.message(watch, response), Wording.facts(response.getHeader()));
+                sink.response(wording.message(watch, response, spec.options().binary()), Wording.facts(response.getHeader()));
             }
 
             @Override
@@ -119,6 +113,16 @@ public final class EtcdStore implements Store {
                 sink.end(end);
             }
         })::close;
+    }
+
+    @Override
+    public boolean supportsWatchOptions() {
+        return true;
+    }
+
+    @Override
+    public Optional<SharedWatchStream> openWatchStream(String name, Duration readPause) {
+        return endpoint.streams().map(streams -> new SharedWatchStream(streams, name, readPause, wording));
     }
 
     private CompletableFuture<Outcome<Answer>> range(RangeRequest.Builder request, Function<RangeResponse, Action> told) {

@@ -9,6 +9,7 @@ import io.minos.checker.history.WatchStream;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.WatchEnd;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -57,9 +58,18 @@ public final class RecordedStore {
      * @param watch the id of this stream in the history, unique in the run
      */
     public WatchedStream watch(String process, String watch, WatchSpec spec, WatchSink sink) {
-        var asked = new Action.Watch(watch, spec.prefix(), spec.startRevision(), spec.prevKv());
+        return store.watch(watch, spec, invoked(process, WatchRequests.action(watch, spec, "", Duration.ZERO), sink));
+    }
+
+    /** Records one more watch on a stream that this store has opened. Closing the result cancels that watch alone. */
+    public WatchedStream watch(String process, String watch, WatchSpec spec, SharedWatchStream stream, WatchSink sink) {
+        return stream.watch(watch, spec, invoked(process, WatchRequests.action(watch, spec, stream.name(), stream.readPause()), sink));
+    }
+
+    /** Records the invocation, and returns the sink that records the rest. */
+    private WatchSink invoked(String process, Action.Watch asked, WatchSink sink) {
         recorder.record(process, node, Type.INVOKE, F.WATCH, asked, null, null);
-        return store.watch(watch, spec, new WatchSink() {
+        return new WatchSink() {
             @Override
             public void response(WatchStream.Message response, Event.Facts facts) {
                 recorder.record(process, node, Type.INFO, F.WATCH_RESPONSE, response, null, facts);
@@ -73,7 +83,7 @@ public final class RecordedStore {
                 recorder.record(process, node, type, F.WATCH, asked, name(type, error), null);
                 sink.end(end);
             }
-        });
+        };
     }
 
     private void complete(String process, Operation operation, Outcome<Answer> outcome) {

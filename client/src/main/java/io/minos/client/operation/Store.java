@@ -1,6 +1,8 @@
 package io.minos.client.operation;
 
 import io.minos.client.Outcome;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** A key-value store as one client sees it, at one endpoint. */
@@ -27,4 +29,19 @@ public interface Store {
 
     /** Releases this client's connections, when it has nothing under way and will not be used again. */
     default void disconnect() {}
+
+    /** Returns whether a watch may have {@link WatchOptions}, and start at a negative revision. */
+    default boolean supportsWatchOptions() {
+        return false;
+    }
+
+    /**
+     * Opens a stream for many watches; empty if the protocol has none.
+     *
+     * @param name the stream's name in the history
+     * @param readPause how long at a time its reader will pause
+     */
+    default Optional<SharedWatchStream> openWatchStream(String name, Duration readPause) {
+        return Optional.empty();
+    }
 }

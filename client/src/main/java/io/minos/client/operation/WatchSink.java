@@ -9,6 +9,6 @@ public interface WatchSink {
     /** @param facts what the response's header said */
     void response(WatchStream.Message response, Event.Facts facts);
 
-    /** The last call. */
+    /** The last call, except for what a {@link SharedWatchStream} still receives for a canceled watch. */
     void end(WatchEnd end);
 }

@@ -2,6 +2,7 @@ package io.minos.client.operation;
 
 import com.google.protobuf.ByteString;
 import io.minos.checker.history.Action;
+import io.minos.checker.history.ByteText;
 import io.minos.checker.history.Event.Facts;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.Seen;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** etcd's answers in the words of the history. Thread-safe. */
@@ -94,13 +96,24 @@ public final class Wording {
     }
 
     /** A response without events that neither creates nor cancels is a progress notification. */
-    WatchStream.Message message(String watch, WatchResponse response) {
+    static boolean isProgress(WatchResponse response) {
+        return !response.getCreated() && !response.getCanceled() && response.getEventsCount() == 0;
+    }
+
+    /** @param binary whether keys and values are recorded as {@link ByteText} */
+    WatchStream.Message message(String watch, WatchResponse response, boolean binary) {
+        Function<KeyValue, Kv> kv = binary ? Wording::binaryKv : this::kv;
         List<WatchStream.WatchEvent> events = new ArrayList<>(response.getEventsCount());
         for (Event event : response.getEventsList()) {
-            events.add(new WatchStream.WatchEvent(event.getType() == Event.EventType.DELETE, kv(event.getKv()), event.hasPrevKv() ? kv(event.getPrevKv()) : null));
+            events.add(new WatchStream.WatchEvent(event.getType() == Event.EventType.DELETE, kv.apply(event.getKv()),
+                    event.hasPrevKv() ? kv.apply(event.getPrevKv()) : null));
         }
-        boolean progress = !response.getCreated() && !response.getCanceled() && events.isEmpty();
         return new WatchStream.Message(watch, response.getHeader().getRevision(), response.getCreated(), response.getCanceled(), response.getCompactRevision(),
-                response.getCancelReason(), progress, events);
+                response.getCancelReason(), isProgress(response), events, response.getWatchId(), response.getFragment());
+    }
+
+    private static Kv binaryKv(KeyValue kv) {
+        return new Kv(ByteText.of(kv.getKey().toByteArray()), ByteText.of(kv.getValue().toByteArray()), kv.getCreateRevision(),
+                kv.getModRevision(), kv.getVersion(), kv.getLease());
     }
 }

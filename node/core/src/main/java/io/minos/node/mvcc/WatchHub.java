@@ -124,6 +124,10 @@ public final class WatchHub {
     }
 
     private void create(WatchStream stream, WatchCreateRequest request) {
+        if (request.getStartRevision() < 0) {
+            refuse(stream, "etcdserver: mvcc: required revision has been compacted");
+            return;
+        }
         KeyRange range = KeyRange.of(request.getKey().isEmpty() ? LEAST_KEY : request.getKey(), request.getRangeEnd());
         if (range.isEmpty()) {
             refuse(stream, "mvcc: watcher range is empty");

@@ -196,7 +196,7 @@ final class Duel implements AutoCloseable {
 
     private Optional<String[]> watch(Step.Watch watch) throws Exception {
         WatchRequest request = etcd.resolved(watch.request(), current, compacted);
-        if (Forbidden.watch(request, compacted)) {
+        if (Forbidden.watch(request)) {
             return Optional.empty();
         }
         if (request.hasProgressRequest()) {

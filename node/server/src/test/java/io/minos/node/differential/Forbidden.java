@@ -48,11 +48,10 @@ final class Forbidden {
     }
 
     /**
-     * From a negative revision, while nothing is compacted: etcd reads all watchers' history from there, which is nothing, and all that
-     * are behind miss theirs (watchable_store.go, syncWatchers). With 0 compacted it tells of a compaction at 0, which clients take
-     * for progress.
+     * From a negative revision. The node refuses it, as etcd does since 3.6.6. Older ones read all watchers' history from there, which
+     * is nothing, and all that are behind miss theirs (watchable_store.go, syncWatchers).
      */
-    static boolean watch(WatchRequest request, long compacted) {
-        return request.getCreateRequest().getStartRevision() < 0 && compacted <= 0;
+    static boolean watch(WatchRequest request) {
+        return request.getCreateRequest().getStartRevision() < 0;
     }
 }

@@ -2,6 +2,7 @@ package io.minos.scenarios.plan;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.registry.CheckSelection;
+import io.minos.client.operation.WatchOptions;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
@@ -170,7 +171,8 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         Map<String, String> workloads = unsupportedWorkloads(asked, offer);
         Map<String, String> faults = impossibleFaults(asked, offer);
         Scenario supported = asked
-                .with(asked.workloads().stream().filter(workload -> !workloads.containsKey(workload.kind())).toList())
+                .with(asked.workloads().stream().filter(workload -> !workloads.containsKey(workload.kind()))
+                        .map(workload -> workload instanceof Workload.Watch watch ? supported(watch, asked, offer) : workload).toList())
                 .withFaults(asked.faults().stream().filter(fault -> !faults.containsKey(fault.kind().text())).toList());
         Scenario left = supported;
         left.faults().forEach(fault -> requireInputs(asked.name(), fault, offer));
@@ -187,6 +189,13 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
                 && left.faults().stream().anyMatch(fault -> fault.target().needsLeader());
         return new Plan(asked, retargeted ? left.withoutLeader() : left, workloads, faults,
                 unfoundedChecks(left, offer), retargeted);
+    }
+
+    /** On an older etcd, a watch from revision -1 makes other watches lose events, so an existing cluster gets none. */
+    private static Workload supported(Workload.Watch watch, Scenario asked, Offer offer) {
+        boolean drawn = offer.supports(WatchOptions.NAME);
+        return new Workload.Watch(watch.streams(), watch.old(), watch.restartEvery(), watch.future(), watch.askProgress(),
+                drawn ? watch.perStream() : 1, watch.slow(), watch.negative() && drawn && Place.of(asked.cluster()) != Place.ATTACHED);
     }
 
     private static Map<String, String> unsupportedWorkloads(Scenario asked, Offer offer) {
@@ -252,6 +261,10 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
     /** Returns a sentence for each thing that the verdict will leave open: skipped checks, and uncovered faults. */
     public List<String> limitsOfVerdict() {
         List<String> sentences = new ArrayList<>();
+        if (asked.workloads(Workload.Watch.class).anyMatch(watch -> watch.perStream() > 1)
+                && scenario.workloads(Workload.Watch.class).anyMatch(watch -> watch.perStream() == 1)) {
+            sentences.add("Only whole prefixes are watched: the store does not support etcd's other watch requests.");
+        }
         if (!skippedChecks.isEmpty()) {
             sentences.add("Skipped checks: " + grouped(skippedChecks) + ".");
         }

@@ -58,7 +58,7 @@ final class GeneratedLoad implements TimedLoad {
         finals = new FinalPhase(scenario.timeout(), system, recorder, ids, scenario.writtenPrefixes());
         informers = new RunningInformers(scenario.informers(), system, recorder, ids, random.split());
         watchers = new Watchers(scenario.workloads(Workload.Watch.class).findFirst(), scenario.writtenPrefixes(),
-                system, recorder, ids, random);
+                scenario.keySpaces(), system, recorder, ids, random);
     }
 
     @Override

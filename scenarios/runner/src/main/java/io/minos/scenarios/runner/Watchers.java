@@ -5,23 +5,23 @@ import io.minos.checker.history.Recorder;
 import io.minos.checker.history.WatchStream;
 import io.minos.client.WatchEnd;
 import io.minos.client.operation.RecordedStore;
+import io.minos.client.operation.Store;
 import io.minos.client.operation.WatchSink;
 import io.minos.client.operation.WatchSpec;
-import io.minos.client.operation.WatchedStream;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.load.WatchCourse;
+import io.minos.scenarios.load.WatchGroups;
 import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -38,40 +38,42 @@ final class Watchers implements AutoCloseable {
 
     private final SystemUnderTest system;
     private final Recorder recorder;
-    private final ProcessIds ids;
     private final RandomGenerator random;
     private final ScheduledExecutorService thread;
     private final List<Watcher> watchers = new ArrayList<>();
-    private final AtomicInteger open = new AtomicInteger();
-    /** The greatest revision any stream has told of. */
-    private final AtomicLong revision = new AtomicLong();
+    private final WatchGroups groups;
     private volatile boolean ending;
-    private int nextWatch;
+    private boolean settled;
 
     /**
      * @param workload empty: nothing is watched
-     * @param prefixes of the keys watched; each stream keeps to one
+     * @param prefixes of the text keys watched
+     * @param keySpaces of the binary keys watched
      */
-    Watchers(Optional<Workload.Watch> workload, List<String> prefixes, SystemUnderTest system, Recorder recorder, ProcessIds ids, RandomGenerator random) {
+    Watchers(Optional<Workload.Watch> workload, List<String> prefixes, List<String> keySpaces, SystemUnderTest system, Recorder recorder,
+            ProcessIds ids, RandomGenerator random) {
         this.system = system;
         this.recorder = recorder;
-        this.ids = ids;
+        this.groups = new WatchGroups(workload.orElseGet(Workload.Watch::new), prefixes, keySpaces, ids::next, random);
         this.random = random;
         this.thread = Executors.newSingleThreadScheduledExecutor(task -> {
             var t = new Thread(task, "watchers");
             t.setDaemon(true);
             return t;
         });
-        workload.ifPresent(w -> add(w, prefixes));
+        workload.ifPresent(this::add);
     }
 
-    private void add(Workload.Watch workload, List<String> prefixes) {
+    private void add(Workload.Watch workload) {
         for (int i = 0; i < workload.streams(); i++) {
-            boolean old = i >= workload.streams() - workload.old();
-            var watcher = new Watcher(new WatchCourse(prefixes.get(i % prefixes.size()), i, old, workload));
+            var watcher = new Watcher(i);
             watchers.add(watcher);
             thread.execute(watcher::open);
-            if (old) {
+            if (groups.needTicks()) {
+                long tick = WatchGroups.TICK.toMillis();
+                thread.scheduleWithFixedDelay(watcher::tick, tick, tick, TimeUnit.MILLISECONDS);
+            }
+            if (groups.isOld(i)) {
                 long period = workload.restartEvery().toMillis();
                 thread.scheduleWithFixedDelay(watcher::startAnew, period, period, TimeUnit.MILLISECONDS);
             }
@@ -83,10 +85,16 @@ final class Watchers implements AutoCloseable {
      * was too late is for the checks to say.
      */
     void awaitRevision(ToLongFunction<String> lastRevisionOfPrefix) throws InterruptedException {
+        onTheThread(this::settle, Duration.ZERO);
         long deadline = System.nanoTime() + CAUGHT_UP_WITHIN.toNanos();
         while (System.nanoTime() < deadline && !watchers.stream().allMatch(watcher -> watcher.hasSeen(lastRevisionOfPrefix))) {
             Thread.sleep(20);
         }
+    }
+
+    private void settle() {
+        settled = true;
+        watchers.forEach(Watcher::tick);
     }
 
     /** Ends every stream, and returns when each end is recorded. */
@@ -101,9 +109,9 @@ final class Watchers implements AutoCloseable {
         try {
             thread.awaitTermination(END_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
             long deadline = System.nanoTime() + END_WITHIN.toNanos();
-            while (open.get() > 0) {
+            while (groups.openWatches() > 0) {
                 if (System.nanoTime() > deadline) {
-                    throw new IllegalStateException(open.get() + " watch streams did not end");
+                    throw new IllegalStateException(groups.openWatches() + " watches did not end");
                 }
                 Thread.sleep(5);
             }
@@ -115,10 +123,13 @@ final class Watchers implements AutoCloseable {
     /** A watcher at work. What it decides is in its course, which two threads touch: the one, and that of the stream. */
     private final class Watcher {
         private final WatchCourse course;
-        private @Nullable WatchedStream stream;
+        private final int number;
+        private @Nullable Store store;
+        private WatchGroups.@Nullable Group stream;
 
-        Watcher(WatchCourse course) {
-            this.course = course;
+        Watcher(int number) {
+            this.number = number;
+            this.course = groups.course(number);
         }
 
         void open() {
@@ -131,13 +142,21 @@ final class Watchers implements AutoCloseable {
                 name = system.nodes().get(course.node() % system.nodes().size());
                 request = course.next();
             }
-            open.incrementAndGet();
-            stream = new RecordedStore(recorder, system.connect(name, TIMEOUT), name).watch(ids.next(), "w" + nextWatch++, request, new Sink());
+            store = system.connect(name, TIMEOUT);
+            stream = groups.open(number, store, new RecordedStore(recorder, store, name), request, new Sink());
+        }
+
+        void tick() {
+            if (stream != null && settled) {
+                stream.settle();
+            } else if (stream != null) {
+                stream.tick();
+            }
         }
 
         void startAnew() {
             synchronized (course) {
-                course.startAnew(revision.get(), random);
+                course.startAnew(groups.revision(), random);
             }
             end();
         }
@@ -151,12 +170,14 @@ final class Watchers implements AutoCloseable {
         boolean hasSeen(ToLongFunction<String> revisionOfPrefix) {
             synchronized (course) {
                 // Without revisions nothing shows that a stream has caught up, so it gets all the time that the check allows.
-                return revision.get() > 0 && course.seen() >= revisionOfPrefix.applyAsLong(course.prefix());
+                return groups.revision() > 0 && course.seen() >= revisionOfPrefix.applyAsLong(course.prefix());
             }
         }
 
         private void ended(WatchEnd end) {
+            end();
             stream = null;
+            Objects.requireNonNull(store).disconnect();
             synchronized (course) {
                 course.ended(end);
             }
@@ -165,7 +186,6 @@ final class Watchers implements AutoCloseable {
         private final class Sink implements WatchSink {
             @Override
             public void response(WatchStream.Message response, Event.Facts facts) {
-                revision.accumulateAndGet(facts.revision(), Math::max);
                 boolean cancelled;
                 synchronized (course) {
                     cancelled = course.received(response);
@@ -179,7 +199,6 @@ final class Watchers implements AutoCloseable {
             public void end(WatchEnd end) {
                 onTheThread(() -> ended(end), Duration.ZERO);
                 onTheThread(Watcher.this::open, REST);
-                open.decrementAndGet();
             }
         }
     }

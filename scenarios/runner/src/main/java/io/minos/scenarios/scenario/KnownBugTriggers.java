@@ -19,6 +19,7 @@ public final class KnownBugTriggers {
             "etcd issue 22445", "api.putAndDelete",
             "etcd issue 20221", "watch.future",
             "etcd issue 15220", "watch.askProgress",
+            "etcd pull request 20693", "watch.negative",
             "etcd issue 18089", COMPACTION,
             "etcd issue 19179", COMPACTION,
             "etcd issue 17529", COMPACTION);

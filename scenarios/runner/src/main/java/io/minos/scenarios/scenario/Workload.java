@@ -502,21 +502,40 @@ public sealed interface Workload {
     /**
      * Streams on the other workloads' keys.
      *
-     * @param streams open at a time; each keeps to one node and one prefix
+     * @param streams open at a time; each keeps to one node, and its first watch to one prefix
      * @param old of them, how many start again and again from revisions of the past; the others go on where they broke off
      * @param restartEvery how long a stream from the past is kept
      * @param future whether these start now and then at a revision that is yet to come
-     * @param askProgress whether each stream asks at its start up to which revision it has been told everything
+     * @param askProgress whether each stream sends progress requests: at its start, and among its drawn watches
+     * @param perStream watches on each stream; all but the first are drawn, and are canceled and replaced in mid-stream
+     * @param slow how many of the streams stop reading for seconds at a time
+     * @param negative whether drawn watches start now and then at a negative revision
      */
-    record Watch(int streams, int old, Duration restartEvery, boolean future, boolean askProgress) implements Workload {
+    record Watch(int streams, int old, Duration restartEvery, boolean future, boolean askProgress, int perStream, int slow,
+            boolean negative) implements Workload {
+        private static final int PER_STREAM_MAX = 100;
+
         public Watch {
             positive("streams", streams);
+            if (perStream < 1 || perStream > PER_STREAM_MAX) {
+                throw new IllegalArgumentException("perStream must be 1 to " + PER_STREAM_MAX + ", not " + perStream);
+            }
+            if (slow < 0 || slow > streams) {
+                throw new IllegalArgumentException("slow must be 0 to streams, not " + slow);
+            }
+            if (negative && perStream == 1) {
+                throw new IllegalArgumentException("negative applies to drawn watches, so perStream must be at least 2");
+            }
             if (old < 0 || old > streams) {
                 throw new IllegalArgumentException("old must be 0 to streams, not " + old);
             }
             if (restartEvery.isNegative() || restartEvery.isZero()) {
                 throw new IllegalArgumentException("restartEvery must be positive");
             }
+        }
+
+        public Watch(int streams, int old, Duration restartEvery, boolean future, boolean askProgress) {
+            this(streams, old, restartEvery, future, askProgress, 1, 0, false);
         }
 
         public Watch(int streams, int old, Duration restartEvery) {
@@ -534,7 +553,10 @@ public sealed interface Workload {
 
         @Override
         public Workload smaller() {
-            return streams == 1 ? this : new Watch(streams / 2, Math.min(old, streams / 2), restartEvery, future, askProgress);
+            int fewer = Math.max(1, streams / 2);
+            int fewerPerStream = streams > 1 ? perStream : Math.max(1, perStream / 2);
+            return new Watch(fewer, Math.min(old, fewer), restartEvery, future, askProgress, fewerPerStream, Math.min(slow, fewer),
+                    negative && fewerPerStream > 1);
         }
     }
 

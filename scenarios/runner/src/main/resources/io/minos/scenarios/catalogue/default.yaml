@@ -13,7 +13,7 @@ workloads:
   - {kind: txn, share: 2, groups: 3, keysPerGroup: 3, transactionsPerGroup: 60}
   - {kind: api}                 # any request of etcd's KV API, on ten keys that live for the whole run
   - {kind: sessions}            # clients that go from node to node
-  - {kind: watch, streams: 5, old: 2}
+  - {kind: watch, streams: 6, old: 2, perStream: 3, slow: 1}
 
 concurrency: 12
 rate: 300               # operations a second

@@ -3,7 +3,8 @@ description: many short watches from the past, from compactions and from the fut
 
 workloads:
   - {kind: register}
-  - {kind: watch, streams: 6, old: 4, restartEvery: 1s, future: true, askProgress: true}
+  - {kind: api, largeValues: true, revisionsInWrites: false}   # large values make responses that must be split
+  - {kind: watch, streams: 7, old: 4, restartEvery: 1s, perStream: 4, slow: 1, future: true, askProgress: true, negative: true}
 
 concurrency: 12
 rate: 200

@@ -6,15 +6,20 @@ import io.minos.client.Failure;
 import io.minos.client.OpenWatch;
 import io.minos.client.Outcome;
 import io.minos.client.Rpc;
+import io.minos.client.Streams;
+import io.minos.client.WatchEnd;
 import io.minos.client.WatchListener;
 import io.minos.etcd.api.MemberListRequest;
 import io.minos.etcd.api.MemberListResponse;
 import io.minos.etcd.api.WatchCreateRequest;
+import io.minos.etcd.api.WatchRequest;
+import io.minos.etcd.api.WatchResponse;
 import io.minos.node.outcome.EtcdError;
 import io.minos.node.replica.Effects;
 import io.minos.node.sim.Network;
 import io.minos.node.sim.SimulatedMember;
 import io.minos.node.sim.Waiting;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -26,7 +31,7 @@ import java.util.function.LongSupplier;
  * @param watches told of each watch that is opened
  */
 record SimulatedClient(SimulatedSystem system, SimulatedMember member, long timeoutNanos, LongSupplier readingNanos, Consumer<SimulatedWatch> watches, Caller caller)
-        implements Endpoint {
+        implements Endpoint, Streams {
     private static final int TRIES_MAX = 10;
 
     /** The same connection, used by another. */
@@ -44,9 +49,37 @@ record SimulatedClient(SimulatedSystem system, SimulatedMember member, long time
 
     @Override
     public OpenWatch watch(WatchCreateRequest request, WatchListener listener) {
-        SimulatedWatch watch = SimulatedWatch.open(system, member, caller.claim(), request, listener, readingNanos);
+        Streams.Sender<WatchRequest> stream = open(Rpc.WATCH, Options.DEFAULT, new Listener<>() {
+            @Override
+            public void onResponse(WatchResponse response) {
+                listener.onResponse(response);
+            }
+
+            @Override
+            public void onEnd(WatchEnd end) {
+                listener.onEnd(end);
+            }
+        });
+        stream.request(Integer.MAX_VALUE);
+        stream.send(WatchRequest.newBuilder().setCreateRequest(request).build());
+        return stream;
+    }
+
+    @Override
+    public Optional<Streams> streams() {
+        return Optional.of(this);
+    }
+
+    /** Only watches are simulated as streams, and the member's own window stands in for that of the options. */
+    @Override
+    @SuppressWarnings("unchecked") // Q and R are those of Rpc.WATCH
+    public <Q extends Message, R extends Message> Sender<Q> open(Rpc<Q, R> rpc, Options options, Listener<R> listener) {
+        if (!rpc.equals(Rpc.WATCH)) {
+            throw new IllegalArgumentException("The simulator has no stream for " + rpc + ".");
+        }
+        SimulatedWatch watch = new SimulatedWatch(system, member, caller.claim(), (Listener<WatchResponse>) listener, readingNanos);
         watches.accept(watch);
-        return watch;
+        return (Sender<Q>) watch;
     }
 
     private Network network() {

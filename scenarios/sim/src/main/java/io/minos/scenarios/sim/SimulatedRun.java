@@ -129,7 +129,8 @@ public final class SimulatedRun {
         Tenants tenants = new Tenants(system, simulated.users(), scenario.timeout());
         tenants.begin();
         runUntil(simulated.settleWithin(), tenants::isReady, "auth");
-        SimulatedWatchers watchers = new SimulatedWatchers(system, scenario.workloads(Workload.Watch.class).findFirst(), scenario.writtenPrefixes(), simulated.askProgressEvery());
+        SimulatedWatchers watchers = new SimulatedWatchers(system, scenario.workloads(Workload.Watch.class).findFirst(), scenario.writtenPrefixes(),
+                scenario.keySpaces(), simulated.askProgressEvery());
         Informers informers = SimulatedInformers.start(system, scenario.informers());
         LeaseHolders leases = new LeaseHolders(system, simulated.leases(), scenario.timeout());
         new SpaceKeeper(system);

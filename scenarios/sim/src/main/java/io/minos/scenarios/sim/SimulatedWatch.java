@@ -2,11 +2,8 @@ package io.minos.scenarios.sim;
 
 import io.minos.client.ErrorTable;
 import io.minos.client.Failure;
-import io.minos.client.OpenWatch;
+import io.minos.client.Streams;
 import io.minos.client.WatchEnd;
-import io.minos.client.WatchListener;
-import io.minos.etcd.api.WatchCreateRequest;
-import io.minos.etcd.api.WatchProgressRequest;
 import io.minos.etcd.api.WatchRequest;
 import io.minos.etcd.api.WatchResponse;
 import io.minos.node.auth.Claim;
@@ -15,14 +12,16 @@ import io.minos.node.sim.Network;
 import io.minos.node.sim.SimulatedMember;
 import io.minos.node.sim.WatchSink;
 import io.minos.node.sim.promise.WatchPromise;
+import java.util.ArrayDeque;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
  * A client's end of a watch stream, whose promises it keeps an eye on. It reads one response after the other, at its own pace.
  */
-final class SimulatedWatch implements OpenWatch, WatchSink {
+final class SimulatedWatch implements Streams.Sender<WatchRequest>, WatchSink {
     private static final long CONNECT_WITHIN_NANOS = 1_000_000_000L;
 
     /** The stream as the member knows it, in one of its lives. */
@@ -30,7 +29,8 @@ final class SimulatedWatch implements OpenWatch, WatchSink {
 
     private final SimulatedSystem system;
     private final SimulatedMember member;
-    private final WatchListener listener;
+    private final Claim claim;
+    private final Streams.Listener<WatchResponse> listener;
     private final LongSupplier readingNanos;
     private final WatchPromise promise;
     private Optional<Stream> stream = Optional.empty();
@@ -38,76 +38,104 @@ final class SimulatedWatch implements OpenWatch, WatchSink {
     private boolean over;
     private long freeAtNanos;
     /** Responses that have arrived and are not read yet. */
-    private int unread;
+    private final Queue<WatchResponse> unread = new ArrayDeque<>();
+    private final Conversation requests = new Conversation();
+    private long requestsSent;
+    private long requestsArrived;
+    /** How many more responses the client is ready to read. */
+    private long allowed;
+    private boolean reading;
+    private boolean halfClosed;
 
-    private SimulatedWatch(SimulatedSystem system, SimulatedMember member, WatchListener listener, LongSupplier readingNanos) {
+    /** The stream is opened at the member when its first request arrives there. */
+    SimulatedWatch(SimulatedSystem system, SimulatedMember member, Claim claim, Streams.Listener<WatchResponse> listener, LongSupplier readingNanos) {
         this.system = system;
         this.member = member;
+        this.claim = claim;
         this.listener = listener;
         this.readingNanos = readingNanos;
         this.promise = new WatchPromise(system.promises().history(), "a client of " + SimulatedSystem.name(member.id()) + " since " + system.agenda().now());
     }
 
-    static SimulatedWatch open(SimulatedSystem system, SimulatedMember member, Claim claim, WatchCreateRequest request, WatchListener listener, LongSupplier readingNanos) {
-        SimulatedWatch watch = new SimulatedWatch(system, member, listener, readingNanos);
-        watch.promise.asked(request);
-        watch.carry(Network.CLIENTS, member.id(), () -> watch.arrive(claim, WatchRequest.newBuilder().setCreateRequest(request).build()));
-        return watch;
+    @Override
+    public void send(WatchRequest request) {
+        if (over || halfClosed) {
+            return;
+        }
+        if (request.hasCreateRequest()) {
+            promise.asked(request.getCreateRequest());
+        }
+        long number = requestsSent++;
+        carry(Network.CLIENTS, member.id(), requests, () -> arrive(number, request));
     }
 
-    /** Without a connection there is nothing to wait for. */
-    private void carry(long from, long to, Runnable arrive) {
-        system.cluster().network().carry(from, to, new Conversation(), arrive, () -> system.agenda().after(CONNECT_WITHIN_NANOS, () -> end(noConnection(Failure.Cause.TIMEOUT))));
+    @Override
+    public void halfClose() {
+        halfClosed = true;
+    }
+
+    /** A message that is lost ends the stream: nothing may arrive after a gap. */
+    private void carry(long from, long to, Conversation conversation, Runnable arrive) {
+        system.cluster().network().carry(from, to, conversation, arrive, () -> system.agenda().after(CONNECT_WITHIN_NANOS, () -> end(noConnection(Failure.Cause.TIMEOUT))));
     }
 
     /** At the member. */
-    private void arrive(Claim claim, WatchRequest request) {
-        if (over) {
+    private void arrive(long number, WatchRequest request) {
+        if (over || number != requestsArrived) {
             return;
         }
-        stream = member.openWatch(this, claim).map(number -> new Stream(number, member.life()));
-        if (stream.isPresent()) {
-            member.requestWatch(stream.get().number(), request);
-        } else {
-            carry(member.id(), Network.CLIENTS, () -> end(noConnection(Failure.Cause.REFUSED)));
+        if (requestsArrived++ == 0) {
+            stream = member.openWatch(this, claim).map(opened -> new Stream(opened, member.life()));
+            if (stream.isEmpty()) {
+                carry(member.id(), Network.CLIENTS, new Conversation(), () -> end(noConnection(Failure.Cause.REFUSED)));
+            }
         }
-    }
-
-    /** Up to which revision it has been told everything. A question that is lost has no answer. */
-    void askProgress() {
-        if (created && !over) {
-            WatchRequest question = WatchRequest.newBuilder().setProgressRequest(WatchProgressRequest.getDefaultInstance()).build();
-            system.cluster().network().carry(Network.CLIENTS, member.id(), () -> inItsLife(number -> member.requestWatch(number, question)));
-        }
+        inItsLife(opened -> member.requestWatch(opened, request));
     }
 
     /** Has arrived. The member may send another for each that is read. */
     @Override
     public void response(WatchResponse response) {
         promise.received(response);
-        freeAtNanos = Math.max(freeAtNanos, system.agenda().now()) + readingNanos.getAsLong();
-        if (unread == 0 && freeAtNanos == system.agenda().now()) {
-            read(response);
-        } else {
-            unread++;
-            system.agenda().at(freeAtNanos, () -> {
-                unread--;
-                read(response);
-            });
+        unread.add(response);
+        readOn();
+    }
+
+    @Override
+    public void request(int responses) {
+        allowed += responses;
+        readOn();
+    }
+
+    private void readOn() {
+        while (!reading && allowed > 0 && !unread.isEmpty()) {
+            reading = true;
+            allowed--;
+            freeAtNanos = system.agenda().now() + readingNanos.getAsLong();
+            if (freeAtNanos == system.agenda().now()) {
+                read();
+            } else {
+                system.agenda().at(freeAtNanos, () -> {
+                    read();
+                    readOn();
+                });
+            }
         }
     }
 
-    private void read(WatchResponse response) {
+    private void read() {
+        WatchResponse response = unread.remove();
         if (!over) {
             created |= response.getCreated();
             inItsLife(number -> member.watchDelivered(number, 1));
             listener.onResponse(response);
         }
+        reading = false;
     }
 
     @Override
     public void ended() {
-        system.agenda().at(freeAtNanos, () -> end(broken(Failure.Stage.ANSWERING, Failure.Cause.BROKEN, "the stream broke")));
+        system.agenda().at(Math.max(freeAtNanos, system.agenda().now()), () -> end(broken(Failure.Stage.ANSWERING, Failure.Cause.BROKEN, "the stream broke")));
     }
 
     private static WatchEnd noConnection(Failure.Cause cause) {

@@ -3,15 +3,19 @@ package io.minos.scenarios.sim;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.WatchStream;
 import io.minos.client.WatchEnd;
+import io.minos.client.operation.EtcdStore;
 import io.minos.client.operation.WatchSink;
+import io.minos.client.operation.WatchSpec;
 import io.minos.client.operation.WatchedStream;
 import io.minos.scenarios.load.WatchCourse;
+import io.minos.scenarios.load.WatchGroups;
 import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -28,45 +32,52 @@ final class SimulatedWatchers {
     private final List<Watcher> watchers = new ArrayList<>();
     /** If not all: those that are watched at. */
     private Optional<Supplier<SortedSet<Long>>> survivors = Optional.empty();
-    private long revision;
-    private int open;
-    private int nextWatch;
+    private final WatchGroups groups;
+    private final boolean asksProgress;
     private boolean ending;
-    private boolean asksProgressAtOnce;
 
     /**
      * @param workload empty: nothing is watched
-     * @param prefixes of the keys watched; each stream keeps to one
+     * @param prefixes of the text keys watched
+     * @param keySpaces of the binary keys watched
      * @param askProgressEvery zero: never
      */
-    SimulatedWatchers(SimulatedSystem system, Optional<Workload.Watch> workload, List<String> prefixes, Duration askProgressEvery) {
+    SimulatedWatchers(SimulatedSystem system, Optional<Workload.Watch> workload, List<String> prefixes, List<String> keySpaces,
+            Duration askProgressEvery) {
         this.system = system;
         this.random = system.cluster().randomness().stream("watchers", 0);
-        workload.ifPresent(watch -> begin(watch, prefixes));
+        this.groups = new WatchGroups(workload.orElseGet(Workload.Watch::new), prefixes, keySpaces, system.ids()::next, random);
+        this.asksProgress = !askProgressEvery.isZero();
+        workload.ifPresent(this::begin);
         if (!watchers.isEmpty() && !askProgressEvery.isZero()) {
-            askProgressEvery(askProgressEvery.toNanos());
+            every(askProgressEvery, WatchGroups.Group::requestProgress);
+        }
+        if (groups.needTicks()) {
+            every(WatchGroups.TICK, group -> {
+                if (survivors.isEmpty()) {
+                    group.tick();
+                }
+            });
         }
     }
 
-    private void begin(Workload.Watch workload, List<String> prefixes) {
-        asksProgressAtOnce = workload.askProgress();
+    private void begin(Workload.Watch workload) {
         for (int i = 0; i < workload.streams(); i++) {
-            boolean old = i >= workload.streams() - workload.old();
             LongSupplier readingNanos = random.nextInt(SLOW_ONE_IN) == 0 ? () -> random.nextLong(SLOW_NANOS_MAX) : () -> 0;
-            Watcher watcher = new Watcher(new WatchCourse(prefixes.get(i % prefixes.size()), i, old, workload), readingNanos);
+            Watcher watcher = new Watcher(i, readingNanos);
             watchers.add(watcher);
             watcher.open();
-            if (old) {
+            if (groups.isOld(i)) {
                 watcher.startAnewEvery(workload.restartEvery().toNanos());
             }
         }
     }
 
-    private void askProgressEvery(long periodNanos) {
-        system.agenda().after(periodNanos, () -> {
+    private void every(Duration period, Consumer<WatchGroups.Group> action) {
+        system.agenda().after(period.toNanos(), () -> {
             if (!ending) {
-                watchers.forEach(watcher -> watcher.watch.ifPresent(SimulatedWatch::askProgress));
-                askProgressEvery(periodNanos);
+                watchers.forEach(watcher -> watcher.stream.ifPresent(action));
+                every(period, action);
             }
         });
     }
@@ -74,6 +85,7 @@ final class SimulatedWatchers {
     /** From now on these members are watched, and nobody starts anew. */
     void keepTo(Supplier<SortedSet<Long>> members) {
         survivors = Optional.of(members);
+        watchers.forEach(watcher -> watcher.stream.ifPresent(WatchGroups.Group::settle));
         watchers.stream().filter(watcher -> !members.get().contains(watcher.member)).forEach(Watcher::end);
     }
 
@@ -91,18 +103,20 @@ final class SimulatedWatchers {
     }
 
     boolean allEnded() {
-        return open == 0;
+        return groups.openWatches() == 0;
     }
 
     private final class Watcher {
+        private final int number;
         private final WatchCourse course;
         private final LongSupplier readingNanos;
         private long member;
-        private Optional<WatchedStream> stream = Optional.empty();
+        private Optional<WatchGroups.Group> stream = Optional.empty();
         private Optional<SimulatedWatch> watch = Optional.empty();
 
-        Watcher(WatchCourse course, LongSupplier readingNanos) {
-            this.course = course;
+        Watcher(int number, LongSupplier readingNanos) {
+            this.number = number;
+            this.course = groups.course(number);
             this.readingNanos = readingNanos;
         }
 
@@ -110,17 +124,18 @@ final class SimulatedWatchers {
             if (ending) {
                 return;
             }
-            open++;
             List<Long> members = survivors.map(some -> List.copyOf(some.get())).orElseGet(system::members);
             member = members.get(course.node() % members.size());
             SimulatedClient client = new SimulatedClient(system, system.cluster().member(member), TIMEOUT.toNanos(), readingNanos, opened -> watch = Optional.of(opened), system.caller());
-            stream = Optional.of(system.recorded(client, member).watch(system.ids().next(), "w" + nextWatch++, course.next(), new Sink()));
+            WatchSpec next = course.next();
+            WatchSpec first = new WatchSpec(next.prefix(), next.startRevision(), next.prevKv(), next.asksProgress() || asksProgress);
+            stream = Optional.of(groups.open(number, new EtcdStore(client), system.recorded(client, member), first, new Sink()));
         }
 
         void startAnewEvery(long periodNanos) {
             system.agenda().after(periodNanos, () -> {
                 if (!ending && survivors.isEmpty()) {
-                    course.startAnew(revision, random);
+                    course.startAnew(groups.revision(), random);
                     end();
                     startAnewEvery(periodNanos);
                 }
@@ -138,10 +153,6 @@ final class SimulatedWatchers {
         private final class Sink implements WatchSink {
             @Override
             public void response(WatchStream.Message response, Event.Facts facts) {
-                revision = Math.max(revision, facts.revision());
-                if (asksProgressAtOnce && response.created()) {
-                    watch.ifPresent(SimulatedWatch::askProgress);
-                }
                 if (course.received(response)) {
                     Watcher.this.end();
                 }
@@ -151,7 +162,6 @@ final class SimulatedWatchers {
             public void end(WatchEnd end) {
                 stream = Optional.empty();
                 course.ended(end);
-                open--;
                 system.agenda().after(REST.toNanos(), Watcher.this::open);
             }
         }

@@ -2,6 +2,7 @@ package io.minos.scenarios.store;
 
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.F;
+import io.minos.client.operation.WatchOptions;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Moment;
 import java.io.IOException;
@@ -123,7 +124,7 @@ public interface StoreProgram {
      * @param f the operation's name in the history ({@link io.minos.checker.history.F})
      */
     default boolean answers(String f) {
-        return !ApiCall.NAMES.contains(f);
+        return !ApiCall.NAMES.contains(f) && !f.equals(WatchOptions.NAME);
     }
 
     /** Returns what a probe has found it to support of etcd's API, if it speaks only a part of that. */

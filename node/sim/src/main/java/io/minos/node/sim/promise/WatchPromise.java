@@ -6,8 +6,10 @@ import io.minos.etcd.api.WatchResponse;
 import io.minos.node.sim.BrokenPromise;
 import java.util.ArrayDeque;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * What etcd promises a watch stream: of each watcher's keys every event from its start on, once, in order, those of a revision
@@ -22,6 +24,8 @@ public final class WatchPromise {
     private final String client;
     private final ArrayDeque<WatchCreateRequest> asked = new ArrayDeque<>();
     private final SortedMap<Long, WatcherPromise> watchers = new TreeMap<>();
+    /** The ids of watchers that compaction has ended. Each stays taken until the client cancels it too. */
+    private final Set<Long> compacted = new TreeSet<>();
 
     /** @param client for messages: whose stream at which member */
     public WatchPromise(AppliedHistory history, String client) {
@@ -61,8 +65,12 @@ public final class WatchPromise {
     }
 
     private void canceled(WatchResponse response) {
+        if (response.getCompactRevision() == 0 && compacted.remove(response.getWatchId())) {
+            return;
+        }
         WatcherPromise watcher = watcher(response);
         if (response.getCompactRevision() > 0) {
+            compacted.add(response.getWatchId());
             watcher.compacted(response.getCompactRevision());
         }
         watchers.remove(response.getWatchId());

@@ -104,7 +104,9 @@ final class WatcherPromise {
 
     /** What is compacted may be missing; what is there must be right. */
     private void checkPrevious(Change change, Event event) {
-        KeyValue expected = wantsPrevious ? change.previous() : KeyValue.getDefaultInstance();
+        // As in etcd, a put that creates its key has none, even if the same transaction deleted the key before.
+        boolean creates = !change.isDelete() && change.kv().getCreateRevision() == change.revision();
+        KeyValue expected = wantsPrevious && !creates ? change.previous() : KeyValue.getDefaultInstance();
         boolean mayMiss = history.compactRevision() > change.revision() - 1;
         if (!event.getPrevKv().equals(expected) && (event.hasPrevKv() || !mayMiss)) {
             throw new BrokenPromise("watch-tells-previous", who + " is told that " + AppliedHistory.text(change.kv()) + " was " + AppliedHistory.text(event.getPrevKv())

@@ -23,7 +23,7 @@ public final class TrueRuns {
               - {kind: lease}
               - {kind: lock}
               - {kind: api}
-              - {kind: watch, streams: 5, old: 1}
+              - {kind: watch, streams: 6, old: 1, perStream: 3}
             rate: 80
             timeout: 1s
             compactEvery: 4s

@@ -57,7 +57,7 @@ public record ApiGenerator(Options options, Observations seen, long serial, @Nul
         } else if (kind < 90 || seen.leases().isEmpty() && kind < 200) {
             return random.nextInt(LEASES_MAX + 1) >= seen.leases().size()
                     ? grant(draw, random) : LeaseRevokeRequest.newBuilder().setID(draw.lease()).build();
-        } else if (kind == 999) {
+        } else if (kind >= (options.largeValues() ? 995 : 999)) {
             return draw.put(largeSize(random));
         }
         return draw.any(options.revisionsInWrites(), options.putAndDelete());

@@ -8,6 +8,7 @@ import io.minos.client.operation.Answer;
 import io.minos.client.operation.KubernetesRequests;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.RecordedStore;
+import io.minos.client.operation.WatchOptions;
 import io.minos.client.operation.WatchSink;
 import io.minos.client.operation.WatchSpec;
 import io.minos.client.operation.WatchedStream;
@@ -114,7 +115,7 @@ public final class Informers {
             }
             underWay++;
             WatchedStream opened = driver.connect(node).watch(driver.process(), "informer-" + streams++,
-                    new WatchSpec(resource, revision + 1, true), new Sink());
+                    new WatchSpec(resource, revision + 1, true, false, WatchOptions.wholePrefix(true)), new Sink());
             stream = opened;
             if (staysAway) {
                 driver.after(Duration.ofMillis(1 + random.nextInt(CONNECTED_MILLIS_MAX)), () -> leave(opened));
