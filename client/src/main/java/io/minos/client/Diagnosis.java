@@ -4,8 +4,8 @@ import io.minos.etcd.api.RangeRequest;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Says whether an endpoint serves etcd's API by a protocol, and if not, why. A failed call shows only a symptom, such
@@ -26,6 +26,11 @@ public record Diagnosis(Finding finding, String explanation) {
         NO_ANSWER
     }
 
+    /** The explanation may quote a server, so it is made one printable line. */
+    public Diagnosis {
+        explanation = explanation.replaceAll("[\\s\\p{Cntrl}]+", " ");
+    }
+
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(4);
     /** It has no key, so etcd refuses it without a leader, a login or a look at anybody's data. */
     private static final RangeRequest READ = RangeRequest.newBuilder().setSerializable(true).build();
@@ -36,7 +41,7 @@ public record Diagnosis(Finding finding, String explanation) {
             "PKIX path|subject alternative|No name matching|alert: (certificate_|bad_certificate|unknown_ca)");
 
     /**
-     * Examines an endpoint for each protocol that the clients use. This takes about eight seconds if it is silent, and
+     * Examines an endpoint for each protocol that the clients use. This takes about seven seconds if it is silent, and
      * otherwise less than one.
      */
     public static Diagnosis of(EtcdConnector connector, String url, ClientMix clients) {
@@ -46,34 +51,41 @@ public record Diagnosis(Finding finding, String explanation) {
     }
 
     private static Diagnosis of(EtcdConnector connector, String url, Protocol protocol) {
-        Optional<CallError> error = read(connector, url, protocol).join();
+        Optional<CallError> error = read(connector, url, protocol);
         if (error.isEmpty()) {
             return new Diagnosis(Finding.SERVES, "");
         }
         URI endpoint = URI.create(url);
-        var other = read(connector, url, protocol == Protocol.GRPC ? Protocol.GATEWAY : Protocol.GRPC);
         PortProbe port = PortProbe.of(endpoint);
-        if (other.join().isEmpty()) {
-            // A node may have begun to serve between the two reads.
-            return read(connector, url, protocol).join().map(again -> onlyOther(protocol, again))
-                    .orElse(new Diagnosis(Finding.SERVES, ""));
+        if (port.connectError().isPresent()) {
+            return new Diagnosis(Finding.NO_ANSWER, port.connectError().get());
+        } else if (isTimeout(error.get()) && !port.speaksPlaintext() && !port.speaksTls()) {
+            return silent(error.get());
         }
-        Diagnosis found = explain(endpoint, protocol, error.get(), port);
-        if (found.finding == Finding.WRONG_SERVER && read(connector, url, protocol).join().isEmpty()) {
+        boolean wantsGrpc = protocol == Protocol.GRPC;
+        Optional<CallError> other = read(connector, url, wantsGrpc ? Protocol.GATEWAY : Protocol.GRPC);
+        // A node that is starting may have begun to serve meanwhile.
+        Optional<CallError> again = read(connector, url, protocol);
+        if (again.isEmpty()) {
             return new Diagnosis(Finding.SERVES, "");
+        } else if (other.isEmpty()) {
+            return onlyOther(protocol, again.get());
         }
-        return found;
+        return wantsGrpc ? explain(endpoint, port, again.get(), other.get()) : explain(endpoint, port, other.get(), again.get());
     }
 
     /** Returns the error unless the read has reached etcd's KV service. */
-    private static CompletableFuture<Optional<CallError>> read(EtcdConnector connector, String url, Protocol protocol) {
+    private static Optional<CallError> read(EtcdConnector connector, String url, Protocol protocol) {
         EtcdClient client = connector.client(protocol, url, CALL_TIMEOUT);
-        return client.call(Rpc.RANGE, READ).whenComplete((outcome, failure) -> client.close())
-                .thenApply(outcome -> outcome.problem().filter(error -> !REFUSAL.matcher(error.detail()).find()));
+        try {
+            return client.await(Rpc.RANGE, READ).problem().filter(error -> !REFUSAL.matcher(error.detail()).find());
+        } finally {
+            client.close();
+        }
     }
 
     private static Diagnosis onlyOther(Protocol wanted, CallError error) {
-        if (error.name().endsWith("timeout") && wanted == Protocol.GATEWAY) {
+        if (isTimeout(error) && wanted == Protocol.GATEWAY) {
             return new Diagnosis(Finding.NO_ANSWER, "serves gRPC, and its JSON gateway does not answer: " + error);
         }
         return new Diagnosis(Finding.OTHER_PROTOCOL, wanted == Protocol.GRPC
@@ -81,31 +93,35 @@ public record Diagnosis(Finding finding, String explanation) {
                 : "serves gRPC and not the JSON gateway (" + error.detail() + "): use --gateway 0%");
     }
 
-    private static Diagnosis explain(URI endpoint, Protocol protocol, CallError error, PortProbe port) {
+    private static Diagnosis explain(URI endpoint, PortProbe port, CallError grpc, CallError gateway) {
         boolean secure = "https".equals(endpoint.getScheme());
-        if (port.connectError().isPresent()) {
-            return new Diagnosis(Finding.NO_ANSWER, port.connectError().get());
-        } else if (port.speaksTls() && !secure) {
+        Optional<CallError> handshake =
+                Stream.of(grpc, gateway).filter(error -> CERTIFICATES.matcher(error.detail()).find()).findFirst();
+        if (port.speaksTls() && !secure) {
             return wrong("speaks TLS, and was addressed in plaintext: use https://");
         } else if (!port.speaksTls() && secure && port.speaksPlaintext()) {
             return wrong("speaks plaintext, and was addressed with TLS: use http://");
-        } else if (CERTIFICATES.matcher(error.detail()).find()) {
-            return wrong("fails the TLS handshake: " + error.detail());
-        } else if (error.name().equals("unimplemented")) {
-            return wrong("speaks gRPC, and does not implement etcd's KV service: " + error.detail());
+        } else if (handshake.isPresent()) {
+            return wrong("fails the TLS handshake: " + handshake.get().detail());
+        } else if (grpc.name().equals("unimplemented")) {
+            return wrong("speaks gRPC, and does not implement etcd's KV service: " + grpc.detail());
         } else if (!secure && port.speaksAnotherProtocol()) {
             return wrong("speaks neither gRPC nor HTTP: it answers \"" + port.firstLine() + "\"");
-        } else if (error.name().equals("no-such-path") || (port.speaksHttp() && isRejected(protocol, error))) {
-            return wrong("speaks HTTP, and serves neither etcd's gRPC API nor its JSON gateway: " + error.detail());
-        } else if (error.name().endsWith("timeout")) {
-            return new Diagnosis(Finding.NO_ANSWER, "accepts connections and does not answer: " + error.detail());
+        } else if (isTimeout(grpc) && isTimeout(gateway)) {
+            return silent(grpc);
         }
-        return new Diagnosis(Finding.NO_ANSWER, "fails a read: " + error);
+        String both = "serves neither etcd's gRPC API (" + grpc.detail() + ") nor its JSON gateway (" + gateway.detail() + ")";
+        // A proxy answers 5xx while the node behind it is starting.
+        return gateway.detail().matches("(?s)HTTP [234].*") && !isTimeout(grpc) ? wrong(both)
+                : new Diagnosis(Finding.NO_ANSWER, both);
     }
 
-    /** Returns whether an HTTP/1 server has answered HTTP/2's preface, which Netty reports in these words. */
-    private static boolean isRejected(Protocol protocol, CallError error) {
-        return protocol == Protocol.GRPC && error.detail().contains("First received frame was not SETTINGS");
+    private static boolean isTimeout(CallError error) {
+        return error.name().equals("timeout") || error.name().equals("connect-timeout");
+    }
+
+    private static Diagnosis silent(CallError error) {
+        return new Diagnosis(Finding.NO_ANSWER, "accepts connections and does not answer: " + error.detail());
     }
 
     private static Diagnosis wrong(String explanation) {

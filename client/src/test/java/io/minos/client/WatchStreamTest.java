@@ -167,7 +167,7 @@ class WatchStreamTest {
             var taken = new java.util.ArrayList<WatchResponse>();
             for (int i = 0; i < count; i++) {
                 WatchResponse response = responses.poll(20, TimeUnit.SECONDS);
-                assertThat(response).as("response %d", i).isNotNull();
+                assertThat(response).as("response %d; the stream's end, if it has ended: %s", i, ends).isNotNull();
                 taken.add(response);
             }
             return taken;

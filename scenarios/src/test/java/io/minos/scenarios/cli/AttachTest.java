@@ -221,7 +221,7 @@ class AttachTest {
         try {
             String url = "http://127.0.0.1:" + other.getAddress().getPort();
             assertThat(execute("run", "smoke", "--attach", url, "--out", directory.resolve("other").toString())).isEqualTo(Main.HARNESS_FAILED);
-            assertThat(err.toString().strip()).hasLineCount(1).startsWith("minos: the harness failed: n1 (" + url + ") does not answer as etcd does: no-such-path");
+            assertThat(err.toString().strip()).hasLineCount(1).startsWith("minos: the harness failed: n1 (" + url + ") serves neither etcd's gRPC API (");
         } finally {
             other.stop(0);
         }

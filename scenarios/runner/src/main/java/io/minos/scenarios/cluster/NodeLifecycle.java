@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -54,36 +53,44 @@ final class NodeLifecycle implements Processes {
         launchFounders();
         long deadline = System.nanoTime() + READY_WITHIN.toNanos();
         for (Member member : roster.founders()) {
-            awaitAnswer(member, roster.founders(), deadline, servingOrExplained());
+            awaitAnswer(member, roster.founders(), deadline, new FirstStart());
             record(member.name(), "ready", store.reason(member.name()));
         }
     }
 
-    /** Returns a test for whether a new node serves, which finds out every few seconds why it does not. */
-    private Predicate<String> servingOrExplained() {
-        long startNanos = System.nanoTime();
-        return new Predicate<>() {
-            private long diagnosisNanos = startNanos + UNREACHABLE_AFTER.toNanos();
-            private boolean explained;
+    private interface Readiness {
+        boolean test(String node) throws IOException;
+    }
 
-            @Override
-            public boolean test(String node) {
-                if (store.serves(node)) {
-                    return true;
-                }
-                if (System.nanoTime() - diagnosisNanos > 0 && roster.member(node).process().isAlive()) {
-                    store.diagnose(node).ifPresent(why -> {
-                        throw new ScenarioException(node + " " + why);
-                    });
-                    diagnosisNanos = System.nanoTime() + UNREACHABLE_AFTER.toNanos();
-                    if (!explained && System.nanoTime() - startNanos > EXPLAINED_AFTER.toNanos() && !store.reason(node).isEmpty()) {
-                        explained = true;
-                        log.warn("{} does not serve yet: {}; waiting up to {} s", node, store.reason(node), READY_WITHIN.toSeconds());
-                    }
-                }
-                return false;
+    /** Tests whether a new node serves, and finds out every few seconds why it does not. */
+    private final class FirstStart implements Readiness {
+        private final long startNanos = System.nanoTime();
+        private long diagnosisNanos = startNanos + UNREACHABLE_AFTER.toNanos();
+        private boolean explained;
+
+        @Override
+        public boolean test(String node) throws IOException {
+            if (store.serves(node)) {
+                return true;
             }
-        };
+            if (System.nanoTime() - diagnosisNanos > 0 && roster.member(node).process().isAlive()) {
+                diagnose(node);
+                diagnosisNanos = System.nanoTime() + UNREACHABLE_AFTER.toNanos();
+            }
+            return false;
+        }
+
+        private void diagnose(String node) throws IOException {
+            Optional<String> hopeless = store.diagnose(node);
+            if (hopeless.isPresent()) {
+                throw new IOException(node + " " + hopeless.get());
+            }
+            String reason = store.reason(node);
+            if (!explained && !reason.isEmpty() && System.nanoTime() - startNanos > EXPLAINED_AFTER.toNanos()) {
+                explained = true;
+                log.warn("{} does not serve yet: {}; waiting up to {} s", node, reason, READY_WITHIN.toSeconds());
+            }
+        }
     }
 
     /** Starts the nodes that form the cluster, and keeps them apart while they would only wait for each other. */
@@ -123,7 +130,7 @@ final class NodeLifecycle implements Processes {
     }
 
     /** @param needed those of whom none may end meanwhile */
-    private void awaitAnswer(Member member, Collection<Member> needed, long deadlineNanos, Predicate<String> answers) throws IOException {
+    private void awaitAnswer(Member member, Collection<Member> needed, long deadlineNanos, Readiness answers) throws IOException {
         long lookNanos = System.nanoTime() + UNREACHABLE_AFTER.toNanos();
         while (!answers.test(member.name())) {
             if (System.nanoTime() - lookNanos > 0) {
