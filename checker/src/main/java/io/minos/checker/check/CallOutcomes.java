@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /** Decides whether a call may succeed and whether it may fail, as far as that does not depend on the keys. */
 final class CallOutcomes {
-    private static final String TOO_LARGE = "request-too-large";
+    /** The errors of etcd itself and of its gRPC server, whose limit is higher. */
+    private static final Set<String> TOO_LARGE = Set.of("request-too-large", "message-too-large");
     /** The errors of the model by their names in the history. Others, such as a refused connection, are not its business. */
     private static final Map<String, EtcdError> ERRORS = Map.ofEntries(
             Map.entry("empty-key", EtcdError.EMPTY_KEY),
@@ -106,11 +108,13 @@ final class CallOutcomes {
 
     /** Returns whether the operation failed with an error that the model must explain. */
     static boolean isRefusal(Operation operation) {
-        return operation.failed() && operation.error() != null && isModelled(operation.error());
+        // A gateway says this also of a response that is too large for it.
+        boolean ofResponse = "message-too-large".equals(operation.error()) && operation.action().readOnly();
+        return operation.failed() && operation.error() != null && isModelled(operation.error()) && !ofResponse;
     }
 
     static boolean isModelled(String error) {
-        return ERRORS.containsKey(error) || error.equals(TOO_LARGE);
+        return ERRORS.containsKey(error) || TOO_LARGE.contains(error);
     }
 
     /**
@@ -121,7 +125,7 @@ final class CallOutcomes {
      * @param keys the keys at that time
      */
     boolean explainsRefusal(ModelledCall call, List<Request> taken, KeySpace keys) {
-        if (TOO_LARGE.equals(call.operation().error())) {
+        if (TOO_LARGE.contains(String.valueOf(call.operation().error()))) {
             return payloadBytes(call) + OVERHEAD_BYTES * (call.request().leaves().size() + 1L) > requestBytesMax;
         }
         EtcdError error = Objects.requireNonNull(ERRORS.get(call.operation().error()));
