@@ -1,11 +1,14 @@
 package io.minos.reports;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
 import io.minos.checker.verdict.ApiCoverage;
 import io.minos.checker.verdict.ApiCoverage.Row;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedSet;
 import java.util.stream.Stream;
 
@@ -23,10 +26,9 @@ final class CoverageSection {
 
     void write() {
         CoverageText text = new CoverageText(coverage);
-        page.leaf("p", text.sentence() + " The verdict says nothing about requests that were not answered.");
-        page.open("dl", "class", "gaps");
-        text.gaps().forEach(this::gap);
-        page.close();
+        page.leaf("p", text.sentence());
+        text.gaps().stream().collect(groupingBy(CoverageText.Gap::title, LinkedHashMap::new, toList()))
+                .forEach(this::gaps);
         List<String> sent = coverage.rows().keySet().stream()
                 .filter(name -> coverage.row(ApiCoverage.rpcOf(name)).sent() > 0).toList();
         if (sent.isEmpty()) {
@@ -41,18 +43,15 @@ final class CoverageSection {
         page.close();
     }
 
-    private void gap(CoverageText.Gap gap) {
-        page.open("dt").leaf("b", gap.title()).text(" " + gap.explanation()).close().open("dd");
-        List<Map.Entry<String, List<String>>> rpcs = List.copyOf(gap.fieldsByRpc().entrySet());
-        rpcs.stream().filter(rpc -> !rpc.getValue().isEmpty()).forEach(rpc -> {
-            page.open("p").leaf("span", rpc.getKey() + ": ");
-            rpc.getValue().forEach(field -> page.leaf("code", field).text(" "));
-            page.close();
-        });
-        if (rpcs.stream().anyMatch(rpc -> rpc.getValue().isEmpty())) {
-            page.open("p");
-            rpcs.stream().filter(rpc -> rpc.getValue().isEmpty())
-                    .forEach(rpc -> page.leaf("code", rpc.getKey(), "class", "rpc").text(" "));
+    private void gaps(String title, List<CoverageText.Gap> gaps) {
+        page.leaf("h3", title).open("dl", "class", "gaps");
+        for (CoverageText.Gap gap : gaps) {
+            page.leaf("dt", gap.explanation()).open("dd");
+            gap.fieldsByRpc().forEach((rpc, fields) -> {
+                page.open("span").leaf("b", rpc + (fields.isEmpty() ? "" : ":"));
+                fields.forEach(field -> page.text(" ").leaf("code", field));
+                page.close().text(" ");
+            });
             page.close();
         }
         page.close();

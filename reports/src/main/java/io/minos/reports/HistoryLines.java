@@ -1,7 +1,9 @@
 package io.minos.reports;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.Event;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Call;
@@ -57,7 +59,22 @@ final class HistoryLines {
         return indices(anomaly, call).stream().map(found::get).filter(Objects::nonNull).map(HistoryLines::line).toList();
     }
 
+    /** A violation may be about any field at any depth, so the message is laid out whole, and each part once. */
+    private static String apiMessage(Event event, JsonNode call) {
+        String index = "#" + event.index();
+        return switch (event.type()) {
+            case INVOKE -> index + " " + call.path("rpc").asText() + " request: " + IndentedJson.of(call.path("request"));
+            case OK -> index + " response" + (event.facts() == null ? "" : " with header " + JSON.valueToTree(event.facts()))
+                    + ": " + IndentedJson.of(call.path("response"));
+            case FAIL, INFO -> index + " error: " + event.error();
+        };
+    }
+
     private static String line(Event event) {
+        JsonNode call = ApiCall.NAMES.contains(event.f()) ? event.value() : null;
+        if (call != null) {
+            return apiMessage(event, call);
+        }
         try {
             String line = JSON.writeValueAsString(event);
             return line.length() <= LINE_MAX ? line : line.substring(0, LINE_MAX) + "… (" + line.length() + " characters)";

@@ -23,6 +23,7 @@ final class Intervals {
     private static final int SHOWN_MAX = 8;
     /** A fault that began longer before is drawn as if it had always been there. */
     private static final long BEFORE_NANOS = 10_000_000_000L;
+    private static final int ONE_LINE_MAX = 120;
     private static final double FULL = 100;
     private static final double LEAST = 0.8;
 
@@ -115,7 +116,8 @@ final class Intervals {
         boolean culprit = exhibit.culprit().filter(call::equals).isPresent();
         page.open("details", "class", culprit ? "row impossible" : "row").open("summary");
         page.leaf("span", call.node().isEmpty() ? "–" : call.node(), "class", "node").open("span", "class", "what");
-        page.leaf("b", call.says()).leaf("span", outcome(call));
+        says(call.says());
+        page.leaf("span", outcome(call));
         String lasted = call.completedNanos() == null ? "" : " + " + Units.duration(call.completedNanos() - call.invokedNanos());
         page.leaf("span", Units.moment(call.invokedNanos()) + lasted, "class", "when").close();
         page.open("span", "class", "track");
@@ -131,6 +133,16 @@ final class Intervals {
         page.close();
         raw(call);
         page.close();
+    }
+
+    /** A long response gets a line of its own, and is not bold. */
+    private void says(String says) {
+        int arrow = says.length() > ONE_LINE_MAX ? says.indexOf(" → ") : -1;
+        if (arrow < 0) {
+            page.leaf("b", says);
+        } else {
+            page.leaf("b", says.substring(0, arrow)).leaf("span", says.substring(arrow), "class", "response");
+        }
     }
 
     private static String outcome(Call call) {

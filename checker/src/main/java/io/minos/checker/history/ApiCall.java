@@ -107,6 +107,6 @@ public record ApiCall(String space, String rpc, JsonNode request, @Answer(requir
 
     @Override
     public String says() {
-        return ApiWords.request(rpc, request) + (response == null ? "" : " → " + ApiWords.response(rpc, response));
+        return ApiWords.request(rpc, request, response) + (response == null ? "" : " → " + ApiWords.response(rpc, response));
     }
 }

@@ -1,6 +1,7 @@
 package io.minos.checker.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -9,6 +10,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
 
 /** Describes the messages of an {@link ApiCall} for a person, in the manner of {@code etcdctl}. */
 final class ApiWords {
@@ -18,8 +20,10 @@ final class ApiWords {
 
     private ApiWords() {}
 
-    static String request(String rpc, JsonNode request) {
-        return shortened(operation(rpc.replaceAll("(?<=.)(?=[A-Z])", "_").toLowerCase(Locale.ROOT), request));
+    /** If there is a response, the branches that a transaction did not take are left out. */
+    static String request(String rpc, JsonNode request, @Nullable JsonNode response) {
+        return shortened(operation(rpc.replaceAll("(?<=.)(?=[A-Z])", "_").toLowerCase(Locale.ROOT), request,
+                response == null ? MissingNode.getInstance() : response));
     }
 
     static String response(String rpc, JsonNode response) {
@@ -30,21 +34,30 @@ final class ApiWords {
         return words.length() <= LENGTH_MAX ? words : words.substring(0, LENGTH_MAX) + "…";
     }
 
-    private static String operation(String kind, JsonNode request) {
+    private static String operation(String kind, JsonNode request, JsonNode response) {
         if (kind.equals("txn")) {
             String conditions = joined(request.path("compare"), " and ", ApiWords::compare);
-            return "txn " + (conditions.isEmpty() ? "" : "if " + conditions + " then ") + branch(request.path("success"))
-                    + (request.has("failure") ? " else " + branch(request.path("failure")) : "");
+            return "txn " + (conditions.isEmpty() ? "" : "if " + conditions + " then ")
+                    + branch(request.path("success"), true, response)
+                    + (request.has("failure") ? " else " + branch(request.path("failure"), false, response) : "");
         }
         return (kind.equals("delete_range") ? "delete" : kind.replace('_', '-'))
                 + (kind.startsWith("lease") ? "" : " " + keys(request))
                 + (request.has("value") ? "=" + bytes(request.get("value")) : "") + options(request);
     }
 
-    private static String branch(JsonNode operations) {
-        return "{" + joined(operations, "; ", operation -> operation.properties().stream()
-                .map(only -> operation(only.getKey().replace("request_", ""), only.getValue()))
-                .findFirst().orElse("nothing")) + "}";
+    private static String branch(JsonNode operations, boolean ofSuccess, JsonNode response) {
+        if (!response.isMissingNode() && response.path("succeeded").asBoolean() != ofSuccess && !operations.isEmpty()) {
+            return "{…}";
+        }
+        List<String> words = new ArrayList<>();
+        for (JsonNode operation : operations) {
+            JsonNode nested = response.path("responses").path(words.size()).path("response_txn");
+            words.add(operation.properties().stream()
+                    .map(only -> operation(only.getKey().replace("request_", ""), only.getValue(), nested))
+                    .findFirst().orElse("nothing"));
+        }
+        return "{" + String.join("; ", words) + "}";
     }
 
     private static String compare(JsonNode compare) {

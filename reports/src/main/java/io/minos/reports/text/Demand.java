@@ -10,6 +10,7 @@ public final class Demand {
     private static final String STAYS = "What was acknowledged must stay.";
     private static final String IN_ORDER = "A watch must tell changes in the order of their revisions, each once.";
     private static final String OWN_REVISION = "Every change must have a revision of its own.";
+    private static final String REFUSED = "A request that was refused must have no effect on any member.";
     private static final String COMPLETE = "A watch must tell every change, or be cancelled.";
 
     /** By the anomaly's shape or kind; some kinds mean the same for every promise. */
@@ -60,6 +61,10 @@ public final class Demand {
             Map.entry("term-fell", "The term that a member reports must never fall."),
             Map.entry("unwritten", "A response must show only values that were written."),
             Map.entry("other-request", "A response must answer the request that was sent."),
+            Map.entry("refused-write", REFUSED),
+            Map.entry("refused-txn-applied", REFUSED),
+            Map.entry("wrong-success", "A request that etcd's rules forbid must be refused."),
+            Map.entry("put-and-delete-accepted", "A transaction that puts and deletes one key must be refused."),
             Map.entry("two-leaders", "A term must have one leader at most."));
 
     private Demand() {}
@@ -73,6 +78,9 @@ public final class Demand {
         return switch (check.check()) {
             case "linearizable-register" -> "Some order of the operations on a key must explain all their answers.";
             case "linearizable-txn", "serializable-txn" -> "Transactions must behave as if they ran one after the other.";
+            case "api", "held-back-requests" -> anomaly.kind().equals("wrong-refusal")
+                    ? "A request must be refused only with an error that it deserves."
+                    : "A response must be exactly what etcd's rules give for the keys at its revision.";
             case "durability" -> STAYS;
             case "set" -> anomaly.kind().equals("lost") ? STAYS : check.promise();
             default -> check.promise();

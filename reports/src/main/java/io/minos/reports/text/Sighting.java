@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 /** What was seen of an anomaly, and under which fault, for somebody who does not know the history. */
 public final class Sighting {
     private static final Pattern OPERATION = Pattern.compile("#(\\d{1,18})( process \\S+ on (\\S+):)?");
+    private static final String RPC = " \\((Range|Put|DeleteRange|Txn|LeaseGrant|LeaseRevoke)\\)";
+    private static final Pattern API_CALL = Pattern.compile("#\\d{1,18}" + RPC);
+    private static final Pattern API_OPERATION = Pattern.compile("#(\\d{1,18})(?:" + RPC + ")?");
     /** Where the value is wrong, nobody needs to know more of the key than its revision. */
     private static final Set<String> BY_VALUE = Set.of("stale-read", "lost-write");
     private static final Pattern HISTORY_OF_KEY = Pattern.compile(", create \\d+(, version \\d+)?(?=\\))");
@@ -37,8 +40,26 @@ public final class Sighting {
         if (anomaly.shape() != null && BY_VALUE.contains(anomaly.shape())) {
             summary = HISTORY_OF_KEY.matcher(summary).replaceAll("");
         }
+        if (API_CALL.matcher(summary).find()) {
+            return byRpc(summary, calls);
+        }
         return OPERATION.matcher(summary).replaceAll(found -> Matcher.quoteReplacement(
                 found.group(2) != null ? found.group(3) + ":" : named(found.group(), calls.get(Long.parseLong(found.group(1))))));
+    }
+
+    /** The beginning of an API call says too little, and the whole is too long: it is named by its RPC and node. */
+    private static String byRpc(String summary, Map<Long, Call> calls) {
+        return API_OPERATION.matcher(summary).replaceAll(found -> {
+            Call call = calls.get(Long.parseLong(found.group(1)));
+            if (call == null) {
+                return Matcher.quoteReplacement(found.group());
+            }
+            String rpc = found.group(2) == null ? call.says().split(" ", 2)[0] : found.group(2);
+            String node = " on " + call.node();
+            boolean saysNode = call.node().isEmpty() || summary.startsWith(node, found.end())
+                    || summary.startsWith(" was refused" + node, found.end());
+            return Matcher.quoteReplacement((found.start() == 0 ? "A " : "a ") + rpc + (saysNode ? "" : node));
+        });
     }
 
     private static String named(String number, @Nullable Call call) {

@@ -1,6 +1,7 @@
 package io.minos.reports.timeline;
 
 import io.minos.checker.history.Action;
+import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
@@ -26,15 +27,15 @@ final class KeyAccesses {
     /** Saw the value, which must have been the current one. */
     private static final String READ = "r";
     /** Saw the value, which may be an old one or one element of many. */
-    private static final String SAW = "s";
+    static final String SAW = "s";
     private static final String WRITE = "w";
     /** Wrote the value to something that is not a plain register: a list, a set, a queue or a key with a lease. */
-    private static final String ADD = "a";
+    static final String ADD = "a";
     /** Names the key, and neither saw nor changed a value. */
-    private static final String NAMES = "k";
-    private static final String PREFIX = "p";
+    static final String NAMES = "k";
+    static final String PREFIX = "p";
     /** Did something to the key that the page cannot interpret. */
-    private static final String OTHER = "x";
+    static final String OTHER = "x";
 
     private static final int ACCESSES_MAX = 1000;
     private static final int ELEMENTS_MAX = 8;
@@ -98,6 +99,8 @@ final class KeyAccesses {
             add(PREFIX, watch.prefix(), null, 0);
         } else if (action instanceof LeaseAction.Put put) {
             add(ADD, put.key(), put.value(), revision);
+        } else if (action instanceof ApiCall call) {
+            new ApiAccesses(this, call, revision).addAll();
         } else if (action instanceof LockAction lock) {
             lock(lock);
         } else if (action instanceof ObjectAction object) {
@@ -215,7 +218,7 @@ final class KeyAccesses {
         add(type, key, value.equals(Datum.NIL) ? null : value.toString(), 0);
     }
 
-    private void add(String type, String key, @Nullable String value, long modRevision) {
+    void add(String type, String key, @Nullable String value, long modRevision) {
         if (all.size() < ACCESSES_MAX) {
             all.add(Arrays.asList(type, shortened(key), value == null ? null : shortened(value), modRevision));
         }

@@ -1,6 +1,6 @@
 // The panel's part about the selected operation, log line or mark.
 import { button, byId, closeButton, element, factList, fill } from './dom.js';
-import { counted, duration } from './format.js';
+import { counted, duration, indentedJson } from './format.js';
 import { statesAround } from './order.js';
 import { valuesSeen, writersOf } from './reads-from.js';
 import { EVENT, INFO, OUTCOMES } from './table.js';
@@ -13,6 +13,8 @@ import { EVENT, INFO, OUTCOMES } from './table.js';
 const SEEN_RESOLVED_MAX = 4;
 const SEEN_LISTED_MAX = 200;
 const KEYS_OFFERED_MAX = 4;
+/** A number would round an integer of so many digits, such as a lease's id. */
+const STRING_OR_LONG = /"(?:\\.|[^"\\])*"|(?<=[:,[])-?\d{16,}(?=[,\]}])/g;
 
 /** @param {Scene} scene @param {number} row @returns {[string, string | false][]} */
 export function operationFacts(scene, row) {
@@ -88,15 +90,24 @@ export async function showDetails(explorer) {
 }
 
 /**
- * Returns nothing for a line that is missing or was cut.
+ * Returns nothing for a line that is missing or was cut. Long integers become strings.
  * @param {string | undefined} line
  */
 function parsedEvent(line) {
   try {
-    return JSON.parse(line ?? '');
+    return JSON.parse((line ?? '').replace(STRING_OR_LONG, text => (text.startsWith('"') ? text : `"${text}"`)));
   } catch {
     return undefined;
   }
+}
+
+/**
+ * A call of etcd's API has a whole message for each part, which is shown alone and indented.
+ * @param {{rpc?: unknown, request?: unknown, response?: unknown} | undefined} value of an event
+ * @param {'request' | 'response'} part
+ */
+function valueText(value, part) {
+  return value?.rpc && value[part] ? indentedJson(value[part]) : JSON.stringify(value);
 }
 
 /** @param {Explorer} explorer @param {number} row */
@@ -114,7 +125,7 @@ async function operationDetails(explorer, row) {
     text ? [element('h3', title), element('pre', text)] : [];
   const answer =
     response && (response.type === 'ok' || isEvent)
-      ? (recorded?.[1] ?? JSON.stringify(response.value))
+      ? (recorded?.[1] ?? valueText(response.value, 'response'))
       : response?.error;
   return [
     element('h2', `#${operations.index[row]} ${label}`),
@@ -126,7 +137,7 @@ async function operationDetails(explorer, row) {
     ]),
     ...seenValues(explorer, row, seen, recorded !== undefined),
     element('div.buttons', ...keys.map(key => button('', () => explorer.showKey(key), `Follow key ${key}`))),
-    ...part('Request', recorded?.[0] ?? JSON.stringify(request?.value)),
+    ...part('Request', recorded?.[0] ?? valueText(request?.value, 'request')),
     ...part('Response', lines.length === 1 && !isEvent ? 'None was recorded.' : answer),
     ...part('Lines of history.jsonl', lines.join('\n') || 'They are not in this page.'),
   ];

@@ -40,3 +40,20 @@ export function roundStep(least) {
   const power = 10 ** Math.floor(Math.log10(least));
   return power * ([1, 2, 5].find(factor => factor * power >= least) ?? 10);
 }
+
+const JSON_WIDTH = 100;
+
+/**
+ * Returns JSON in which what is short stays in one line, and anything larger has a line for each part.
+ * @param {unknown} value
+ * @returns {string}
+ */
+export function indentedJson(value, indent = '') {
+  const line = JSON.stringify(value);
+  if (value === null || typeof value !== 'object' || indent.length + line.length <= JSON_WIDTH) return line;
+  const isList = Array.isArray(value);
+  const parts = Object.entries(value).map(
+    ([name, part]) => `${indent} ${isList ? '' : `${JSON.stringify(name)}: `}${indentedJson(part, `${indent} `)}`,
+  );
+  return `${isList ? '[' : '{'}\n${parts.join(',\n')}\n${indent}${isList ? ']' : '}'}`;
+}
