@@ -27,6 +27,8 @@ public final class HistoryWriter implements Recorder, Closeable {
 
     private final Path file;
     private final BufferedWriter out;
+    /** One for all events, since making one costs as much as writing an event. It has a buffer of its own. */
+    private final JsonGenerator json;
     private final Thread flusher;
     private final long startNanos = System.nanoTime();
     private long nextIndex;
@@ -35,9 +37,10 @@ public final class HistoryWriter implements Recorder, Closeable {
     private @Nullable IOException failure;
     private Consumer<Event> listener = event -> {};
 
-    private HistoryWriter(Path file, BufferedWriter out) {
+    private HistoryWriter(Path file, BufferedWriter out) throws IOException {
         this.file = file;
         this.out = out;
+        this.json = JSON.createGenerator(out).setRootValueSeparator(null);
         this.flusher = new Thread(this::flushUntilClosed, "history-flush");
         flusher.setDaemon(true);
     }
@@ -94,8 +97,8 @@ public final class HistoryWriter implements Recorder, Closeable {
         if (failure != null) throw unwritable(failure);
         Event event = new Event(nextIndex++, System.nanoTime() - startNanos, process, node, type, f, value, error, facts);
         try {
-            JSON.writeValue(out, event);
-            out.write('\n');
+            JSON.writeValue(json, event);
+            json.writeRaw('\n');
             dirty = true;
         } catch (IOException e) {
             failure = e;
@@ -114,6 +117,7 @@ public final class HistoryWriter implements Recorder, Closeable {
     public synchronized void flush() {
         if (!dirty || closed) return;
         try {
+            json.flush();
             out.flush();
             dirty = false;
         } catch (IOException e) {
@@ -142,7 +146,9 @@ public final class HistoryWriter implements Recorder, Closeable {
         synchronized (this) {
             if (closed) return;
             closed = true;
-            out.close();
+            try (out) {
+                json.flush();
+            }
         }
     }
 

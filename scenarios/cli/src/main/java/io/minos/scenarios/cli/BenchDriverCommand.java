@@ -69,6 +69,7 @@ final class BenchDriverCommand extends Subcommand {
         Scenario scenario = scenario();
         PrintWriter terminal = terminal();
         StoreProgram program = BenchCommand.binaries(List.of(store), terminal).get(store);
+        DriverCompilation.limit();
         Path directory = Destination.temporary(out);
         try {
             new DriverBench(program, scenario, rounds, eachRound, eachWarmUp, directory, seed).run(terminal::println);

@@ -25,6 +25,7 @@ final class ToldRun {
      */
     static Judgement perform(Options options, String store, String leftOut, PrintWriter terminal, Deed deed) {
         RunLog.in(options.directory());
+        DriverCompilation.limit();
         Scenario scenario = options.scenario();
         terminal.printf(Locale.ROOT, "seed %d, scenario %s, %d %s nodes, load %s s%n", options.seed(), scenario.name(), scenario.cluster().nodes(), store,
                 YamlText.number(scenario.duration().toMillis() / 1e3));

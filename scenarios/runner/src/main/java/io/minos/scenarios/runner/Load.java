@@ -39,6 +39,7 @@ final class Load implements AutoCloseable {
     private final Progress progress;
     private final LinkedBlockingQueue<ClientProcess.Completion> completions = new LinkedBlockingQueue<>();
     private final List<ClientProcess> clients = new ArrayList<>();
+    private final SharedConnections connections;
     private final LoadPlan<ClientProcess> plan;
     /** Those that the scenario's rate is for. */
     private final Set<ClientProcess> working;
@@ -52,8 +53,11 @@ final class Load implements AutoCloseable {
         this.scenario = scenario;
         this.progress = progress;
         List<String> nodes = system.nodes();
+        connections = new SharedConnections(scenario.concurrency(), node -> system.connect(node, scenario.timeout()));
         for (int i = 0; i < scenario.concurrency(); i++) {
-            clients.add(client(List.of(nodes.get(i % nodes.size())), system, recorder, ids));
+            int ofNode = i / nodes.size();
+            clients.add(new ClientProcess(List.of(nodes.get(i % nodes.size())), recorder, ids,
+                    node -> connections.connect(node, ofNode), completions::add));
         }
         working = Set.copyOf(clients);
         List<ClientProcess> asked = List.copyOf(clients);
@@ -158,5 +162,6 @@ final class Load implements AutoCloseable {
     @Override
     public void close() {
         clients.forEach(ClientProcess::close);
+        connections.close();
     }
 }
