@@ -138,9 +138,9 @@ final class StreamJudge {
             anomaly("phantom", "No operation explains " + event + ".", key, response, List.of());
         } else if (change == null || !space.isCertain(event)) {
             if (!space.mayBeWritten(event.prev(), response.index())) prevAnomaly("came with a value before it that nobody wrote: " + event.prev(), response, event, null);
-        } else if (!change.kv().equals(event.kv())) {
+        } else if (!space.shows(event, change)) {
             anomaly("wrong-event", "The event " + event + " has " + KeyState.describe(event.kv()) + "; it must be " + change + " with " + KeyState.describe(change.kv()) + ".", key, response, List.of());
-        } else if (event.prev() != null && !event.prev().equals(change.prev())) {
+        } else if (event.prev() != null && !space.showsPrevious(event, change)) {
             prevAnomaly("came with the previous value " + KeyState.describe(event.prev()) + "; it must have " + (change.prev() == null ? "none" : KeyState.describe(change.prev())), response, event, null);
         }
     }
@@ -201,7 +201,7 @@ final class StreamJudge {
         String wrong = null;
         if (kv.create() > kv.mod()) wrong = "was created after it was changed";
         else if (kv.version() > 0 && creates != (kv.version() == 1)) wrong = "has version " + kv.version() + " and create revision " + kv.create();
-        else if (prev != null && prev.create() > 0 && (kv.create() != prev.create() || kv.version() != prev.version() + 1)) wrong = "has create revision " + kv.create() + " and version " + kv.version() + " after " + prev.create() + " and " + prev.version();
+        else if (prev != null && prev.create() > 0 && (kv.create() != prev.create() || kv.version() + prev.version() > 0 && kv.version() != prev.version() + 1)) wrong = "has create revision " + kv.create() + " and version " + kv.version() + " after " + prev.create() + " and " + prev.version();
         else if (before != null && before.delete() && kv.create() <= before.revision()) wrong = "has create revision " + kv.create() + " although it was deleted at " + before.revision();
         else if (before != null && before.kv() != null && kv.create() < before.kv().create()) wrong = "has create revision " + kv.create() + ", below the one before, " + before.kv().create();
         else if (creates && before != null && !before.delete() && before.revision() == kv.mod() - 1) wrong = "claims to create the key, which was there one revision before";

@@ -121,7 +121,9 @@ final class WatchProtocol {
             }
             return;
         }
-        if (id != null && !id.equals(response.watchId())) {
+        if (id == null && cancellation == null) {
+            anomaly("watch-id", watch, response, "comes before the response that creates the watch");
+        } else if (id != null && !id.equals(response.watchId())) {
             anomaly("watch-id", watch, response, "has the id " + response.watchId() + ", and the watch has " + id);
         }
         boolean acknowledges = response.canceled() && watch.wasCanceledByClientBefore(response);

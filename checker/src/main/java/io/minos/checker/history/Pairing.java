@@ -20,12 +20,15 @@ import org.jspecify.annotations.Nullable;
 final class Pairing {
     private record Open(Event invocation, @Nullable List<WatchStream.Response> responses) {}
 
+    /** @param responses on a shared stream, they go on until the server has read the cancel request */
+    private record Ended(Operation request, Action.Watch watch, List<WatchStream.Response> responses) {}
+
     private final Values values = new Values();
     private final List<Event> notes = new ArrayList<>();
     private final Map<String, Open> open = new LinkedHashMap<>();
     private final Set<String> retired = new HashSet<>();
     private final Consumer<Operation> operations;
-    private final List<WatchStream> watches = new ArrayList<>();
+    private final List<Ended> watches = new ArrayList<>();
     /** The stream a watch's process opened last: a response may still arrive when the watch has just been ended. */
     private final Map<String, List<WatchStream.Response>> streams = new HashMap<>();
     /** What an object held at first is told with indices below 0. */
@@ -97,7 +100,9 @@ final class Pairing {
                 completion == null ? null : completion.facts(),
                 ok && completion != null && completion.node() != null ? completion.node() : invocation.node());
         operations.accept(operation);
-        if (operation.action() instanceof Action.Watch watch && begun.responses() != null) watches.add(new WatchStream(operation, watch, begun.responses()));
+        if (operation.action() instanceof Action.Watch watch && begun.responses() != null) {
+            watches.add(new Ended(operation, watch, watch.stream().isEmpty() ? List.copyOf(begun.responses()) : begun.responses()));
+        }
     }
 
     private static Action other(Event event) {
@@ -116,7 +121,8 @@ final class Pairing {
     }
 
     List<WatchStream> watches() {
-        return watches.stream().sorted(Comparator.comparingLong(stream -> stream.request().index())).toList();
+        return watches.stream().map(ended -> new WatchStream(ended.request(), ended.watch(), ended.responses()))
+                .sorted(Comparator.comparingLong(stream -> stream.request().index())).toList();
     }
 
     private static HarnessFailure broken(Event event, String why) {

@@ -81,6 +81,17 @@ class WatchHubTest {
     }
 
     @Test
+    void a_watch_from_a_negative_revision_is_refused() {
+        create(watch("a").setStartRevision(-1));
+
+        assertThat(polled()).singleElement().satisfies(response -> {
+            assertThat(response.getCreated() && response.getCanceled()).isTrue();
+            assertThat(response.getWatchId()).isEqualTo(-1);
+            assertThat(response.getCancelReason()).isEqualTo("etcdserver: mvcc: required revision has been compacted");
+        });
+    }
+
+    @Test
     void a_watch_is_created_with_the_next_id_and_told_of_what_comes_then() {
         write("a=1");
         create(watch("a"));

@@ -23,6 +23,9 @@ record DrawnLoad(List<Workload> workloads, double rate, int concurrency, Duratio
         if (api.chance(0.4)) {
             workloads.add(new Workload.Api(api.between(1, 4), api.between(2, 16), false, true, false));
         }
+        Dice watches = new Dice(randomness.stream("swarm-watches", 0));
+        workloads.replaceAll(workload -> workload instanceof Workload.Watch watch && watches.chance(0.4) ? new Workload.Watch(watch.streams(),
+                watch.old(), watch.restartEvery(), watches.chance(0.5), watches.chance(0.5), watches.between(2, 5), watches.between(0, 1), true) : workload);
         return new DrawnLoad(workloads,
                 dice.oneOf(20, 50, 50, 100, 100, 100, 200),
                 dice.between(2, 12),

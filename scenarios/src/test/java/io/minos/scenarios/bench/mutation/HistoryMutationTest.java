@@ -54,6 +54,33 @@ class HistoryMutationTest {
             faults: [{kind: partition, target: leader, at: 3s, for: 1s}]
             """);
 
+    /** The simulated node splits even small responses. */
+    private static final TrueHistory OF_WATCHES = simulated("""
+            name: watches
+            workloads:
+              - {kind: txn, groups: 1, transactionsPerGroup: 15}
+              - {kind: api}
+              - {kind: watch, streams: 2, old: 0, restartEvery: 2s, perStream: 8, askProgress: true, negative: true}
+            rate: 40
+            compactEvery: 3s
+            duration: 6s
+            simulation: {node: {watchFragment: 1KiB, watchProgress: 1s}}
+            """);
+
+    @Test
+    void every_impossible_response_to_a_drawn_watch_is_invalid() {
+        assertThat(OF_WATCHES.judgement().verdict()).isNotEqualTo(Verdict.INVALID);
+        List<HistoryMutation> mutations = OF_WATCHES.mutations(1, 1).stream()
+                .filter(mutation -> mutation.path().startsWith(F.WATCH_RESPONSE)).toList();
+
+        MutationScore score = OF_WATCHES.score(mutations);
+
+        assertThat(mutations).extracting(mutation -> mutation.field() + " " + mutation.edit()).contains("Message.watchId far",
+                "Message.watchId of no watch", "Message.fragment set", "Message.fragment cleared", "WatchEvent.prev not asked for");
+        assertThat(score.survivors()).isEmpty();
+        assertThat(score.passes()).as("not named: %s", score.unnamed()).isTrue();
+    }
+
     private static List<HistoryMutation> ofCalls() {
         return OF_CALLS.mutations(1, 1).stream().filter(mutation -> mutation.path().startsWith("api-")).toList();
     }

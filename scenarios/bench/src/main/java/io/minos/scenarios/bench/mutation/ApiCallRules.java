@@ -75,11 +75,16 @@ final class ApiCallRules {
 
     /** Returns whether no indeterminate write can have come between an earlier full read and what the call shows. */
     private boolean isCertain(ApiCall call, long revision) {
-        NavigableSet<Long> reads = fullReads.getOrDefault(call.space(), new TreeSet<>());
         return LongStream.concat(LongStream.of(revision), call.request().findValues("revision").stream().mapToLong(JsonNode::asLong))
                 .filter(at -> at > 0 && at <= revision)
-                .allMatch(at -> LongStream.rangeClosed(Objects.requireNonNullElse(reads.lower(at), 1L) + 1, at)
-                        .allMatch(between -> writes.owner(between).isPresent()));
+                .allMatch(at -> isCertain(call.space(), at));
+    }
+
+    /** Returns the same of a revision, in the key space that contains this key or prefix. */
+    boolean isCertain(String key, long revision) {
+        long read = fullReads.entrySet().stream().filter(space -> key.startsWith(space.getKey()))
+                .mapToLong(space -> Objects.requireNonNullElse(space.getValue().lower(revision), 1L)).max().orElse(1);
+        return LongStream.rangeClosed(read + 1, revision).allMatch(between -> writes.owner(between).isPresent());
     }
 
     private static List<HistoryMutation> ofResponse(FieldSite site, ApiCall call, RandomGenerator random) {

@@ -41,9 +41,9 @@ final class KeyValueRules implements MutationRules {
         this.history = history;
         writes = new KnownWrites(history);
         headers = new HeaderRules(history, writes);
-        watches = new WatchRules(history, writes, headers);
         cluster = new ClusterRules(history);
         calls = new ApiCallRules(history, writes);
+        watches = new WatchRules(history, writes, headers, calls);
     }
 
     @Override
@@ -55,6 +55,7 @@ final class KeyValueRules implements MutationRules {
     @Override
     public List<HistoryMutation> mutations(FieldSite site, RandomGenerator random) {
         Operation operation = site.operation();
+        if (site.within(WatchStream.WatchEvent.class).filter(event -> !watches.isCertain(site, event)).isPresent()) return List.of();
         if (site.field().startsWith("Kv.")) return kv(site, site.parent(Kv.class));
         if (site.field().startsWith("Facts.")) return headers.mutations(site);
         if (operation.action() instanceof ApiCall) return calls.mutations(site, random);

@@ -1,9 +1,12 @@
 package io.minos.scenarios.bench.mutation;
 
+import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
+import io.minos.checker.history.Values;
+import io.minos.checker.history.WatchStream;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -45,6 +48,13 @@ final class Mutator {
         }
     }
 
+    /** Keeps the rare kinds of watch response apart, so that each is drawn. */
+    private static String variety(Event event, Operation operation) {
+        if (!event.f().equals(F.WATCH_RESPONSE) || !(operation.action() instanceof Action.Watch watch)) return "";
+        WatchStream.Message message = new Values().message(event);
+        return message.fragment() ? " fragment" : message.canceled() ? " canceled" : watch.binary() ? " binary" : "";
+    }
+
     /** Returns the responses by their kind, each kind in the order of the history. */
     private static Map<String, List<Response>> responses(History history) {
         Map<String, List<Response>> byKind = new TreeMap<>();
@@ -53,7 +63,7 @@ final class Mutator {
             history.operation(event.index()).ifPresent(operation -> open.put(event.process(), operation));
             Operation operation = open.get(event.process());
             if (operation != null && (event.type() == Event.Type.OK || event.f().equals(F.WATCH_RESPONSE))) {
-                String kind = event.f() + (operation.action().serializable() ? " serializable" : "");
+                String kind = event.f() + (operation.action().serializable() ? " serializable" : "") + variety(event, operation);
                 byKind.computeIfAbsent(kind, absent -> new ArrayList<>()).add(new Response(event, operation));
             }
         }
