@@ -23,6 +23,9 @@ import org.junit.jupiter.api.Test;
  * workload sends: client/src/main/resources/io/minos/client/coverage/not-generated.txt.
  */
 class GeneratedRequestsTest {
+    /** The parameters besides flags that make a workload send more than it does by default. */
+    private static final Map<String, Object> OPTIONS = Map.of("perStream", 6);
+
     private static ApiCoverage sent = ApiCoverage.NONE;
 
     @BeforeAll
@@ -40,14 +43,15 @@ class GeneratedRequestsTest {
         Object[] values = new Object[components.length];
         for (int i = 0; i < components.length; i++) {
             types[i] = components[i].getType();
-            values[i] = types[i] == boolean.class ? Boolean.TRUE : components[i].getAccessor().invoke(workload);
+            values[i] = types[i] == boolean.class ? Boolean.TRUE
+                    : OPTIONS.getOrDefault(components[i].getName(), components[i].getAccessor().invoke(workload));
         }
         return workload.getClass().getConstructor(types).newInstance(values);
     }
 
     private static ApiCoverage play(List<Workload> workloads) {
         var scenario = new Scenario("all", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 30), workloads,
-                List.of(), Duration.ofSeconds(12), 300, 12, Duration.ofSeconds(2), Duration.ofSeconds(3), List.of(),
+                List.of(), Duration.ofSeconds(12), 300, 12, Duration.ofSeconds(2), Duration.ofMillis(500), List.of(),
                 OptionalLong.empty());
         Played played = SimulatedRun.play(new SimulatedScenario(scenario, WorldOptions.quiet(3),
                 Duration.ofSeconds(60), 0, 0, Duration.ZERO, SimulatedScenario.WITHOUT_END), 1);

@@ -71,7 +71,12 @@ record SimulatedSystem(SimulatedCluster cluster, Promises promises, Recorder rec
 
     /** What this client of the member does is recorded. */
     RecordedStore recorded(SimulatedClient client, long member) {
-        return new RecordedStore(recorder, new EtcdStore(counter.counting(client), wording), name(member));
+        return new RecordedStore(recorder, store(client), name(member));
+    }
+
+    /** Returns the store behind this client. Its requests count in the coverage table. */
+    EtcdStore store(SimulatedClient client) {
+        return new EtcdStore(counter.counting(client), wording);
     }
 
     /** By a process of its own. */

@@ -3,7 +3,6 @@ package io.minos.scenarios.sim;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.WatchStream;
 import io.minos.client.WatchEnd;
-import io.minos.client.operation.EtcdStore;
 import io.minos.client.operation.WatchSink;
 import io.minos.client.operation.WatchSpec;
 import io.minos.client.operation.WatchedStream;
@@ -129,7 +128,7 @@ final class SimulatedWatchers {
             SimulatedClient client = new SimulatedClient(system, system.cluster().member(member), TIMEOUT.toNanos(), readingNanos, opened -> watch = Optional.of(opened), system.caller());
             WatchSpec next = course.next();
             WatchSpec first = new WatchSpec(next.prefix(), next.startRevision(), next.prevKv(), next.asksProgress() || asksProgress);
-            stream = Optional.of(groups.open(number, new EtcdStore(client), system.recorded(client, member), first, new Sink()));
+            stream = Optional.of(groups.open(number, system.store(client), system.recorded(client, member), first, new Sink()));
         }
 
         void startAnewEvery(long periodNanos) {

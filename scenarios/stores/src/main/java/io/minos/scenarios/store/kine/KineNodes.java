@@ -6,6 +6,7 @@ import io.minos.client.CallError;
 import io.minos.client.GrpcEndpoint;
 import io.minos.client.GrpcTransport;
 import io.minos.client.Rpc;
+import io.minos.client.coverage.RequestCounter;
 import io.minos.client.operation.EtcdStore;
 import io.minos.client.operation.KubernetesRequests;
 import io.minos.client.operation.Store;
@@ -24,6 +25,7 @@ final class KineNodes implements StoreNodes {
     private static final Duration PUT_WITHIN = Duration.ofSeconds(3);
 
     private final GrpcTransport transport = GrpcTransport.start("kine");
+    private final RequestCounter requests = new RequestCounter();
     private final InetSocketAddress address;
     private volatile String reason = "";
 
@@ -37,7 +39,12 @@ final class KineNodes implements StoreNodes {
 
     @Override
     public Store connect(String node, Map<String, InetSocketAddress> entrances, Duration timeout) {
-        return new EtcdStore(endpoint(Objects.requireNonNull(entrances.get(node)), timeout));
+        return new EtcdStore(requests.counting(endpoint(Objects.requireNonNull(entrances.get(node)), timeout)));
+    }
+
+    @Override
+    public Optional<RequestCounter> requestCounter() {
+        return Optional.of(requests);
     }
 
     @Override
