@@ -1,5 +1,6 @@
 package io.minos.client.coverage;
 
+import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -12,10 +13,12 @@ import io.minos.etcd.api.LockProto;
 import io.minos.etcd.api.RpcProto;
 import io.minos.etcd.api.TxnRequest;
 import io.minos.etcd.api.TxnResponse;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,14 +35,7 @@ final class ApiSchema {
             List.of(RpcProto.getDescriptor(), LockProto.getDescriptor(), ElectionProto.getDescriptor()));
 
     /** An RPC with the fields of its request. */
-    private record Method(int row, List<Field> fields) {}
-
-    /**
-     * @param values the row of each value, if it is an enum
-     * @param fields its own, if it is a message
-     */
-    private record Field(FieldDescriptor descriptor, int row, Map<EnumValueDescriptor, Integer> values,
-            List<Field> fields) {}
+    private record Method(int row, MessageRows request) {}
 
     private final List<String> names = new ArrayList<>();
     private final Set<String> firstValues = new HashSet<>();
@@ -66,40 +62,39 @@ final class ApiSchema {
     }
 
     /** A message type that an RPC has had before shares the rows of its first place, which ends the recursion. */
-    private List<Field> fields(String path, Descriptor message, Map<Descriptor, List<Field>> known) {
-        List<Field> fields = known.get(message);
-        if (fields != null) {
-            return fields;
+    private MessageRows fields(String path, Descriptor type, Map<Descriptor, MessageRows> known) {
+        if (known.containsKey(type)) {
+            return known.get(type);
         }
-        fields = new ArrayList<>();
-        known.put(message, fields);
-        List<Integer> branches = new ArrayList<>();
-        for (FieldDescriptor field : message.getFields()) {
+        MessageRows message = new MessageRows();
+        known.put(type, message);
+        Map<FieldDescriptor, Integer> branches = new LinkedHashMap<>();
+        for (FieldDescriptor field : type.getFields()) {
             if (isBranch(field)) {
-                branches.add(add(path + "." + field.getName()));
+                branches.put(field, add(path + "." + field.getName()));
             } else {
-                fields.add(field(path + "." + field.getName(), field, known));
+                message.add(field(path + "." + field.getName(), field, known), field.isRepeated());
             }
         }
-        for (FieldDescriptor field : message.getFields()) { // after the branches' own rows, so that those stay together
-            if (isBranch(field)) {
-                fields.add(new Field(field, branches.remove(0), Map.of(), fields(path, field.getMessageType(), known)));
-            }
-        }
-        return fields;
+        branches.forEach((field, row) -> message.add(new MessageRows.Field(field.getNumber(), row, Map.of(),
+                fields(path, field.getMessageType(), known), true), true));
+        return message;
     }
 
-    private Field field(String name, FieldDescriptor field, Map<Descriptor, List<Field>> known) {
+    private MessageRows.Field field(String name, FieldDescriptor field, Map<Descriptor, MessageRows> known) {
         int row = add(name);
-        Map<EnumValueDescriptor, Integer> values = new HashMap<>();
+        Map<Integer, Integer> values = new HashMap<>();
         if (field.getJavaType() == FieldDescriptor.JavaType.ENUM) {
-            if (!field.isRepeated()) {
-                firstValues.add(name + "=" + field.getEnumType().getValues().get(0).getName());
+            for (EnumValueDescriptor value : field.getEnumType().getValues()) {
+                values.put(value.getNumber(), add(name + "=" + value.getName()));
+                if (value.getNumber() == 0 && !field.isRepeated()) {
+                    firstValues.add(name + "=" + value.getName());
+                }
             }
-            field.getEnumType().getValues().forEach(value -> values.put(value, add(name + "=" + value.getName())));
         }
         boolean isMessage = field.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
-        return new Field(field, row, values, isMessage ? fields(name, field.getMessageType(), known) : List.of());
+        return new MessageRows.Field(field.getNumber(), row, values,
+                isMessage ? fields(name, field.getMessageType(), known) : null, false);
     }
 
     private static boolean isBranch(FieldDescriptor field) {
@@ -133,46 +128,11 @@ final class ApiSchema {
         }
         BitSet rows = new BitSet(names.size());
         rows.set(method.row);
-        collect(method.fields, request, executed, rows);
+        try {
+            method.request.collect(CodedInputStream.newInstance(request.toByteArray()), executed, rows);
+        } catch (IOException e) {
+            throw new IllegalStateException("protobuf cannot read what it wrote", e);
+        }
         return rows;
-    }
-
-    /** @param executed the response of the transaction that this message is or contains; null to take both branches */
-    private static void collect(List<Field> fields, Message message, @Nullable TxnResponse executed, BitSet rows) {
-        for (Field field : fields) {
-            FieldDescriptor descriptor = field.descriptor;
-            if (descriptor.isRepeated()) {
-                collectRepeated(field, (List<?>) message.getField(descriptor), executed, rows);
-            } else if (message.hasField(descriptor)) {
-                rows.set(field.row);
-                if (!field.values.isEmpty() || !field.fields.isEmpty()) {
-                    collectValue(field, message.getField(descriptor), executed, rows);
-                }
-            } else if (!field.values.isEmpty()) { // an enum that is left out means its first value
-                collectValue(field, descriptor.getDefaultValue(), null, rows);
-            }
-        }
-    }
-
-    private static void collectRepeated(Field field, List<?> elements, @Nullable TxnResponse executed, BitSet rows) {
-        boolean isBranch = executed != null && isBranch(field.descriptor);
-        if (isBranch && executed.getSucceeded() != (field.descriptor.getNumber() == TxnRequest.SUCCESS_FIELD_NUMBER)) {
-            return;
-        }
-        for (int i = 0; i < elements.size(); i++) {
-            if (isBranch && i >= executed.getResponsesCount()) {
-                return;
-            }
-            rows.set(field.row);
-            collectValue(field, elements.get(i), isBranch ? executed.getResponses(i).getResponseTxn() : null, rows);
-        }
-    }
-
-    private static void collectValue(Field field, Object value, @Nullable TxnResponse executed, BitSet rows) {
-        if (value instanceof Message message) {
-            collect(field.fields, message, executed, rows);
-        } else if (value instanceof EnumValueDescriptor constant && field.values.containsKey(constant)) {
-            rows.set(field.values.get(constant));
-        }
     }
 }
