@@ -34,6 +34,7 @@ public final class ErrorTable {
     /** As grpc-go says it, and as grpc-java does. */
     private static final Pattern NO_HANDLER =
             Pattern.compile("unknown (service|method) .*|method \\w+ not implemented|Method not found: .*|Method \\S+ is unimplemented");
+    private static final String LOOKS_FIRST = "auth/store.go: every change of users and roles looks first, and writes last";
 
     private static final List<Row> ROWS = List.of(
             definite("connection-refused", broken(NOT_SENT, REFUSED), "nobody listened, so no byte was sent"),
@@ -69,17 +70,22 @@ public final class ErrorTable {
                     "key.go, checkRangeRequest; interceptor.go; member.go: refused before it is proposed"),
             definite("key-not-found", text("etcdserver: key not found"),
                     "apply.go, Put and checkRequestPut (since 3.6 in the package txn): a put that keeps the value or the lease looks for them before the first write"),
-            definite("permission-denied", text("etcdserver: permission denied", "etcdserver: revision of auth store is old"),
-                    "apply_auth.go (since 3.6 apply/auth.go): checked before anything is applied"),
-            definite("unauthenticated", text("etcdserver: invalid auth token", "etcdserver: user name is empty",
-                    "etcdserver: authentication failed, invalid user ID or password"),
-                    "v3_server.go, processInternalRaftRequestOnce, requireAuthInfo, Authenticate: checked before the proposal"),
+            definite("permission-denied", text("etcdserver: permission denied"), "apply_auth.go (since 3.6 apply/auth.go): checked before anything is applied"),
+            definite("auth-revision-old", text("etcdserver: revision of auth store is old"), "auth/store.go, isOpPermitted: checked with the permission"),
+            definite("user-name-empty", text("etcdserver: user name is empty"), "auth/store.go, isOpPermitted: checked with the permission"),
+            definite("invalid-token", text("etcdserver: invalid auth token"),
+                    "v3_server.go, processInternalRaftRequestOnce, requireAuthInfo: checked before the proposal"),
+            definite("login-failed", text("etcdserver: authentication failed, invalid user ID or password",
+                    "auth: authentication failed, password was given for no password user"), "v3_server.go, Authenticate: no token was given out"),
+            definite("user-exists", text("etcdserver: user name already exists"), LOOKS_FIRST),
+            definite("user-not-found", text("etcdserver: user name not found"), LOOKS_FIRST),
+            definite("role-exists", text("etcdserver: role name already exists"), LOOKS_FIRST),
+            definite("role-not-found", text("etcdserver: role name not found"), LOOKS_FIRST),
+            definite("role-not-granted", text("etcdserver: role is not granted to the user"), LOOKS_FIRST),
+            definite("permission-not-granted", text("etcdserver: permission is not granted to the role"), LOOKS_FIRST),
             definite("users-and-roles", text("etcdserver: root user does not exist", "etcdserver: root user does not have root role",
-                    "etcdserver: user name already exists", "etcdserver: user name not found", "etcdserver: role name already exists",
-                    "etcdserver: role name not found", "etcdserver: role name is empty", "etcdserver: permission not given",
-                    "etcdserver: role is not granted to the user", "etcdserver: permission is not granted to the role",
-                    "etcdserver: authentication is not enabled", "etcdserver: invalid auth management"),
-                    "auth/store.go: every change of users and roles looks first, and writes last"),
+                    "etcdserver: role name is empty", "etcdserver: permission not given",
+                    "etcdserver: authentication is not enabled", "etcdserver: invalid auth management"), LOOKS_FIRST),
             definite("unsafe-change", text("etcdserver: unhealthy cluster", "etcdserver: re-configuration failed due to not enough started members"),
                     "server.go, mayAddMember, mayRemoveMember: refused before the change is proposed"),
             definite("members", text("etcdserver: member ID already exist", "etcdserver: Peer URLs already exists", "etcdserver: member not found",

@@ -58,7 +58,7 @@ public final class EtcdClient implements Endpoint {
     private final @Nullable GrpcEndpoint grpc;
     private final String endpoint;
     private final Duration timeout;
-    private final Object owner = new Object();
+    private final Object owner;
     /** Set while {@code /debug/vars} stands in for a refused {@code Status}, so that polls need one request. */
     private volatile @Nullable Outcome<StatusResponse> statusRefusal;
 
@@ -71,6 +71,10 @@ public final class EtcdClient implements Endpoint {
     }
 
     EtcdClient(Supplier<HttpTransport> http, String endpoint, Duration timeout, @Nullable GrpcEndpoint grpc) {
+        this(http, endpoint, timeout, grpc, new Object());
+    }
+
+    private EtcdClient(Supplier<HttpTransport> http, String endpoint, Duration timeout, @Nullable GrpcEndpoint grpc, Object owner) {
         if (timeout.isNegative() || timeout.isZero()) {
             throw new IllegalArgumentException("timeout must be positive: " + timeout);
         }
@@ -78,6 +82,13 @@ public final class EtcdClient implements Endpoint {
         this.grpc = grpc;
         this.endpoint = endpoint;
         this.timeout = timeout;
+        this.owner = owner;
+    }
+
+    @Override
+    public EtcdClient withToken(Supplier<String> token) {
+        return new EtcdClient(() -> http.get().withAuthorization(token), endpoint, timeout,
+                grpc == null ? null : grpc.withToken(token), owner);
     }
 
     public String endpoint() {

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +55,18 @@ public final class GrpcEndpoint implements Endpoint, Streams {
         this.transport = transport;
         this.timeoutNanos = timeout.toNanos();
         this.connection = new GrpcConnection(transport, this.endpoint, WINDOW_BYTES);
+    }
+
+    private GrpcEndpoint(GrpcEndpoint shared, Supplier<String> token) {
+        this.endpoint = shared.endpoint;
+        this.transport = shared.transport.withToken(token);
+        this.timeoutNanos = shared.timeoutNanos;
+        this.connection = shared.connection;
+    }
+
+    @Override
+    public GrpcEndpoint withToken(Supplier<String> token) {
+        return new GrpcEndpoint(this, token);
     }
 
     /** Of a method that streams responses, this returns the first one. */

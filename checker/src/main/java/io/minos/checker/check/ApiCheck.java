@@ -114,7 +114,8 @@ public final class ApiCheck implements Check {
     private static Anomaly refusedWrite(ModelledCall call, KeySightings.Sighting sighting) {
         Operation refused = call.operation();
         Operation witness = sighting.witness();
-        boolean readsRevision = call.request() instanceof Request.Txn && UNREADABLE_REVISION.contains(String.valueOf(refused.error()));
+        boolean readsRevision = call.request() instanceof Request.Txn && (UNREADABLE_REVISION.contains(String.valueOf(refused.error()))
+                || AuthDecisions.DENIED.equals(refused.error()) && call.request().leaves().stream().anyMatch(Request.Range.class::isInstance));
         String summary = "#" + refused.index() + " (" + call.call().rpc() + ") was refused" + at(refused) + " with the error "
                 + refused.error() + ", but its write took effect: #" + witness.index() + at(witness) + " shows "
                 + ByteText.escape(sighting.kv().toString()) + ".";

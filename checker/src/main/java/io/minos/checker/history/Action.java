@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface Action extends Value
         permits Action.OfKey, Action.Txn, Action.Range, Action.Compact, Action.Watch, Action.ReadAt, Action.Administration, Action.Other, LeaseAction, LockAction,
-        ApiCall, ObjectAction {
+        ApiCall, AuthCall, ObjectAction {
     /** What the history calls an action, as {@link Event#f()}, or a component, if not by its own name. */
     @Retention(RetentionPolicy.RUNTIME)
     @interface Name {
@@ -34,7 +34,7 @@ public sealed interface Action extends Value
         boolean required() default false;
     }
 
-    /** A component that is left out unless it is true, or a text or list that is not empty. */
+    /** A component that is left out unless it is true, a text or list that is not empty, or a record that is not null. */
     @Retention(RetentionPolicy.RUNTIME)
     @interface Flag {}
 

@@ -78,6 +78,7 @@ final class ActionParser {
             FieldTypes.requireObject(json, field);
             return TREES.readTree(json);
         }
+        if (type.isRecord()) return element(json, field, type, ok);
         if (type == String.class) return FieldTypes.string(json, field);
         if (type == long.class || type == Long.class) return FieldTypes.integer(json, field);
         return type == List.class ? list(json, field, part.element(), ok) : (Object) FieldTypes.bool(json, field);

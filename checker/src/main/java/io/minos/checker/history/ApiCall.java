@@ -13,10 +13,11 @@ import org.jspecify.annotations.Nullable;
  * @param space the prefix of every key that it can read or change, and no other kind of operation touches these keys;
  *     if it does not end with a slash, it is the only key
  * @param rpc the method's name in {@code rpc.proto}, such as {@code DeleteRange}
+ * @param as null if Minos itself sends it, and no user of the workload {@code auth}
  */
 @Action.Name({ApiCall.RANGE, ApiCall.PUT, ApiCall.DELETE_RANGE, ApiCall.TXN, ApiCall.LEASE_GRANT, ApiCall.LEASE_REVOKE})
-public record ApiCall(String space, String rpc, JsonNode request, @Answer(required = true) @Nullable JsonNode response)
-        implements Action {
+public record ApiCall(String space, String rpc, JsonNode request, @Flag @Nullable Credentials as,
+        @Answer(required = true) @Nullable JsonNode response) implements Action {
     public static final String RANGE = "api-range";
     public static final String PUT = "api-put";
     public static final String DELETE_RANGE = "api-delete-range";
@@ -32,9 +33,18 @@ public record ApiCall(String space, String rpc, JsonNode request, @Answer(requir
         this(space, rpc, request, null);
     }
 
+    public ApiCall(String space, String rpc, JsonNode request, @Nullable JsonNode response) {
+        this(space, rpc, request, null, response);
+    }
+
+    /** Returns this request as one of a user. */
+    public ApiCall by(Credentials user) {
+        return new ApiCall(space, rpc, request, user, response);
+    }
+
     /** Returns this request with its response. */
     public ApiCall answered(JsonNode with) {
-        return new ApiCall(space, rpc, request, with);
+        return new ApiCall(space, rpc, request, as, with);
     }
 
     @Override
@@ -107,6 +117,7 @@ public record ApiCall(String space, String rpc, JsonNode request, @Answer(requir
 
     @Override
     public String says() {
-        return ApiWords.request(rpc, request, response) + (response == null ? "" : " → " + ApiWords.response(rpc, response));
+        return (as == null ? "" : as + ": ") + ApiWords.request(rpc, request, response)
+                + (response == null ? "" : " → " + ApiWords.response(rpc, response));
     }
 }

@@ -25,7 +25,7 @@ final class Form {
             Class<?> type = component.getType();
             Action.Name name = component.getAnnotation(Action.Name.class);
             boolean flag = component.isAnnotationPresent(Action.Flag.class);
-            Object empty = !flag ? null : type == List.class ? List.of() : "";
+            Object empty = !flag || type.isRecord() ? null : type == List.class ? List.of() : "";
             return new Part(name == null ? component.getName() : name.value()[0], type,
                     component.getGenericType() instanceof ParameterizedType list ? (Class<?>) list.getActualTypeArguments()[0] : null,
                     component.isAnnotationPresent(Action.Answer.class), flag, component.getAnnotatedType().isAnnotationPresent(Nullable.class),

@@ -47,7 +47,7 @@ public final class KnownBugs {
 
     /** The first that fits is named. */
     private static final List<Row> ROWS = List.of(
-            etcd(18667, "a transaction that writes, and reads a compacted or future revision, is refused by one member and applied by the others",
+            etcd(18667, "a transaction that writes, and reads a compacted or future revision or a key without permission, is refused by one member and applied by the others",
                     Set.of("api", "held-back-requests"), Set.of(Shapes.REFUSED_TXN_APPLIED), "3.4 until 3.7.0"),
             etcd(22445, "a transaction that puts and deletes one key is accepted if the delete is open-ended or nested (also issue 16380)",
                     Set.of("api", "held-back-requests"), Set.of(Shapes.PUT_AND_DELETE_ACCEPTED), "3.4 to 3.7.99"),
@@ -74,6 +74,14 @@ public final class KnownBugs {
                     Set.of("lease"), Set.of("outlives"), "3.4 until 3.5.0"),
             etcd(20418, "a member answers with an old state if the leader changes while it asks how far it must have come",
                     Set.of("linearizable-register", "linearizable-txn"), Set.of(Shapes.STALE_READ), "3.4.20 until 3.4.42", "3.5 until 3.5.28", "3.6 until 3.6.9"),
+            advisory("CVE-2023-32082", "GHSA-3p4g-rcw5-8298", "the keys of a lease are listed for a user who may not read them",
+                    Shapes.LISTED_LEASE_KEYS, "3.4 until 3.4.26", "3.5 until 3.5.9"),
+            advisory("CVE-2026-33343", "GHSA-rfx7-8w68-q57q", "a transaction inside a transaction needs no permission",
+                    Shapes.NESTED_TXN, "3.4 until 3.4.42", "3.5 until 3.5.28", "3.6 until 3.6.9"),
+            advisory("CVE-2026-44283", "GHSA-x35m-3gp4-4fh5", "a put inside a transaction needs no permission for its prev_kv or its lease",
+                    Shapes.PUT_OPTIONS_IN_TXN, "3.4 until 3.4.44", "3.5 until 3.5.30", "3.6 until 3.6.11"),
+            advisory("GHSA-xg4h-6gfc-h4m8", "GHSA-xg4h-6gfc-h4m8", "a user who may read one key can watch all keys from that one on",
+                    Shapes.OPEN_ENDED_WATCH, "3.4 to 3.4.99", "3.5 until 3.5.33", "3.6 until 3.6.14", "3.7 until 3.7.1"),
             zookeeper(4785, "a follower takes a new epoch before the transactions of its DIFF sync are on disk, and committed transactions are lost if it is then elected",
                     "3.6 until 3.8.5", "3.9 until 3.9.2"),
             zookeeper(4925, "a follower that caught up by a DIFF sync has a hole in its committed log, and passes the hole on when it leads", "3.9.3 until 3.9.4"));
@@ -124,6 +132,10 @@ public final class KnownBugs {
 
     private static Row etcd(int issue, String what, Set<String> checks, Set<String> looks, String... affected) {
         return row("etcd", "etcd issue " + issue, "https://github.com/etcd-io/etcd/issues/" + issue, what, checks, looks, affected);
+    }
+
+    private static Row advisory(String name, String id, String what, String shape, String... affected) {
+        return row("etcd", name, "https://github.com/etcd-io/etcd/security/advisories/" + id, what, Set.of("auth"), Set.of(shape), affected);
     }
 
     /** Both of ZooKeeper's lose committed transactions, on all nodes or on some. */

@@ -12,6 +12,7 @@ import static io.minos.checker.registry.CheckDefinition.Trait.VIOLATED_BY_LOSS;
 import static io.minos.checker.registry.CheckDefinition.of;
 
 import io.minos.checker.check.ApiCheck;
+import io.minos.checker.check.AuthCheck;
 import io.minos.checker.check.AvailabilityCheck;
 import io.minos.checker.check.Backups;
 import io.minos.checker.check.Check;
@@ -49,6 +50,7 @@ import io.minos.checker.check.WeakReads;
 import io.minos.checker.check.told.NamedChecks;
 import io.minos.checker.check.told.WorkloadCheck;
 import io.minos.checker.history.ApiCall;
+import io.minos.checker.history.AuthCall;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.interop.Transactions;
@@ -79,6 +81,7 @@ public final class CheckRegistry {
 
     /** In the order in which reports show them. */
     private static final List<CheckDefinition> CHECKS = List.of(
+            of(new AuthCheck(), VIOLATED_BY_LOSS, SIMULATED).judging(AuthCall.CHANGE).needing(LINEARIZABLE),
             of(new ApiCheck(), VIOLATED_BY_LOSS, SIMULATED).judging(ApiCall.RANGE).needing(STRICT),
             of(new LinearizableRegister(), VIOLATED_BY_LOSS, ONLINE, SIMULATED)
                     .judging(F.READ, F.WRITE).needing(LINEARIZABLE),

@@ -20,11 +20,19 @@ public final class Shapes {
     /** A linearizable read is answered at an older revision than others had been told before it was asked for. */
     public static final String STALE_READ = "stale-read";
 
-    /** A transaction was refused because it reads a compacted or future revision, and its writes took effect. */
+    /** A transaction was refused because it reads a compacted or future revision or a forbidden key, and its writes took effect. */
     public static final String REFUSED_TXN_APPLIED = "refused-txn-applied";
 
     /** A transaction that puts and deletes one key was not refused. */
     public static final String PUT_AND_DELETE_ACCEPTED = "put-and-delete-accepted";
+    /** A request was allowed without a permission that only a transaction inside a transaction needs. */
+    public static final String NESTED_TXN = "nested-txn";
+    /** A transaction was allowed without a permission that only the {@code prev_kv} or the lease of a put needs. */
+    public static final String PUT_OPTIONS_IN_TXN = "put-options-in-txn";
+    /** A watch on all keys from one on was allowed to a user who may read that key, but not all after it. */
+    public static final String OPEN_ENDED_WATCH = "open-ended-watch";
+    /** The keys of a lease were listed for a user who may not read them. */
+    public static final String LISTED_LEASE_KEYS = "listed-lease-keys";
 
     private Shapes() {}
 }

@@ -128,7 +128,7 @@ class KnownBugsTest {
     @Test
     void the_page_about_its_store_has_a_row_for_each() throws IOException {
         for (KnownBug bug : KnownBugs.all()) {
-            List<String> lines = Files.readAllLines(Path.of("..", "docs", bug.name().startsWith("etcd") ? "etcd.md" : "zookeeper.md"));
+            List<String> lines = Files.readAllLines(Path.of("..", "docs", bug.link().contains("/etcd/") ? "etcd.md" : "zookeeper.md"));
             assertThat(lines).as(bug.name()).anyMatch(line -> line.startsWith("| [") && line.contains("(" + bug.link() + ") | " + bug.what() + " | " + String.join(", ", bug.mendedIn())));
         }
     }

@@ -1,6 +1,7 @@
 package io.minos.client.coverage;
 
 import com.google.protobuf.Message;
+import io.minos.checker.history.Credentials;
 import io.minos.client.Endpoint;
 import io.minos.client.ErrorTable;
 import io.minos.client.OpenWatch;
@@ -17,6 +18,7 @@ import io.minos.etcd.api.WatchRequest;
 import io.minos.etcd.api.WatchResponse;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * Counts what goes through an endpoint, and changes nothing. It overrides every method of {@link Endpoint}, the
@@ -68,6 +70,21 @@ record CountedEndpoint(Endpoint transport, RequestCounter counter) implements En
                 listener.onEnd(end);
             }
         });
+    }
+
+    @Override
+    public Endpoint withToken(Supplier<String> token) {
+        return new CountedEndpoint(transport.withToken(token), counter);
+    }
+
+    @Override
+    public Endpoint as(Credentials user) {
+        return new CountedEndpoint(transport.as(user), counter);
+    }
+
+    @Override
+    public void whenOverdue(Runnable task) {
+        transport.whenOverdue(task);
     }
 
     @Override

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.ApiCall;
+import io.minos.checker.history.AuthCall;
 import io.minos.checker.history.F;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
@@ -75,7 +76,9 @@ public final class EtcdStore implements Store {
             return send(Rpc.COMPACT, CompactionRequest.newBuilder().setRevision(compact.revision()).setPhysical(compact.physical()).build(),
                     CompactionResponse::getHeader, answer -> asked);
         } else if (asked instanceof ApiCall call) {
-            return ApiCalls.perform(call, this::send);
+            return ApiCalls.perform(call, call.as() == null ? this::send : new EtcdStore(endpoint.as(call.as()), wording)::send);
+        } else if (asked instanceof AuthCall call) {
+            return AuthCalls.perform(call, call.as() == null ? endpoint : endpoint.as(call.as()));
         } else if (asked instanceof LeaseAction lease) {
             return LeaseCalls.perform(lease, this::send);
         } else if (asked instanceof LockAction lock) {

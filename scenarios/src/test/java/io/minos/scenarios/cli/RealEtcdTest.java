@@ -3,6 +3,9 @@ package io.minos.scenarios.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThatCode;
 
+import io.minos.checker.check.AuthCheck;
+import io.minos.checker.history.Credentials;
+import io.minos.checker.history.HistoryReader;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.known.KnownBugs;
 import io.minos.checker.verdict.CheckResult;
@@ -78,6 +81,31 @@ class RealEtcdTest {
                 .as(out.toString()).isEqualTo(diverges ? List.of("held-back-requests") : List.of());
         assertThat(checks).extracting(CheckResult::check).contains("api");
         assertThat(out.toString().contains("This looks like etcd issue 18667")).isEqualTo(diverges);
+    }
+
+    /** Old versions of etcd allow some requests without permission, so only what no known bug explains must be absent. */
+    @Test
+    void users_are_known_by_token_and_certificate_and_root_works_on_after_all_members_restart() throws Exception {
+        Path scenario = Files.writeString(directory.resolve("users.yaml"), """
+                name: users
+                cluster: {nodes: 1, tls: true}
+                workloads: [{kind: auth}, {kind: register, share: 1}]
+                rate: 400
+                duration: 4s
+                faults: [{kind: kill, target: all, at: 2s, for: 100ms}]
+                """);
+
+        execute("run", scenario.toString(), "--target", "etcd", "--seed", "1", "--out", directory.resolve("run").toString());
+
+        List<CheckResult> checks = JudgementFile.read(directory.resolve("run/result.json")).checks();
+        assertThat(checks).filteredOn(check -> List.of("linearizable-register", "durability", "recovery").contains(check.check()))
+                .as(out.toString()).hasSize(3).allMatch(check -> check.verdict() == Verdict.VALID);
+        assertThat(checks).filteredOn(check -> check.check().equals("auth")).singleElement().satisfies(auth ->
+                assertThat(auth.anomalies()).as(out.toString()).allMatch(anomaly -> anomaly.looksLike() != null));
+        assertThat(HistoryReader.read(directory.resolve("run/history.jsonl")).operations())
+                .filteredOn(operation -> operation.ok() && AuthCheck.credentials(operation.action()) != null)
+                .extracting(operation -> AuthCheck.credentials(operation.action()))
+                .anyMatch(Credentials::isCertificate).anyMatch(user -> !user.token().isEmpty());
     }
 
     @Test

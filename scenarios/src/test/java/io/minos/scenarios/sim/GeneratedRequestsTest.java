@@ -34,7 +34,9 @@ class GeneratedRequestsTest {
         for (Workload workload : ScenarioFile.workloads()) {
             withEveryOption.add(withEveryOption(workload));
         }
-        sent = ApiCoverage.merge(List.of(play(ScenarioFile.workloads()), play(withEveryOption)));
+        // Among the other workloads, the administrator of auth makes too few changes to reach every kind.
+        sent = ApiCoverage.merge(List.of(play(ScenarioFile.workloads()), play(withEveryOption),
+                play(List.of(new Workload.Auth(1, 3, 3, 6, 30, true)))));
     }
 
     private static Workload withEveryOption(Workload workload) throws ReflectiveOperationException {

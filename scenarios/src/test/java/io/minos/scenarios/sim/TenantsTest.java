@@ -26,7 +26,7 @@ class TenantsTest {
         assertThat(played.doubts()).isEmpty();
         assertThat(calls(played, "auth", Event.Type.OK)).hasSizeGreaterThan(50);
         assertThat(calls(played, "tenant", Event.Type.OK)).hasSizeGreaterThan(100).anyMatch(event -> event.value().path("as").asText().isEmpty());
-        assertThat(calls(played, "tenant", Event.Type.FAIL)).extracting(Event::error).contains("permission-denied", "unauthenticated");
+        assertThat(calls(played, "tenant", Event.Type.FAIL)).extracting(Event::error).contains("permission-denied", "login-failed");
     }
 
     @Test

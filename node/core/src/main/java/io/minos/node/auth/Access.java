@@ -70,7 +70,7 @@ public record Access(AuthState auth, Identity who) {
                 case REQUEST_RANGE -> range(operation.getRequestRange());
                 case REQUEST_PUT -> put(operation.getRequestPut(), leased);
                 case REQUEST_DELETE_RANGE -> deleteRange(operation.getRequestDeleteRange());
-                case REQUEST_TXN -> txn(operation.getRequestTxn(), leased);
+                case REQUEST_TXN -> nested(operation, leased);
                 case REQUEST_NOT_SET -> Optional.empty();
             };
             if (refusal.isPresent()) {
@@ -78,6 +78,11 @@ public record Access(AuthState auth, Identity who) {
             }
         }
         return Optional.empty();
+    }
+
+    /** A transaction inside another needs all that it would need by itself. */
+    private Optional<EtcdError> nested(RequestOp operation, LeasedKeys leased) {
+        return txn(operation.getRequestTxn(), leased);
     }
 
     /** @param keys all that hang on the lease: they go with it */

@@ -28,14 +28,29 @@ public final class AuthState {
     private final long revision;
     private final SortedMap<String, User> users;
     private final SortedMap<String, Role> roles;
-    private final Map<String, Rights> rights = new HashMap<>();
+    private final Map<String, Rights> rights;
 
     private AuthState(boolean enabled, long revision, SortedMap<String, User> users, SortedMap<String, Role> roles) {
+        this(enabled, revision, users, roles, rightsOf(users, roles));
+    }
+
+    private AuthState(boolean enabled, long revision, SortedMap<String, User> users, SortedMap<String, Role> roles, Map<String, Rights> rights) {
         this.enabled = enabled;
         this.revision = revision;
         this.users = Collections.unmodifiableSortedMap(users);
         this.roles = Collections.unmodifiableSortedMap(roles);
+        this.rights = rights;
+    }
+
+    private static Map<String, Rights> rightsOf(SortedMap<String, User> users, SortedMap<String, Role> roles) {
+        Map<String, Rights> rights = new HashMap<>();
         users.forEach((name, user) -> rights.put(name, Rights.of(user, roles)));
+        return rights;
+    }
+
+    /** A snapshot has only users and roles, so the rights that follow from them must be derived again. */
+    private static Map<String, Rights> restoredRights(SortedMap<String, User> users, SortedMap<String, Role> roles) {
+        return rightsOf(users, roles);
     }
 
     /** What a snapshot holds. */
@@ -44,7 +59,7 @@ public final class AuthState {
         SortedMap<String, Role> rolesByName = named();
         users.forEach(user -> usersByName.put(user.getName().toStringUtf8(), user));
         roles.forEach(role -> rolesByName.put(role.getName().toStringUtf8(), role));
-        return new AuthState(enabled, Math.max(revision, FIRST_REVISION), usersByName, rolesByName);
+        return new AuthState(enabled, Math.max(revision, FIRST_REVISION), usersByName, rolesByName, restoredRights(usersByName, rolesByName));
     }
 
     private static <T> SortedMap<String, T> named() {

@@ -49,6 +49,9 @@ public record ClusterSpec(StoreProgram program, Scenario.Cluster cluster, Path d
         if (scenario.faults().isEmpty()) {
             flags.putAll(program.flagsWithoutFaults(scenario.duration()));
         }
+        if (scenario.hasUsers()) {
+            flags.putAll(program.flagsForUsers());
+        }
         flags.keySet().removeAll(scenario.cluster().flags().keySet());
         return flags;
     }

@@ -281,6 +281,11 @@ public class ManagedCluster implements SystemUnderTest {
     }
 
     @Override
+    public void enableAuthentication() throws IOException {
+        store.enableAuthentication();
+    }
+
+    @Override
     public ClusterState state() {
         return store.state();
     }

@@ -4,6 +4,7 @@ import io.minos.checker.verdict.Anomaly;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
 import io.minos.nemesis.fault.ClusterState;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
@@ -35,6 +36,9 @@ public interface SystemUnderTest extends ClusterLifecycle {
 
     /** A new connection past the faults, for what the harness itself wants to know. */
     Store connectDirectly(String node, Duration timeout);
+
+    /** Turns authentication on, as {@link io.minos.scenarios.store.StoreNodes#enableAuthentication} does. */
+    default void enableAuthentication() throws IOException {}
 
     /** What its nodes tell of themselves besides; asked past the faults. */
     default ClusterState state() {

@@ -1,6 +1,7 @@
 package io.minos.scenarios.load;
 
 import io.minos.checker.check.ApiCheck;
+import io.minos.checker.check.AuthCheck;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.ApiCall;
 import io.minos.client.Outcome;
@@ -182,7 +183,8 @@ public final class LoadPlan<C> {
     /** How long a client does nothing after it. */
     public static Duration rest(Outcome<?> outcome) {
         if (outcome instanceof Outcome.Fail<?> fail) {
-            return ApiCheck.isAboutTheRequest(fail.error().name()) ? Duration.ZERO : REST_AFTER_FAIL;
+            String error = fail.error().name();
+            return ApiCheck.isAboutTheRequest(error) || AuthCheck.isAboutTheCaller(error) ? Duration.ZERO : REST_AFTER_FAIL;
         }
         return outcome instanceof Outcome.Ok ? Duration.ZERO : REST_AFTER_INFO;
     }

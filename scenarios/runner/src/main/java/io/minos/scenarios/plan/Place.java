@@ -1,6 +1,7 @@
 package io.minos.scenarios.plan;
 
 import io.minos.checker.history.ApiCall;
+import io.minos.checker.history.AuthCall;
 import io.minos.checker.history.F;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.scenarios.scenario.Endpoints;
@@ -87,7 +88,8 @@ public enum Place implements Offer {
 
     @Override
     public boolean supports(String operation) {
-        return !isAttached() || !(BEYOND_OWN_KEYS.contains(operation) || ApiCall.NAMES.contains(operation));
+        return !isAttached() || !(BEYOND_OWN_KEYS.contains(operation) || ApiCall.NAMES.contains(operation)
+                || AuthCall.NAMES.contains(operation));
     }
 
     @Override

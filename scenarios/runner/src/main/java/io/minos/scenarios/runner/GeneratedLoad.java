@@ -12,6 +12,7 @@ import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.scenario.KnownBugTriggers;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -29,7 +30,11 @@ final class GeneratedLoad implements TimedLoad {
         }
 
         @Override
-        public GeneratedLoad open(Recorder recorder, ProcessIds ids, SplittableRandom random, Progress progress) {
+        public GeneratedLoad open(Recorder recorder, ProcessIds ids, SplittableRandom random, Progress progress)
+                throws IOException {
+            if (scenario.hasUsers()) {
+                system.enableAuthentication();
+            }
             return new GeneratedLoad(scenario, system, recorder, ids, random, progress);
         }
     }
@@ -131,7 +136,7 @@ final class GeneratedLoad implements TimedLoad {
         }
     }
 
-    /** Runs the workload {@code api} once more, now with the requests that would have spoiled the rest of the run. */
+    /** Runs the workloads {@code api} and {@code auth} once more, now with the requests that would have spoiled the rest of the run. */
     private void sendHeldBackRequests() throws InterruptedException {
         watchers.close();
         progress.phase(Phase.HELD_BACK.text());

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Recorder;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.scenarios.cluster.ProcessIds;
+import java.io.IOException;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
@@ -15,7 +16,7 @@ public interface TimedLoad extends LoadDriver, AutoCloseable {
         /** Adds what the judge must know about the load to the run event. */
         void describe(ObjectNode facts);
 
-        TimedLoad open(Recorder recorder, ProcessIds ids, SplittableRandom random, Progress progress);
+        TimedLoad open(Recorder recorder, ProcessIds ids, SplittableRandom random, Progress progress) throws IOException;
     }
 
     /** Connects the clients. The load's time and that of the faults count from when this returns. */

@@ -13,16 +13,16 @@ public final class KnownBugTriggers {
     private static final String DIVERGENCE = "etcd issue 18667";
     private static final String COMPACTION = "compactEvery";
     private static final double HELD_BACK_RATE = 2_000;
-    /** For each bug, the parameter without which it cannot happen. Other bugs need only faults and ordinary requests. */
-    private static final Map<String, String> TRIGGERS = Map.of(
-            DIVERGENCE, "api.revisionsInWrites",
-            "etcd issue 22445", "api.putAndDelete",
-            "etcd issue 20221", "watch.future",
-            "etcd issue 15220", "watch.askProgress",
-            "etcd pull request 20693", "watch.negative",
-            "etcd issue 18089", COMPACTION,
-            "etcd issue 19179", COMPACTION,
-            "etcd issue 17529", COMPACTION);
+    /** For each bug, the parameters without which it cannot happen. Other bugs need only faults and ordinary requests. */
+    private static final Map<String, List<String>> TRIGGERS = Map.of(
+            DIVERGENCE, List.of("api.revisionsInWrites", "auth.rangesInWrites"),
+            "etcd issue 22445", List.of("api.putAndDelete"),
+            "etcd issue 20221", List.of("watch.future"),
+            "etcd issue 15220", List.of("watch.askProgress"),
+            "etcd pull request 20693", List.of("watch.negative"),
+            "etcd issue 18089", List.of(COMPACTION),
+            "etcd issue 19179", List.of(COMPACTION),
+            "etcd issue 17529", List.of(COMPACTION));
 
     private final List<String> bugs;
 
@@ -34,9 +34,10 @@ public final class KnownBugTriggers {
     public Map<String, String> in(Scenario scenario) {
         Map<String, String> triggers = new LinkedHashMap<>();
         for (String bug : bugs) {
-            String trigger = TRIGGERS.get(bug);
-            if (trigger != null && !without(scenario, List.of(trigger)).equals(scenario)) {
-                triggers.merge(trigger, "triggers " + bug, (others, ignored) -> others + " and " + bug);
+            for (String trigger : TRIGGERS.getOrDefault(bug, List.of())) {
+                if (!without(scenario, List.of(trigger)).equals(scenario)) {
+                    triggers.merge(trigger, "triggers " + bug, (others, ignored) -> others + " and " + bug);
+                }
             }
         }
         return triggers;
@@ -54,12 +55,14 @@ public final class KnownBugTriggers {
     /** Returns the scenario without the requests that make the members of this version diverge for good. */
     public Scenario withoutCorruption(Scenario scenario) {
         return bugs.contains(DIVERGENCE) && scenario.cluster().nodes() > 1
-                ? without(scenario, List.of(Objects.requireNonNull(TRIGGERS.get(DIVERGENCE)))) : scenario;
+                ? without(scenario, Objects.requireNonNull(TRIGGERS.get(DIVERGENCE))) : scenario;
     }
 
-    /** Returns the load that sends what {@link #withoutCorruption} has left out: the workload api alone, at every node. */
+    /** Returns the load that sends what {@link #withoutCorruption} has left out: the workloads api and auth alone, at every node. */
     public static Scenario heldBackLoad(Scenario scenario) {
-        return scenario.with(Map.of("workloads", scenario.workloads(Workload.Api.class).toList(), "rate", HELD_BACK_RATE,
+        List<Workload> workloads = scenario.workloads().stream()
+                .filter(workload -> workload instanceof Workload.Api || workload instanceof Workload.Auth).toList();
+        return scenario.with(Map.of("workloads", workloads, "rate", HELD_BACK_RATE,
                 "concurrency", 2 * scenario.cluster().nodes(), COMPACTION, Duration.ZERO));
     }
 }

@@ -163,6 +163,11 @@ public record Scenario(
                 .map(Workload.Writing::prefix).toList();
     }
 
+    /** Returns whether it has the workload {@code auth}, which needs authentication to be on. */
+    public boolean hasUsers() {
+        return workloads(Workload.Auth.class).findAny().isPresent();
+    }
+
     /** Returns the key spaces of its workloads of calls, whose keys may be any bytes. */
     public List<String> keySpaces() {
         return workloads(Workload.OfCalls.class).flatMap(workload -> workload.keySpaces().stream()).toList();

@@ -1,6 +1,7 @@
 package io.minos.scenarios.scenario;
 
 import io.minos.checker.history.ApiCall;
+import io.minos.checker.history.AuthCall;
 import io.minos.checker.history.F;
 import io.minos.client.operation.KubernetesRequests;
 import io.minos.scenarios.generator.BankGenerator;
@@ -16,6 +17,7 @@ import io.minos.scenarios.generator.RegisterGenerator;
 import io.minos.scenarios.generator.SetGenerator;
 import io.minos.scenarios.generator.TxnGenerator;
 import io.minos.scenarios.generator.api.ApiGenerator;
+import io.minos.scenarios.generator.api.AuthGenerator;
 import io.minos.scenarios.generator.api.RequestDraw;
 import io.minos.scenarios.generator.kubernetes.KubernetesGenerator;
 import java.time.Duration;
@@ -278,6 +280,43 @@ public sealed interface Workload {
         @Override
         public Workload smaller() {
             return keys == 1 ? this : new Api(share, keys / 2, largeValues, revisionsInWrites, putAndDelete);
+        }
+    }
+
+    /**
+     * Turns authentication on. Users work on a few keys while an administrator changes their rights.
+     *
+     * @param changePercent how many of its requests change a user or a role, unless a change is under way
+     * @param rangesInWrites whether a transaction that writes may also have ranges at its top level
+     */
+    record Auth(int share, int users, int roles, int keys, int changePercent, boolean rangesInWrites) implements OfCalls {
+        public Auth {
+            positive("share", share);
+            positive("users", users);
+            positive("roles", roles);
+            txnKeys("keys", keys, 1);
+            if (changePercent < 1 || changePercent > 50) {
+                throw new IllegalArgumentException("changePercent must be 1 to 50, not " + changePercent);
+            }
+        }
+
+        public Auth() {
+            this(4, 3, 3, 6, 5, true);
+        }
+
+        @Override
+        public List<String> asks() {
+            return Stream.concat(AuthCall.NAMES.stream(), ApiCall.NAMES.stream()).toList();
+        }
+
+        @Override
+        public String prefix() {
+            return AuthCall.SPACE;
+        }
+
+        @Override
+        public Generator generator() {
+            return new AuthGenerator(new AuthGenerator.Options(users, roles, keys, changePercent, rangesInWrites));
         }
     }
 

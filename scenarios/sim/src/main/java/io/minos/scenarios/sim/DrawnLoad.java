@@ -26,13 +26,19 @@ record DrawnLoad(List<Workload> workloads, double rate, int concurrency, Duratio
         Dice watches = new Dice(randomness.stream("swarm-watches", 0));
         workloads.replaceAll(workload -> workload instanceof Workload.Watch watch && watches.chance(0.4) ? new Workload.Watch(watch.streams(),
                 watch.old(), watch.restartEvery(), watches.chance(0.5), watches.chance(0.5), watches.between(2, 5), watches.between(0, 1), true) : workload);
+        int users = users(new Dice(randomness.stream("swarm-users", 0)));
+        Dice auth = new Dice(randomness.stream("swarm-auth", 0));
+        if (users == 0 && auth.chance(0.15)) {
+            workloads.add(new Workload.Auth(auth.between(2, 6), auth.between(1, 4), auth.between(1, 4), auth.between(2, 8),
+                    auth.between(2, 15), true));
+        }
         return new DrawnLoad(workloads,
                 dice.oneOf(20, 50, 50, 100, 100, 100, 200),
                 dice.between(2, 12),
                 Duration.ofMillis(dice.scaled(300, 5_000)),
                 dice.chance(0.5) ? Duration.ofMillis(dice.scaled(1_000, 20_000)) : Duration.ZERO,
                 dice.chance(0.5) ? dice.between(1, 5) : 0,
-                users(new Dice(randomness.stream("swarm-users", 0))),
+                users,
                 askProgressEvery(new Dice(randomness.stream("swarm-progress", 0))));
     }
 

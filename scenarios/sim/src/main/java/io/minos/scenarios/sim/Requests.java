@@ -9,6 +9,7 @@ import io.minos.etcd.api.LeaseGrantRequest;
 import io.minos.etcd.api.LeaseKeepAliveRequest;
 import io.minos.etcd.api.LeaseLeasesRequest;
 import io.minos.etcd.api.LeaseTimeToLiveRequest;
+import io.minos.etcd.api.LeaseTimeToLiveResponse;
 import io.minos.etcd.api.PutRequest;
 import io.minos.etcd.api.RangeRequest;
 import io.minos.etcd.api.TxnRequest;
@@ -84,6 +85,14 @@ final class Requests {
             return new Made.Call(Event.LeaseLeases::new);
         }
         return AuthRequests.isOne(request) ? AuthRequests.made(request, claim) : proposed(Optional.empty(), claim, command(request));
+    }
+
+    /** A caller is told the keys of a lease only if it may read them. */
+    static Made answered(Message answer, Claim claim) {
+        return answer instanceof LeaseTimeToLiveResponse lease && lease.getKeysCount() > 0 && !claim.equals(Caller.ROOT.claim())
+                ? new Made.Call(call -> new Event.Read(call, claim), granted -> granted.access()
+                        .leaseTimeToLive(lease.getKeysList()).<Made>map(Made.Refused::new).orElse(new Made.Done(answer)))
+                : new Made.Done(answer);
     }
 
     /** What the log holds as it was asked for. */

@@ -1,6 +1,7 @@
 package io.minos.scenarios.sim;
 
 import com.google.protobuf.Message;
+import io.minos.checker.history.Credentials;
 import io.minos.client.Endpoint;
 import io.minos.client.Failure;
 import io.minos.client.OpenWatch;
@@ -14,6 +15,7 @@ import io.minos.etcd.api.MemberListResponse;
 import io.minos.etcd.api.WatchCreateRequest;
 import io.minos.etcd.api.WatchRequest;
 import io.minos.etcd.api.WatchResponse;
+import io.minos.node.auth.Claim;
 import io.minos.node.outcome.EtcdError;
 import io.minos.node.replica.Effects;
 import io.minos.node.sim.Network;
@@ -37,6 +39,17 @@ record SimulatedClient(SimulatedSystem system, SimulatedMember member, long time
     /** The same connection, used by another. */
     SimulatedClient as(Caller other) {
         return new SimulatedClient(system, member, timeoutNanos, readingNanos, watches, other);
+    }
+
+    @Override
+    public SimulatedClient as(Credentials user) {
+        return as(user.isAnonymous() ? Caller.NOBODY : user.isCertificate()
+                ? new Caller(new Claim.CommonName(user.user()), user.user(), 0) : Caller.token(user.user(), user.token()));
+    }
+
+    @Override
+    public void whenOverdue(Runnable task) {
+        system.agenda().after(timeoutNanos, task);
     }
 
     @Override
@@ -176,7 +189,7 @@ record SimulatedClient(SimulatedSystem system, SimulatedMember member, long time
 
         private void end(Effects.Outcome outcome, Requests.Made.Call call) {
             if (outcome instanceof Effects.Outcome.Answer answer) {
-                succeed(answer.message());
+                goOn(Requests.answered(answer.message(), caller.claim()));
             } else if (outcome instanceof Effects.Outcome.Granted granted) {
                 goOn(call.read().apply(granted));
             } else {

@@ -56,7 +56,8 @@ public final class SimulatedRun {
         this.memberships = new SeenMemberships(promises, Membership.ofVoters(LongStream.rangeClosed(1, simulated.world().members()).boxed().toList()));
         this.cluster = new SimulatedCluster(simulated.world(), seed, List.of(promises, memberships, new Lives()));
         this.recorder = new MemoryRecorder(cluster::now);
-        this.system = new SimulatedSystem(cluster, promises, recorder, simulated.users() == 0 ? Caller.NOBODY : Caller.ROOT);
+        this.system = new SimulatedSystem(cluster, promises, recorder,
+                simulated.users() == 0 && !scenario.hasUsers() ? Caller.NOBODY : Caller.ROOT);
         recorder.tell(system.counter()::observe);
     }
 
@@ -129,6 +130,9 @@ public final class SimulatedRun {
         Tenants tenants = new Tenants(system, simulated.users(), scenario.timeout());
         tenants.begin();
         runUntil(simulated.settleWithin(), tenants::isReady, "auth");
+        if (scenario.hasUsers()) {
+            runUntil(simulated.settleWithin(), new SimulatedAuthSetup(system, scenario.timeout())::isDone, "auth");
+        }
         SimulatedWatchers watchers = new SimulatedWatchers(system, scenario.workloads(Workload.Watch.class).findFirst(), scenario.writtenPrefixes(),
                 scenario.keySpaces(), simulated.askProgressEvery());
         Informers informers = SimulatedInformers.start(system, scenario.informers());

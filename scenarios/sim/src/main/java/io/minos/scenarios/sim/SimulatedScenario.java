@@ -42,6 +42,9 @@ public record SimulatedScenario(Scenario scenario, WorldOptions world, Duration 
         }
         require(leases >= 0, "leases must not be negative");
         require(users >= 0, "users must not be negative");
+        if (users > 0 && scenario.hasUsers()) {
+            throw new ScenarioException("the workload auth brings its own users; set the simulation's users to 0");
+        }
         require(!askProgressEvery.isNegative(), "askProgressEvery must not be negative");
         require(operationsMax > 0, "operationsMax must be positive");
     }
@@ -66,7 +69,7 @@ public record SimulatedScenario(Scenario scenario, WorldOptions world, Duration 
     public SimulatedScenario with(Overrides overrides) {
         Scenario changed = overrides.apply(scenario);
         WorldOptions ofThatSize = new WorldOptions(changed.cluster().nodes(), world.net(), world.disk(), world.clocks(), world.node());
-        return new SimulatedScenario(changed, ofThatSize, settleWithin, leases, users, askProgressEvery, operationsMax);
+        return new SimulatedScenario(changed, ofThatSize, settleWithin, leases, changed.hasUsers() ? 0 : users, askProgressEvery, operationsMax);
     }
 
     /** Returns the same with other workloads. */

@@ -104,7 +104,7 @@ final class Tenant {
 
     private <Q extends Message, R extends Message> void operate(Rpc<Q, R> rpc, Q request) {
         call(caller, anyMember(), timeout, rpc, request, (outcome, problem) -> {
-            if (problem.equals("unauthenticated")) {
+            if (problem.equals("invalid-token")) {
                 caller = Caller.NOBODY;
             }
             begin();

@@ -98,6 +98,24 @@ class HistoryMutationTest {
         assertThat(score.passes()).as("not named: %s", score.unnamed()).isTrue();
     }
 
+    private static final TrueHistory OF_USERS = simulated("name: users\nworkloads: [{kind: auth, changePercent: 10}]\nrate: 200\nduration: 3s");
+
+    private static List<HistoryMutation> ofUsers() {
+        return OF_USERS.mutations(1, 1).stream().filter(mutation -> mutation.path().startsWith("auth-") || mutation.path().contains(".as.")
+                || mutation.describe().contains("permission-denied")).toList();
+    }
+
+    @Test
+    void every_impossible_response_of_the_auth_service_and_every_groundless_denial_is_invalid() {
+        assertThat(OF_USERS.judgement().verdict()).isEqualTo(Verdict.VALID);
+
+        MutationScore score = OF_USERS.score(ofUsers());
+
+        assertThat(ofUsers()).extracting(HistoryMutation::path).contains("auth-login.response", "auth-get.response", "api-range.type");
+        assertThat(score.survivors()).isEmpty();
+        assertThat(score.passes()).as("not named: %s", score.unnamed()).isTrue();
+    }
+
     private static List<HistoryMutation> ofObjects(TrueHistory history) {
         return history.mutations(1, 1).stream()
                 .filter(mutation -> Stream.of(F.TXN, F.FINAL_READ, F.READ, F.WRITE, "member", F.ALARMS, F.LEASES).noneMatch(mutation.path()::startsWith)).toList();
@@ -150,6 +168,7 @@ class HistoryMutationTest {
         Stream.of(CALM, WITH_TIMEOUTS).flatMap(history -> history.mutations(1, 1).stream()).map(HistoryMutation::field).forEach(fields::remove);
         OF_OBJECTS.stream().flatMap(history -> ofObjects(history).stream()).map(HistoryMutation::field).forEach(fields::remove);
         ofCalls().stream().map(HistoryMutation::field).forEach(fields::remove);
+        ofUsers().stream().map(HistoryMutation::field).forEach(fields::remove);
         UnguaranteedField.ALL.forEach(unguaranteed -> fields.remove(unguaranteed.field()));
 
         assertThat(fields).isEmpty();

@@ -112,6 +112,12 @@ public interface StoreNodes extends Closeable {
      */
     default void makeRoom(String prefix) throws IOException {}
 
+    /**
+     * Turns authentication on in a cluster that serves. From then on all of Minos's own requests are root's. Only a
+     * store that supports the operations of the workload {@code auth} is asked to.
+     */
+    default void enableAuthentication() throws IOException {}
+
     /** What operators can ask of it while clients write. */
     default Operators operators() {
         return Operators.NONE;

@@ -1,6 +1,7 @@
 package io.minos.scenarios.store;
 
 import io.minos.checker.history.ApiCall;
+import io.minos.checker.history.AuthCall;
 import io.minos.checker.history.F;
 import io.minos.client.operation.WatchOptions;
 import io.minos.nemesis.cluster.Capability;
@@ -104,6 +105,11 @@ public interface StoreProgram {
         return false;
     }
 
+    /** Returns the flags that nodes get for the workload {@code auth}, unless the scenario sets them. */
+    default Map<String, String> flagsForUsers() {
+        return Map.of();
+    }
+
     /**
      * Returns the settings that Minos gives a node and the scenario does not, by the store's own names. Every report
      * lists them, since a verdict holds only for them. Names, addresses and directories are not among them.
@@ -124,7 +130,7 @@ public interface StoreProgram {
      * @param f the operation's name in the history ({@link io.minos.checker.history.F})
      */
     default boolean answers(String f) {
-        return !ApiCall.NAMES.contains(f) && !f.equals(WatchOptions.NAME);
+        return !ApiCall.NAMES.contains(f) && !AuthCall.NAMES.contains(f) && !f.equals(WatchOptions.NAME);
     }
 
     /** Returns what a probe has found it to support of etcd's API, if it speaks only a part of that. */

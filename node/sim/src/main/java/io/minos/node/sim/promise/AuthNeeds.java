@@ -8,17 +8,19 @@ import io.minos.etcd.api.PutRequest;
 import io.minos.etcd.api.RangeRequest;
 import io.minos.etcd.api.RequestOp;
 import io.minos.etcd.api.TxnRequest;
+import io.minos.node.mvcc.KeyRange;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The keys that a request reads and writes. All of them its caller must be permitted, taken branch or not. */
-record AuthNeeds(List<Keys> reads, List<Keys> writes) {
+record AuthNeeds(List<Keys> reads, List<Keys> writes, List<Long> leases) {
     /** As requests name them. */
     record Keys(ByteString key, ByteString rangeEnd) {}
 
     /** None for what is no request on keys. */
     static AuthNeeds of(Message request) {
-        AuthNeeds needs = new AuthNeeds(new ArrayList<>(), new ArrayList<>());
+        AuthNeeds needs = new AuthNeeds(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         needs.add(request);
         return needs;
     }
@@ -27,11 +29,20 @@ record AuthNeeds(List<Keys> reads, List<Keys> writes) {
         return reads.isEmpty() && writes.isEmpty();
     }
 
+    /** Returns whether permission for these keys is enough. A lease has other keys, and an empty range has none. */
+    boolean areSufficient() {
+        return leases.isEmpty() && Stream.concat(reads.stream(), writes.stream())
+                .noneMatch(keys -> KeyRange.of(keys.key(), keys.rangeEnd()).isEmpty());
+    }
+
     private void add(Message request) {
         if (request instanceof RangeRequest range) {
             reads.add(new Keys(range.getKey(), range.getRangeEnd()));
         } else if (request instanceof PutRequest put) {
             change(new Keys(put.getKey(), ByteString.EMPTY), put.getPrevKv());
+            if (put.getLease() != 0) {
+                leases.add(put.getLease());
+            }
         } else if (request instanceof DeleteRangeRequest delete) {
             change(new Keys(delete.getKey(), delete.getRangeEnd()), delete.getPrevKv());
         } else if (request instanceof TxnRequest txn) {

@@ -2,7 +2,9 @@ package io.minos.node.sim.promise;
 
 import com.google.protobuf.Message;
 import io.minos.etcd.api.RangeRequest;
+import io.minos.etcd.api.TxnRequest;
 import io.minos.node.apply.Command;
+import io.minos.node.apply.Reads;
 import io.minos.node.apply.StateMachine;
 import io.minos.node.auth.AuthState;
 import io.minos.node.outcome.EtcdError;
@@ -130,7 +132,8 @@ public final class AuthPromise {
 
         /** A member's own state, however old, decides. */
         private boolean isStale() {
-            return request instanceof RangeRequest range && range.getSerializable();
+            return request instanceof RangeRequest range && range.getSerializable()
+                    || request instanceof TxnRequest txn && Reads.isReadOnly(txn) && Reads.isSerializable(txn);
         }
 
         /** It was done, or read. */
@@ -147,7 +150,7 @@ public final class AuthPromise {
         /** Certainly not done. */
         public void refused(EtcdError error) {
             AuthNeeds needs = AuthNeeds.of(request);
-            boolean isWrong = error == EtcdError.PERMISSION_DENIED && !needs.isEmpty() && !isStale() && !any(moment -> !moment.permits(user, needs))
+            boolean isWrong = error == EtcdError.PERMISSION_DENIED && !needs.isEmpty() && needs.areSufficient() && !isStale() && !any(moment -> !moment.permits(user, needs))
                     || error == EtcdError.USER_EMPTY && !isStale() && !any(AuthMoment::enabled);
             if (isWrong) {
                 throw new BrokenPromise("auth-denied", what() + " is told '" + error.text() + "', but was permitted all the time" + since());

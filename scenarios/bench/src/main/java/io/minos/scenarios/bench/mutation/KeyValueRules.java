@@ -36,6 +36,7 @@ final class KeyValueRules implements MutationRules {
     private final WatchRules watches;
     private final ClusterRules cluster;
     private final ApiCallRules calls;
+    private final AuthCallRules auth;
 
     KeyValueRules(History history) {
         this.history = history;
@@ -44,6 +45,7 @@ final class KeyValueRules implements MutationRules {
         cluster = new ClusterRules(history);
         calls = new ApiCallRules(history, writes);
         watches = new WatchRules(history, writes, headers, calls);
+        auth = new AuthCallRules(history);
     }
 
     @Override
@@ -58,6 +60,8 @@ final class KeyValueRules implements MutationRules {
         if (site.within(WatchStream.WatchEvent.class).filter(event -> !watches.isCertain(site, event)).isPresent()) return List.of();
         if (site.field().startsWith("Kv.")) return kv(site, site.parent(Kv.class));
         if (site.field().startsWith("Facts.")) return headers.mutations(site);
+        Optional<List<HistoryMutation>> ofAuth = auth.mutations(site);
+        if (ofAuth.isPresent()) return ofAuth.get();
         if (operation.action() instanceof ApiCall) return calls.mutations(site, random);
         if (site.value() instanceof Seen seen) return seen(site, seen);
         return switch (site.field()) {

@@ -23,6 +23,7 @@ public final class TrueRuns {
               - {kind: lease}
               - {kind: lock}
               - {kind: api}
+              - {kind: auth, rangesInWrites: false}
               - {kind: watch, streams: 6, old: 1, perStream: 3}
             rate: 80
             timeout: 1s

@@ -19,6 +19,17 @@ final class Hazards {
     }
 
     /**
+     * Returns a transaction without the ranges at its top level, if etcd replicates it. Before 3.7 only the member that
+     * answers looks at these ranges, so the others apply a transaction that it denies for one of them.
+     */
+    static TxnRequest withoutRangesInWrite(TxnRequest txn) {
+        List<RequestOp> success = txn.getSuccessList().stream().filter(operation -> !operation.hasRequestRange()).toList();
+        List<RequestOp> failure = txn.getFailureList().stream().filter(operation -> !operation.hasRequestRange()).toList();
+        return success.isEmpty() && failure.isEmpty() ? txn
+                : txn.toBuilder().clearSuccess().addAllSuccess(success).clearFailure().addAllFailure(failure).build();
+    }
+
+    /**
      * Returns whether a transaction can both put and delete a key without etcd refusing it as a duplicate. etcd does not
      * see the overlap if the delete is open-ended, or is in a nested transaction (key.go, checkIntervals).
      */

@@ -50,7 +50,7 @@ final class Operands {
         return random.nextInt(400) == 0 ? ByteString.EMPTY : validKey();
     }
 
-    private ByteString validKey() {
+    ByteString validKey() {
         int index = random.nextInt(keyCount);
         return bytes(space + (index < ODD_KEYS.size() ? ODD_KEYS.get(index) : "c" + index));
     }

@@ -163,7 +163,7 @@ public final class RequestDraw {
         return operation.build();
     }
 
-    private Compare compare() {
+    Compare compare() {
         KeyValue known = draw.knownKey();
         Compare.Builder compare = Compare.newBuilder().setKey(known.getKey()).setResultValue(draw.below(4));
         if (draw.percent(20)) {

@@ -1,6 +1,8 @@
 package io.minos.scenarios.store.etcd;
 
 import com.google.protobuf.ByteString;
+import io.minos.checker.check.AuthCheck;
+import io.minos.checker.history.Credentials;
 import io.minos.client.ClientMix;
 import io.minos.client.Diagnosis;
 import io.minos.client.Endpoint;
@@ -13,6 +15,7 @@ import io.minos.client.Rpc;
 import io.minos.client.StatePoll;
 import io.minos.client.coverage.RequestCounter;
 import io.minos.client.operation.EtcdStore;
+import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
 import io.minos.etcd.api.PutRequest;
 import io.minos.etcd.api.RangeRequest;
@@ -55,6 +58,8 @@ public class EtcdNodes implements StoreNodes {
     private final Map<String, Member> members = new LinkedHashMap<>();
     private final RequestCounter requests = new RequestCounter();
     private final Predicate<String> runs;
+    private final Map<String, RootLogin> logins = new ConcurrentHashMap<>();
+    private final Journal journal;
     private final Operator operator;
     private final Membership membership;
     /** Learned from each node's own answers; a node may have been several members, one after the other. */
@@ -70,20 +75,46 @@ public class EtcdNodes implements StoreNodes {
         certificates = places.stream().flatMap(place -> place.tls().stream()).findFirst().map(NodeTls::clients);
         EtcdConnector plain = EtcdConnector.start("cluster");
         connector = tls().map(plain::withTls).orElse(plain);
-        places.forEach(place -> members.put(place.name(), Member.of(place.name(), url(place.client()), connector, mix.own())));
+        places.forEach(place -> members.put(place.name(), Member.of(place.name(), url(place.client()), asRoot(place.name()), mix.own())));
         this.runs = runs;
+        this.journal = journal;
         operator = new Operator(this, journal);
         membership = new MemberChanges(this, journal, places.stream().collect(Collectors.toMap(NodePlace::name, place -> url(place.peers().get(place.name())))));
     }
 
     @Override
     public Store connect(String node, Map<String, InetSocketAddress> entrances, Duration timeout) {
-        return counted(mix.connect(connector, url(entrances.get(node)), timeout));
+        String url = url(entrances.get(node));
+        Endpoint client = mix.connect(asRoot(node), url, timeout);
+        return counted(certificates.<Endpoint>map(authority -> new CertificateUsers(client,
+                user -> new ClientMix(0).connect(connector.withTls(authority.named(user)), url, timeout))).orElse(client));
+    }
+
+    /** etcd knows users by their certificates only over TLS, and not through its gateway. */
+    @Override
+    public boolean answers(Operation operation) {
+        Credentials user = AuthCheck.credentials(operation.asked());
+        return user == null || !user.isCertificate() || certificates.isPresent() && mix.own() == Protocol.GRPC;
+    }
+
+    RootLogin login(String node) {
+        return logins.computeIfAbsent(node, absent -> new RootLogin());
+    }
+
+    /** Returns a connector whose clients send root's token for this node, once authentication is on. */
+    private EtcdConnector asRoot(String node) {
+        return connector.withToken(login(node)::token);
+    }
+
+    @Override
+    public void enableAuthentication() throws IOException {
+        AuthSetup.enable(this, journal);
+        members.values().forEach(member -> login(member.name()).keep(member.putting(), () -> runs.test(member.name())));
     }
 
     @Override
     public Store connectDirectly(String node, Map<String, InetSocketAddress> addresses, Duration timeout) {
-        return counted(connector.client(mix.own(), url(addresses.get(node)), timeout));
+        return counted(asRoot(node).client(mix.own(), url(addresses.get(node)), timeout));
     }
 
     /** Returns the TLS context of a client that is no user by its certificate. */
@@ -97,14 +128,14 @@ public class EtcdNodes implements StoreNodes {
 
     /** Returns a client that speaks gRPC whatever the load does; the caller closes it. */
     EtcdClient grpc(String node, Duration timeout) {
-        return connector.client(Protocol.GRPC, member(node).url(), timeout);
+        return asRoot(node).client(Protocol.GRPC, member(node).url(), timeout);
     }
 
     @Override
     public void useGateway(int percent) {
         mixWasChosen = true;
         mix = new ClientMix(percent);
-        members.replaceAll((name, member) -> Member.of(name, member.url(), connector, mix.own()));
+        members.replaceAll((name, member) -> Member.of(name, member.url(), asRoot(name), mix.own()));
     }
 
     @Override
@@ -141,7 +172,7 @@ public class EtcdNodes implements StoreNodes {
         Member member = member(node);
         Outcome<?> outcome = member.status().await(Rpc.RANGE, read);
         if (outcome instanceof Outcome.Ok && mix.needsGateway() && mix.own() == Protocol.GRPC) {
-            outcome = connector.client(Protocol.GATEWAY, member.url(), GATEWAY_TIMEOUT).await(Rpc.RANGE, read);
+            outcome = asRoot(node).client(Protocol.GATEWAY, member.url(), GATEWAY_TIMEOUT).await(Rpc.RANGE, read);
         }
         boolean serves = outcome instanceof Outcome.Ok && learn(node, member.status().status()).isPresent();
         if (serves) {
@@ -174,9 +205,10 @@ public class EtcdNodes implements StoreNodes {
 
     @Override
     public boolean answers(String node, Duration within) {
-        EtcdClient client = connector.client(mix.own(), member(node).url(), within);
+        EtcdClient client = asRoot(node).client(mix.own(), member(node).url(), within);
         try {
-            return learn(node, client.status()).isPresent();
+            Outcome<StatusResponse> status = client.status();
+            return learn(node, status).isPresent() || RootLogin.isNeeded(status);
         } finally {
             client.close();
         }
@@ -270,6 +302,7 @@ public class EtcdNodes implements StoreNodes {
 
     @Override
     public void close() {
+        logins.values().forEach(RootLogin::close);
         connector.close();
     }
 }

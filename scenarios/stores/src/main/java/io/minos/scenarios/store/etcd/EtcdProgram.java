@@ -119,6 +119,12 @@ public interface EtcdProgram extends StoreProgram {
         return load.toSeconds() < 5 && knows(check) ? Map.of(check, "false") : Map.of();
     }
 
+    /** At the default cost of bcrypt, logins would take most of the processors' time. */
+    @Override
+    default Map<String, String> flagsForUsers() {
+        return Map.of("bcrypt-cost", "4");
+    }
+
     /** Read from the command line, so that no flag can be forgotten here. */
     @Override
     default Map<String, String> imposedSettings(NodePlace node, Map<String, String> flags) {
