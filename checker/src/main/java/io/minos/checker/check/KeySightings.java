@@ -75,7 +75,7 @@ final class KeySightings {
 
     private void add(WatchStream.WatchEvent event, Operation watch) {
         try {
-            KeyValue kv = keyValue(event.kv());
+            KeyValue kv = keyValue(omitted.removedFrom(event).kv());
             add(event.delete() ? kv : omitted.existing(kv), event.revision(), watch);
             if (event.prev() != null) {
                 add(omitted.existing(keyValue(event.prev())), event.revision() - 1, watch);

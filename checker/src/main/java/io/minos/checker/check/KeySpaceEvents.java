@@ -53,7 +53,7 @@ final class KeySpaceEvents {
         NavigableMap<Long, Operation> proofs = proofs(calls);
         List<Timeline.Known> proven = new ArrayList<>();
         replay.changes().forEach((revision, changes) -> {
-            certain.put(revision, changes.stream().map(change -> event(change, revision)).toList());
+            certain.put(revision, changes.stream().map(change -> comparable(event(change, revision))).toList());
             Map.Entry<Long, Operation> proof = proofs.ceilingEntry(revision);
             for (WatchEvent event : certain.get(revision)) {
                 if (proof != null && replay.isCertain(revision) && !rewritten.contains(event)) {
@@ -94,6 +94,11 @@ final class KeySpaceEvents {
         } catch (IllegalArgumentException e) {
             return text;
         }
+    }
+
+    /** Returns the event without the fields that the store omits. */
+    WatchEvent comparable(WatchEvent event) {
+        return omitted.removedFrom(event);
     }
 
     Timeline timeline() {

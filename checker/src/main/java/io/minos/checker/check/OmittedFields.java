@@ -2,6 +2,8 @@ package io.minos.checker.check;
 
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.History;
+import io.minos.checker.history.Kv;
+import io.minos.checker.history.WatchStream.WatchEvent;
 import io.minos.checker.model.etcd.Answer;
 import io.minos.checker.model.etcd.KeyValue;
 import java.util.List;
@@ -17,15 +19,19 @@ public final class OmittedFields {
     public static final String VERSION = "version";
     /** A transaction on {@code compact_rev_key} returns no response to its put, and that key without any revision. */
     public static final String CLAIM_DETAILS = "details of compact_rev_key";
+    /** A deletion keeps the key's create revision, and {@code prev_kv} lacks its own lease. Kubernetes reads neither. */
+    public static final String EVENT_DETAILS = "details of watch events";
 
     private static final String COMPACT_REV_KEY = "compact_rev_key";
 
     private final boolean versions;
     private final boolean claimDetails;
+    private final boolean eventDetails;
 
     private OmittedFields(List<String> omitted) {
         versions = omitted.contains(VERSION);
         claimDetails = omitted.contains(CLAIM_DETAILS);
+        eventDetails = omitted.contains(EVENT_DETAILS);
     }
 
     static OmittedFields of(History history) {
@@ -47,6 +53,18 @@ public final class OmittedFields {
     /** Returns a key that was shown as the model needs it, to which version 0 means that the key does not exist. */
     KeyValue existing(KeyValue shown) {
         return hasVersion(shown.key()) ? shown : withVersion(shown, 1);
+    }
+
+    /** Returns an event, observed or expected, with zero in the fields that this store does not keep to. */
+    WatchEvent removedFrom(WatchEvent event) {
+        if (!eventDetails) {
+            return event;
+        }
+        Kv kv = event.kv();
+        Kv prev = event.prev();
+        return new WatchEvent(event.delete(),
+                event.delete() ? new Kv(kv.key(), kv.value(), 0, kv.mod(), kv.version(), kv.lease()) : kv,
+                prev == null ? null : new Kv(prev.key(), prev.value(), prev.create(), prev.mod(), prev.version(), 0));
     }
 
     /** Returns the model's response to a call as this store must give it. */

@@ -29,6 +29,7 @@ final class ResponseContents {
     private final boolean recordsEveryField;
     /** Whether the store reports create revisions, mod revisions and versions. */
     private final boolean hasVersions;
+    private final OmittedFields omitted;
     private final boolean hasRevisions;
     /** If not, {@link UnversionedWatches} judges the events. */
     private final boolean streamsHaveRevisions;
@@ -42,6 +43,7 @@ final class ResponseContents {
             Changes.shown(all.next(), kv -> found[0] |= kv.create() > 0 && kv.mod() > 0 && kv.version() > 0);
         }
         hasVersions = found[0];
+        omitted = OmittedFields.of(history);
         streamsHaveRevisions = Told.hasRevisions(history);
         hasRevisions = new KeyVersions().concerns(history);
     }
@@ -243,7 +245,7 @@ final class ResponseContents {
     }
 
     private void event(Operation watch, WatchStream.Response response, WatchStream.WatchEvent event) {
-        Kv kv = event.kv();
+        Kv kv = omitted.removedFrom(event).kv();
         long line = response.index();
         if (event.revision() <= 0 || event.revision() > response.revision() && (response.revision() != 0 || recordsEveryField)) {
             malformed(watch, line, "newer-than-header", "has revision " + response.revision() + " in its header, and the event " + event);

@@ -124,7 +124,7 @@ final class StreamJudge {
         order(response, event, delivered.get(place.number()));
         delivered.set(place.number());
         if (space == null) explained(response, event, place);
-        else replayed(response, event, space);
+        else replayed(response, space.comparable(event), space);
         if (watch.prevKv()) prev(response, event, place.before());
         if (!event.delete()) created(response, event, place.before() == null ? null : place.before().known());
         follows(response, event, lastEvents.put(event.kv().key(), event), place);

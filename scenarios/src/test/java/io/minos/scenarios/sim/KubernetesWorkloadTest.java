@@ -50,7 +50,8 @@ class KubernetesWorkloadTest {
 
     @Test
     void the_reference_node_passes_and_a_seed_repeats_its_history() {
-        assertThat(new ApiCheck().check(HISTORY, Budget.unlimited()).verdict()).isEqualTo(Verdict.VALID);
+        assertThat(PLAYED.violation()).isEmpty();
+        assertThat(PLAYED.doubts()).isEmpty();
         assertThat(SimulatedRun.play(scenario(), 1).history()).isEqualTo(PLAYED.history());
     }
 

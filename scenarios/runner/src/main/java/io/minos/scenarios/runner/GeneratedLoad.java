@@ -139,6 +139,7 @@ final class GeneratedLoad implements TimedLoad {
     /** Runs the workloads {@code api} and {@code auth} once more, now with the requests that would have spoiled the rest of the run. */
     private void sendHeldBackRequests() throws InterruptedException {
         watchers.close();
+        informers.close();
         progress.phase(Phase.HELD_BACK.text());
         Phase.HELD_BACK.record(recorder);
         Scenario alone = KnownBugTriggers.heldBackLoad(scenario);

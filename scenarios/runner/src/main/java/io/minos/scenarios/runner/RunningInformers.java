@@ -71,9 +71,12 @@ final class RunningInformers implements Informers.Driver, AutoCloseable {
         }
     }
 
-    /** Returns when the end of every request and stream is recorded. */
+    /** Returns when the end of every request and stream is recorded. May be called again. */
     @Override
     public void close() {
+        if (thread.isShutdown()) {
+            return;
+        }
         long deadline = System.nanoTime() + END_WITHIN.toNanos();
         try {
             after(Duration.ZERO, informers::stop);

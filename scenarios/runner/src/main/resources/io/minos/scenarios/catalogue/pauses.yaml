@@ -7,6 +7,7 @@ workloads:
   - {kind: set}
   - {kind: txn}
   - {kind: sessions}
+  - {kind: kubernetes, share: 2, operationsPerCompaction: 400}
   - {kind: watch}
 
 concurrency: 8

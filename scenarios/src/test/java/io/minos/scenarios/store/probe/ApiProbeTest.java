@@ -16,6 +16,7 @@ import io.minos.client.Rpc;
 import io.minos.client.WatchListener;
 import io.minos.client.operation.Operation;
 import io.minos.etcd.api.DeleteRangeRequest;
+import io.minos.etcd.api.Event;
 import io.minos.etcd.api.KeyValue;
 import io.minos.etcd.api.LeaseRevokeRequest;
 import io.minos.etcd.api.MemberAddRequest;
@@ -39,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ApiProbeTest {
-    /** Fails the requests for which the function has a failure. Every range finds one key with this version. */
+    /** Fails the requests for which the function has a failure. With version 0, its keys and events are like kine's. */
     private record FakeEndpoint(long version, Function<Message, @Nullable Failure> failures) implements Endpoint {
         @Override
         @SuppressWarnings("unchecked") // only a range gets a range's response
@@ -53,6 +54,9 @@ class ApiProbeTest {
         @Override
         public OpenWatch watch(WatchCreateRequest request, WatchListener listener) {
             listener.onResponse(WatchResponse.newBuilder().setCreated(true).build());
+            listener.onResponse(WatchResponse.newBuilder().addEvents(Event.newBuilder().setType(Event.EventType.DELETE)
+                    .setKv(KeyValue.newBuilder().setModRevision(3).setCreateRevision(version == 0 ? 2 : 0))
+                    .setPrevKv(KeyValue.newBuilder().setModRevision(2))).build());
             return () -> { };
         }
     }
@@ -80,7 +84,7 @@ class ApiProbeTest {
         assertThat(support.refused()).containsExactlyInAnyOrder(F.TXN, F.GUARDED_TXN, F.DELETE, F.LOCK_TRY, F.LOCK_RELEASE,
                 F.LEASE_REVOKE, ApiCall.DELETE_RANGE, ApiCall.LEASE_REVOKE, ApiSupport.SERIALIZABLE_READS);
         assertThat(support.accepted()).contains(F.READ, F.WATCH, F.COMPACT, ApiCall.TXN);
-        assertThat(support.omittedFields()).containsExactly(OmittedFields.VERSION);
+        assertThat(support.omittedFields()).containsExactly(OmittedFields.VERSION, OmittedFields.EVENT_DETAILS);
         assertThat(support.supports(Operation.of(new Action.Read("k", false)))).isTrue();
         assertThat(support.supports(Operation.of(new Action.Read("k", true)))).isFalse();
         assertThat(support.supports("what-the-probe-never-sent")).isFalse();

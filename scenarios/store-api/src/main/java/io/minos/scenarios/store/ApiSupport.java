@@ -54,6 +54,6 @@ public record ApiSupport(List<String> accepted, List<String> refused, List<Strin
     public Optional<String> describe() {
         return refused.isEmpty() ? Optional.empty() : Optional.of("The store supports only a part of etcd's API: it refuses "
                 + String.join(", ", refused)
-                + (omittedFields.isEmpty() ? "" : ", and its responses omit " + String.join(" and ", omittedFields)) + ".");
+                + (omittedFields.isEmpty() ? "" : ", and its responses omit " + String.join(", ", omittedFields)) + ".");
     }
 }

@@ -6,24 +6,18 @@ import com.google.protobuf.Message;
 import io.minos.checker.check.OmittedFields;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.ApiCall;
-import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
-import io.minos.checker.history.WatchStream;
 import io.minos.client.CallError;
 import io.minos.client.Endpoint;
 import io.minos.client.Outcome;
-import io.minos.client.WatchEnd;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.ApiJson;
 import io.minos.client.operation.EtcdStore;
 import io.minos.client.operation.KubernetesRequests;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
-import io.minos.client.operation.WatchSink;
-import io.minos.client.operation.WatchSpec;
-import io.minos.client.operation.WatchedStream;
 import io.minos.etcd.api.DeleteRangeRequest;
 import io.minos.etcd.api.LeaseGrantRequest;
 import io.minos.etcd.api.LeaseRevokeRequest;
@@ -35,9 +29,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -48,10 +40,10 @@ import java.util.stream.Stream;
  */
 final class ApiProbe {
     private static final String PREFIX = "probe/";
+    private static final String WATCHED = PREFIX + "watched/";
     private static final long LEASE = 7;
     private static final long TTL_SECONDS = 600;
     private static final String NO_MEMBER = "1";
-    private static final int WATCH_SECONDS_MAX = 10;
     /** gRPC's code 12 is UNIMPLEMENTED. kine also refuses with other codes, in these words. */
     private static final Pattern REFUSAL = Pattern.compile("code 12,|not implemented|is not supported$|unsupported op");
     /** These errors are the network's, so they say nothing about the store's API. */
@@ -73,9 +65,11 @@ final class ApiProbe {
             probe.note(sample.f(), probe.errorOf(sample));
         }
         probe.note(ApiSupport.SERIALIZABLE_READS, probe.errorOf(Operation.of(new Action.Read(PREFIX + "a", true))));
-        probe.note(F.WATCH, probe.errorOfWatch());
-        return probe.refused.isEmpty() ? ApiSupport.FULL
-                : new ApiSupport(probe.accepted, probe.refused, probe.omittedFields());
+        try (ProbeWatch watch = new ProbeWatch(probe.store, WATCHED)) {
+            probe.note(F.WATCH, watch.errorOfCreation());
+            return probe.refused.isEmpty() ? ApiSupport.FULL
+                    : new ApiSupport(probe.accepted, probe.refused, probe.omittedFields(watch));
+        }
     }
 
     private static List<Operation> ofKeys() {
@@ -137,30 +131,8 @@ final class ApiProbe {
         }
     }
 
-    private Optional<CallError> errorOfWatch() {
-        CompletableFuture<Optional<CallError>> first = new CompletableFuture<>();
-        WatchedStream stream = store.watch("probe", new WatchSpec(PREFIX, 0, true), new WatchSink() {
-            @Override
-            public void response(WatchStream.Message response, Event.Facts facts) {
-                first.complete(Optional.of(new CallError("cancelled", true, response.cancelReason()))
-                        .filter(error -> response.canceled()));
-            }
-
-            @Override
-            public void end(WatchEnd end) {
-                first.complete(end instanceof WatchEnd.Broken broken ? Optional.of(broken.error()) : Optional.empty());
-            }
-        });
-        try {
-            return first.completeOnTimeout(Optional.of(new CallError("timeout", false, "")), WATCH_SECONDS_MAX,
-                    TimeUnit.SECONDS).join();
-        } finally {
-            stream.close();
-        }
-    }
-
     /** A field is omitted if it is zero in a key that has just been created. A wrong number is no omission. */
-    private List<String> omittedFields() throws IOException {
+    private List<String> omittedFields(ProbeWatch watch) throws IOException {
         List<String> omitted = new ArrayList<>();
         if (accepted.containsAll(List.of(ApiCall.TXN, ApiCall.RANGE))) {
             response(KubernetesRequests.create(PREFIX + "d", "1", 0));
@@ -172,8 +144,20 @@ final class ApiProbe {
             if (lacks(wonClaim, "responses") && lacks(lostClaim.at("/responses/0/response_range/kvs/0"), "mod_revision")) {
                 omitted.add(OmittedFields.CLAIM_DETAILS);
             }
+            if (accepted.containsAll(List.of(F.WATCH, ApiCall.LEASE_GRANT)) && deletionLacksDetails(watch)) {
+                omitted.add(OmittedFields.EVENT_DETAILS);
+            }
         }
         return omitted;
+    }
+
+    private boolean deletionLacksDetails(ProbeWatch watch) throws IOException {
+        String key = WATCHED + "leased";
+        long lease = response(LeaseGrantRequest.newBuilder().setTTL(TTL_SECONDS).build()).path("ID").asLong();
+        response(KubernetesRequests.create(key, "1", lease));
+        response(KubernetesRequests.delete(key, response(KubernetesRequests.get(key)).at("/kvs/0/mod_revision").asLong()));
+        return watch.deletion().filter(event -> event.kv().create() != 0 && event.prev() != null && event.prev().lease() == 0)
+                .isPresent();
     }
 
     private static boolean lacks(JsonNode message, String field) {
