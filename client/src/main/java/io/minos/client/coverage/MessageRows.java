@@ -56,7 +56,8 @@ final class MessageRows {
             rows.set(field.row);
             if (field.message != null) {
                 int outer = in.pushLimit(in.readRawVarint32());
-                field.message.collect(in, isPaired ? executed.getResponses(operations++).getResponseTxn() : executed, rows);
+                TxnResponse inner = isPaired ? executed.getResponses(operations++).getResponseTxn() : executed;
+                field.message.collect(in, inner, rows);
                 in.popLimit(outer);
             } else if (field.values.isEmpty()) {
                 in.skipField(tag);

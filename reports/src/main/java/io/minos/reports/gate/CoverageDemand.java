@@ -27,6 +27,10 @@ public record CoverageDemand(String subject, List<String> rows, long times, List
         String name() {
             return row + (kind.isEmpty() ? "" : " under " + kind);
         }
+
+        String figures() {
+            return sent == 0 ? "never sent" : Units.count(answered) + " of " + Units.count(sent) + " sent";
+        }
     }
 
     public CoverageDemand {
@@ -54,12 +58,17 @@ public record CoverageDemand(String subject, List<String> rows, long times, List
             return new Finding(RULE, title, Verdict.VALID, (counts.size() == 1 ? "It" : "The rarest, " + least.name()
                     + ",") + " was answered " + Units.count(least.answered, "time") + demands);
         }
+        String hint = hint(coverage, tooFew, runsWithoutTable);
+        if (counts.size() == 1) {
+            Count only = counts.get(0);
+            return new Finding(RULE, title, Verdict.UNKNOWN, (only.sent == 0 ? "It was never sent"
+                    : "It was sent " + Units.count(only.sent, "time") + " and answered "
+                            + Units.count(only.answered, "time")) + demands + hint);
+        }
         String named = tooFew.stream().limit(NAMED_MAX)
-                .map(count -> count.name() + " (" + Units.count(count.answered) + " of " + Units.count(count.sent)
-                        + " sent)").collect(Collectors.joining(", "));
+                .map(count -> count.name() + " (" + count.figures() + ")").collect(Collectors.joining(", "));
         String more = tooFew.size() > NAMED_MAX ? " and " + Units.count(tooFew.size() - NAMED_MAX) + " more" : "";
-        return new Finding(RULE, title, Verdict.UNKNOWN,
-                "Answered too rarely: " + named + more + demands + hint(coverage, tooFew, runsWithoutTable));
+        return new Finding(RULE, title, Verdict.UNKNOWN, "Answered too rarely: " + named + more + demands + hint);
     }
 
     private List<Count> counts(ApiCoverage coverage) {
@@ -77,8 +86,8 @@ public record CoverageDemand(String subject, List<String> rows, long times, List
 
     private String hint(ApiCoverage coverage, List<Count> tooFew, long runsWithoutTable) {
         StringBuilder hint = new StringBuilder();
-        tooFew.stream().map(Count::row).filter(name -> !coverage.row(name).reason().isEmpty()).findFirst().ifPresent(
-                name -> hint.append(" No workload sends ").append(name).append(". ").append(coverage.row(name).reason()));
+        tooFew.stream().map(Count::row).filter(name -> !coverage.row(name).reason().isEmpty()).findFirst()
+                .ifPresent(name -> hint.append(" No workload sends " + name + ". " + coverage.row(name).reason()));
         List<String> absent = faultKinds.stream().filter(kind -> !coverage.faultKinds().contains(kind)).toList();
         if (!absent.isEmpty() && !coverage.isEmpty()) {
             hint.append(" No counted run sent anything under an effective ").append(String.join(" or ", absent))

@@ -42,12 +42,12 @@ class GateCoverageTest extends GateFixture {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            Range.keys_only                              | Range.keys_only (0 of 0 sent); the policy demands 1.
-            {answered: Range, times: 121}                | Range (120 of 200 sent); the policy demands 121.
-            {answered: Range, times: 6, under: kill}     | Range under kill (5 of 9 sent)
-            {answered: Put, under: [kill, pause]}        | rarely: Put under kill (0 of 0 sent); the
+            Range.keys_only                              | Range.keys_only: It was never sent; the policy demands 1.
+            {answered: Range, times: 121}                | It was sent 200 times and answered 120 times
+            {answered: Range, times: 6, under: kill}     | under kill: It was sent 9 times and answered 5 times
+            {answered: Put, under: [kill, pause]}        | rarely: Put under kill (never sent); the
             {answered: Put, under: partition}            | No counted run sent anything under an effective partition
-            Put.*                                        | Put.key (0 of 0 sent), Put.value
+            Put.*                                        | Put.key (never sent), Put.value
             all                                          | more; the policy demands 1.
             RangeStream.*                                | No workload sends RangeStream. Minos's schema
             """)
