@@ -94,6 +94,9 @@ public final class ErrorTable {
             definite("unimplemented", f -> f instanceof Failure.Refusal r && r.grpcCode() == UNIMPLEMENTED && NO_HANDLER.matcher(r.text()).matches(),
                     "grpc-go's server.go, handleStream, and the stubs that protoc generates: no handler took the request"),
 
+            definite("election-no-leader", text("election: no leader"), "concurrency/election.go, Leader: the election has no key"),
+            definite("election-not-leader", text("election: not leader"), "concurrency/election.go, Proclaim: the comparison failed"),
+            indefinite("session-expired", text("mutex: session is expired"), "concurrency/mutex.go, Lock: said after the key was created"),
             indefinite("message-too-large", prefix("grpc: received message larger than max"),
                     "grpc-go's rpc_util.go, recvMsg: a server says so before its handler runs, but a gateway or proxy says the same of a response. "
                             + "Rpc.failed makes it definite if the size in the text is the request's"),

@@ -5,6 +5,8 @@ import io.minos.etcd.api.AlarmRequest;
 import io.minos.etcd.api.AlarmResponse;
 import io.minos.etcd.api.AuthenticateRequest;
 import io.minos.etcd.api.AuthenticateResponse;
+import io.minos.etcd.api.CampaignRequest;
+import io.minos.etcd.api.CampaignResponse;
 import io.minos.etcd.api.CompactionRequest;
 import io.minos.etcd.api.CompactionResponse;
 import io.minos.etcd.api.DefragmentRequest;
@@ -13,6 +15,8 @@ import io.minos.etcd.api.DeleteRangeRequest;
 import io.minos.etcd.api.DeleteRangeResponse;
 import io.minos.etcd.api.HashKVRequest;
 import io.minos.etcd.api.HashKVResponse;
+import io.minos.etcd.api.LeaderRequest;
+import io.minos.etcd.api.LeaderResponse;
 import io.minos.etcd.api.LeaseGrantRequest;
 import io.minos.etcd.api.LeaseGrantResponse;
 import io.minos.etcd.api.LeaseKeepAliveRequest;
@@ -23,6 +27,8 @@ import io.minos.etcd.api.LeaseRevokeRequest;
 import io.minos.etcd.api.LeaseRevokeResponse;
 import io.minos.etcd.api.LeaseTimeToLiveRequest;
 import io.minos.etcd.api.LeaseTimeToLiveResponse;
+import io.minos.etcd.api.LockRequest;
+import io.minos.etcd.api.LockResponse;
 import io.minos.etcd.api.MemberAddRequest;
 import io.minos.etcd.api.MemberAddResponse;
 import io.minos.etcd.api.MemberListRequest;
@@ -31,19 +37,27 @@ import io.minos.etcd.api.MemberPromoteRequest;
 import io.minos.etcd.api.MemberPromoteResponse;
 import io.minos.etcd.api.MemberRemoveRequest;
 import io.minos.etcd.api.MemberRemoveResponse;
+import io.minos.etcd.api.MemberUpdateRequest;
+import io.minos.etcd.api.MemberUpdateResponse;
 import io.minos.etcd.api.MoveLeaderRequest;
 import io.minos.etcd.api.MoveLeaderResponse;
+import io.minos.etcd.api.ProclaimRequest;
+import io.minos.etcd.api.ProclaimResponse;
 import io.minos.etcd.api.PutRequest;
 import io.minos.etcd.api.PutResponse;
 import io.minos.etcd.api.RangeRequest;
 import io.minos.etcd.api.RangeResponse;
 import io.minos.etcd.api.RequestOp;
+import io.minos.etcd.api.ResignRequest;
+import io.minos.etcd.api.ResignResponse;
 import io.minos.etcd.api.SnapshotRequest;
 import io.minos.etcd.api.SnapshotResponse;
 import io.minos.etcd.api.StatusRequest;
 import io.minos.etcd.api.StatusResponse;
 import io.minos.etcd.api.TxnRequest;
 import io.minos.etcd.api.TxnResponse;
+import io.minos.etcd.api.UnlockRequest;
+import io.minos.etcd.api.UnlockResponse;
 import io.minos.etcd.api.WatchRequest;
 import io.minos.etcd.api.WatchResponse;
 import java.util.Set;
@@ -74,6 +88,13 @@ public record Rpc<Q extends Message, R extends Message>(String path, R answer, P
     public static final Rpc<MemberAddRequest, MemberAddResponse> MEMBER_ADD = writing("/v3/cluster/member/add", MemberAddResponse.getDefaultInstance());
     public static final Rpc<MemberRemoveRequest, MemberRemoveResponse> MEMBER_REMOVE = writing("/v3/cluster/member/remove", MemberRemoveResponse.getDefaultInstance());
     public static final Rpc<MemberPromoteRequest, MemberPromoteResponse> MEMBER_PROMOTE = writing("/v3/cluster/member/promote", MemberPromoteResponse.getDefaultInstance());
+    public static final Rpc<MemberUpdateRequest, MemberUpdateResponse> MEMBER_UPDATE = writing("/v3/cluster/member/update", MemberUpdateResponse.getDefaultInstance());
+    public static final Rpc<LockRequest, LockResponse> LOCK = writing("/v3/lock/lock", LockResponse.getDefaultInstance());
+    public static final Rpc<UnlockRequest, UnlockResponse> UNLOCK = writing("/v3/lock/unlock", UnlockResponse.getDefaultInstance());
+    public static final Rpc<CampaignRequest, CampaignResponse> CAMPAIGN = writing("/v3/election/campaign", CampaignResponse.getDefaultInstance());
+    public static final Rpc<ProclaimRequest, ProclaimResponse> PROCLAIM = writing("/v3/election/proclaim", ProclaimResponse.getDefaultInstance());
+    public static final Rpc<LeaderRequest, LeaderResponse> LEADER = reading("/v3/election/leader", LeaderResponse.getDefaultInstance());
+    public static final Rpc<ResignRequest, ResignResponse> RESIGN = writing("/v3/election/resign", ResignResponse.getDefaultInstance());
     public static final Rpc<AlarmRequest, AlarmResponse> ALARM = new Rpc<>("/v3/maintenance/alarm", AlarmResponse.getDefaultInstance(),
             q -> q.getAction() == AlarmRequest.AlarmAction.GET, false);
     public static final Rpc<StatusRequest, StatusResponse> STATUS = reading("/v3/maintenance/status", StatusResponse.getDefaultInstance());
@@ -89,8 +110,8 @@ public record Rpc<Q extends Message, R extends Message>(String path, R answer, P
     /** For {@link Streams#open}. */
     public static final Rpc<WatchRequest, WatchResponse> WATCH = new Rpc<>("/v3/watch", WatchResponse.getDefaultInstance(), q -> true, true);
 
-    /** By a member that does not lead: {@code LeaseRenew} in etcd's v3_server.go, {@code PromoteMember} in its server.go. */
-    private static final Set<String> SENT_ON = Set.of(LEASE_KEEP_ALIVE.path, MEMBER_PROMOTE.path);
+    /** By a member that does not lead: {@code LeaseRenew} in etcd's v3_server.go, {@code PromoteMember} in its server.go. Locks and campaigns take several steps. */
+    private static final Set<String> SENT_ON = Set.of(LEASE_KEEP_ALIVE.path, MEMBER_PROMOTE.path, LOCK.path, CAMPAIGN.path);
     /** These never wait for a leader ({@code waitLeader} in v3_server.go), so only interceptor.go says "no leader" to them. */
     private static final Set<String> PROPOSED_AT_ONCE =
             Set.of(PUT.path, DELETE.path, TXN.path, COMPACT.path, LEASE_GRANT.path, LEASE_REVOKE.path);

@@ -33,7 +33,7 @@ final class AlarmAnswers {
     }
 
     /** Returns the ids of all that have ever been members; none if no answer lists them. */
-    private static Set<String> members(History history) {
+    static Set<String> members(History history) {
         Set<String> members = new HashSet<>();
         boolean listed = false;
         for (Operation operation : history.operations()) {

@@ -2,6 +2,7 @@ package io.minos.checker.check;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.ApiCall;
+import io.minos.checker.history.ElectionAction;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.LeaseAction;
@@ -26,7 +27,8 @@ final class Changes {
             All all = new All(new ArrayList<>(), new ArrayList<>());
             for (Operation operation : history.operations()) {
                 List<Change> changes = of(operation);
-                if (!changes.isEmpty() || operation.action() instanceof ApiCall && mayMakeRevision(operation)) all.operations.add(operation);
+                if (!changes.isEmpty() || (operation.action() instanceof ApiCall || operation.action() instanceof ElectionAction)
+                        && mayMakeRevision(operation)) all.operations.add(operation);
                 all.changes.addAll(changes);
             }
             return all;
@@ -77,6 +79,7 @@ final class Changes {
         Action action = operation.action();
         if (action instanceof Action.Write || action instanceof LeaseAction.Put || action instanceof Action.Txn txn && writesForCertain(txn)) return true;
         if (action instanceof ApiCall call) return call.madeRevision();
+        if (action instanceof ElectionAction.Campaign || action instanceof ElectionAction.Proclaim) return true;
         if (action instanceof Action.Cas cas) return cas.succeeded();
         if (action instanceof LockAction.GuardedWrite write) return write.succeeded();
         if (action instanceof LockAction.Try attempt) return operation.ok() ? (Boolean) attempt.entered() : null;
@@ -97,6 +100,7 @@ final class Changes {
 
     /** Whether an operation may have made a revision of its own. */
     static boolean mayMakeRevision(Operation operation) {
+        if (operation.action() instanceof ElectionAction call) return !operation.failed() && !call.readOnly();
         return operation.action() instanceof ApiCall call ? !operation.failed() && call.mayMakeRevision() : !of(operation).isEmpty();
     }
 

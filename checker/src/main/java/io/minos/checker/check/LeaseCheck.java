@@ -1,6 +1,7 @@
 package io.minos.checker.check;
 
 import io.minos.checker.check.Leases.Lease;
+import io.minos.checker.history.ElectionAction;
 import io.minos.checker.history.History;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
@@ -25,6 +26,7 @@ import java.time.Duration;
  *   <li>renewed-after-revoke, renewed-after-gone: a keep-alive was told that the lease lives on, after it had ended.
  *   <li>granted-twice: an id was granted while the lease of that id lived.
  *   <li>never-granted, wrong-ttl: a request succeeded with a lease that does not exist, or a time to live is not the granted one.
+ *   <li>wrong-keys, wrong-list: see {@link LeaseQueries}.
  * </ul>
  */
 public final class LeaseCheck implements Check {
@@ -56,6 +58,8 @@ public final class LeaseCheck implements Check {
     public boolean concerns(History history) {
         // Without revisions, leases that only hold locks have no keys to look at, and the check of locks judges them.
         boolean onlyLocks = history.operations(LeaseAction.Put.class).isEmpty() && !history.operations(LockAction.class).isEmpty();
+        // The keys of the lock and election services are judged by their own checks, and so are their leases.
+        if (history.operations(LeaseAction.Put.class, LockAction.class).isEmpty() && !history.operations(ElectionAction.class).isEmpty()) return false;
         return !history.operations(LeaseAction.class).isEmpty() && (!onlyLocks || Told.hasRevisions(history));
     }
 
@@ -72,6 +76,7 @@ public final class LeaseCheck implements Check {
             lives.judge(lease);
         }
         LeaseResponses.check(history, ruling);
+        ruling.fact("queriesUnderOneLeader", new LeaseQueries(history, drift, ruling).check());
         LeaseEnds ends = new LeaseEnds(history, endBoundNanos, ruling);
         ends.judge();
         long granted = leases.all().stream().filter(lease -> lease.ttlSeconds() > 0).count();

@@ -32,6 +32,7 @@ final class LeaseResponses {
     private static long existingLease(Operation operation) {
         Action action = operation.action();
         if (action instanceof LockAction.Try attempt) return attempt.entered() ? attempt.lease() : 0;
+        if (action instanceof LeaseAction.TimeToLive query) return query.granted() == 0 ? 0 : query.lease();
         boolean needsIt = action instanceof LeaseAction.KeepAlive ? Leases.renewed(operation) : !(action instanceof LeaseAction.Grant);
         return needsIt ? ((LeaseAction) action).lease() : 0;
     }

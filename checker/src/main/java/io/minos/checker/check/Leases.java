@@ -121,7 +121,7 @@ final class Leases {
         Lease lease = lease(action.lease());
         if (action instanceof LeaseAction.Put) {
             if (operation.failed() && NO_LEASE.equals(operation.error())) lease.refused.add(operation);
-        } else if (!operation.failed()) {
+        } else if (!operation.failed() && !action.readOnly()) {
             (action instanceof LeaseAction.Grant ? lease.grants : action instanceof LeaseAction.KeepAlive ? lease.keepAlives : lease.revokes).add(operation);
         }
     }

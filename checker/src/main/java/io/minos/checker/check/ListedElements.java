@@ -5,6 +5,7 @@ import io.minos.checker.history.Action.Administration;
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.History;
 import io.minos.checker.history.LeaseAction;
+import io.minos.checker.history.MaintenanceAction;
 import io.minos.checker.history.Operation;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,10 +24,12 @@ final class ListedElements {
     private final History history;
     private final Ruling ruling;
     private final List<Operation> changes;
+    private final Set<String> unstarted;
 
     ListedElements(History history, Ruling ruling) {
         this.history = history;
         this.ruling = ruling;
+        unstarted = ListedAttributes.unstarted(history);
         changes = history.operations(Administration.MemberAdd.class, Administration.MemberRemove.class, Administration.MemberPromote.class)
                 .stream().filter(operation -> !operation.failed()).toList();
     }
@@ -34,7 +37,7 @@ final class ListedElements {
     void check() {
         if (!history.isWhole() || RevisionMonotonic.isShared(history.run())) return;
         Operation previous = null;
-        for (Operation list : history.operations(Administration.MemberList.class)) {
+        for (Operation list : history.operations(Administration.MemberList.class, MaintenanceAction.MemberUpdate.class)) {
             if (!list.ok()) continue;
             if (previous != null) members(previous, list);
             previous = list;
@@ -58,7 +61,7 @@ final class ListedElements {
             boolean promoted = requested.contains(new Administration.MemberPromote(id));
             boolean addedAsLearner = requested.contains(new Administration.MemberAdd(true, id));
             boolean addedAsVoter = requested.contains(new Administration.MemberAdd(false, id));
-            if (voter && (learner || addedAsLearner) && !promoted || learner && addedAsVoter) {
+            if (voter && (learner || addedAsLearner) && !promoted && !unstarted.contains(id) || learner && addedAsVoter) {
                 ruling.anomaly("wrong-role", "Member " + id + " is listed in a role that no request gave it.", null, one, other);
             }
             if (!inBoth && !addedAsLearner && !addedAsVoter && !requested.contains(new Administration.MemberRemove(id)) && anonymous-- <= 0) {
@@ -71,7 +74,8 @@ final class ListedElements {
 
     private static Map<String, Boolean> learners(Operation list) {
         Map<String, Boolean> learners = new HashMap<>();
-        List<Action.Member> members = ((Administration.MemberList) list.action()).members();
+        List<Action.Member> members = list.action() instanceof MaintenanceAction.MemberUpdate update ? update.members()
+                : ((Administration.MemberList) list.action()).members();
         if (members != null) members.forEach(member -> learners.put(member.id(), member.learner()));
         return learners;
     }

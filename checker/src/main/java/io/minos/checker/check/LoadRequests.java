@@ -3,6 +3,7 @@ package io.minos.checker.check;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.ApiCall;
+import io.minos.checker.history.ElectionAction;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
@@ -54,7 +55,7 @@ record LoadRequests(List<Operation> all, Map<String, List<Operation>> byWorkload
     static boolean read(Operation operation) {
         Action action = operation.action();
         return operation.ok() && (action instanceof Action.Txn txn ? txn.reads() : action instanceof ObjectAction object ? object.reads()
-                : action instanceof ApiCall ? action.readOnly()
+                : action instanceof ApiCall || action instanceof ElectionAction ? action.readOnly()
                 : action instanceof LockAction.Try || Told.isOfKeys(action) && Changes.requested(operation).isEmpty());
     }
 }

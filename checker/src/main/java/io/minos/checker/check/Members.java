@@ -38,7 +38,7 @@ public final class Members implements Check {
     public CheckResult check(History history, Budget budget) {
         Ruling ruling = new Ruling(name(), "Members change one at a time, only as was asked for, and no id is used twice.", history);
         List<Operation> changes = changes(history);
-        long lists = new ByNode(changes, ruling).judge(history);
+        long lists = new ByNode(changes, ListedAttributes.unstarted(history), ruling).judge(history);
         reused(changes, ruling);
         long steps = 0;
         for (RaftLogs.Dump log : RaftLogs.of(history).dumps()) steps += oneAtATime(log, ruling);
@@ -101,12 +101,14 @@ public final class Members implements Check {
     /** What each node listed, from one list to the next. */
     private static final class ByNode {
         private final List<Operation> changes;
+        private final Set<String> unstarted;
         private final Ruling ruling;
         private final Map<String, Operation> lastByNode = new HashMap<>();
         /** By node and id: the list that lacked it first, after another had it. */
         private final Map<String, Operation> gone = new HashMap<>();
 
-        ByNode(List<Operation> changes, Ruling ruling) {
+        ByNode(List<Operation> changes, Set<String> unstarted, Ruling ruling) {
+            this.unstarted = unstarted;
             this.changes = changes;
             this.ruling = ruling;
         }
@@ -153,7 +155,7 @@ public final class Members implements Check {
             for (Action.Member member : come) {
                 boolean promoted = left.contains(new Action.Member(member.id(), true));
                 Class<? extends Administration> by = promoted ? Administration.MemberPromote.class : Administration.MemberAdd.class;
-                if (!asked(by, member.id(), list)) changed.add(member.id());
+                if (!(promoted && unstarted.contains(member.id())) && !asked(by, member.id(), list)) changed.add(member.id());
                 Operation lacked = gone.get(list.node() + " " + member.id());
                 if (lacked != null) ruling.anomaly("reused", list.node() + " lists member " + member.id() + " again, which was gone before.", null, lacked, list);
             }

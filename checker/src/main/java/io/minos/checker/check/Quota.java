@@ -5,6 +5,7 @@ import io.minos.checker.check.AlarmTimeline.Standing;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Action.Administration;
 import io.minos.checker.history.ApiCall;
+import io.minos.checker.history.ElectionAction;
 import io.minos.checker.history.History;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
@@ -90,6 +91,7 @@ public final class Quota implements Check {
     static boolean writes(Operation operation) {
         Action action = operation.action();
         if (action instanceof ApiCall call) return takesSpace(call);
+        if (action instanceof ElectionAction.Acquire || action instanceof ElectionAction.Proclaim) return true;
         if (action instanceof Action.Cas cas) return !Boolean.FALSE.equals(cas.succeeded());
         if (action instanceof LockAction.Try attempt) return attempt.entered();
         if (action instanceof LockAction.GuardedWrite write) return !Boolean.FALSE.equals(write.succeeded());
@@ -107,7 +109,7 @@ public final class Quota implements Check {
     /** A comparison that fails only reads. What is done with a lease or a lock may need space; so may what this version does not know. */
     private static boolean reads(Operation operation) {
         Action action = operation.action();
-        if (action instanceof ApiCall) return action.readOnly();
+        if (action instanceof ApiCall || action instanceof ElectionAction) return action.readOnly();
         boolean other = action instanceof Action.Compact || action instanceof Action.Other || action instanceof Action.Delete || action instanceof LeaseAction || action instanceof LockAction;
         return operation.ofLoad() && !other && !Changes.mayMakeRevision(operation);
     }

@@ -37,7 +37,8 @@ final class ResponseHeaders {
         }
 
         boolean mayBeRelayed() {
-            return operation.action() instanceof LeaseAction.KeepAlive && facts.memberId() != null;
+            return (operation.action() instanceof LeaseAction.KeepAlive || operation.action() instanceof LeaseAction.TimeToLive)
+                    && facts.memberId() != null;
         }
 
         String describe() {

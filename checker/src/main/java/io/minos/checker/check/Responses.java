@@ -43,6 +43,8 @@ public final class Responses implements Check {
         RevisionErrors.check(history, ruling);
         new ResponseHeaders(history, ruling).check();
         new ListedElements(history, ruling).check();
+        new ListedAttributes(history, ruling).check();
+        new MaintenanceResponses(history, ruling).check();
         ruling.fact("responses", responses);
         long unknown = history.operations(Action.Other.class).size();
         if (responses == 0) ruling.doubt("no request was answered");

@@ -2,6 +2,7 @@ package io.minos.checker.check;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.ApiCall;
+import io.minos.checker.history.ElectionAction;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import java.util.List;
@@ -16,7 +17,8 @@ final class RevisionErrors {
     static void check(History history, Ruling ruling) {
         for (Operation operation : history.operations()) {
             boolean refused = COMPACTED.equals(operation.error()) || FUTURE.equals(operation.error());
-            if (refused && Told.isOfKeys(operation.action()) && !(operation.action() instanceof Action.ReadAt || operation.action() instanceof ApiCall)) {
+            if (refused && Told.isOfKeys(operation.action()) && !(operation.action() instanceof Action.ReadAt || operation.action() instanceof ApiCall
+                    || operation.action() instanceof ElectionAction.Acquire)) {
                 wrong(operation, "names no revision, and was refused with the error " + operation.error(), ruling, operation);
             }
         }

@@ -1,5 +1,6 @@
 package io.minos.checker.check;
 
+import io.minos.checker.history.ElectionAction;
 import io.minos.checker.history.History;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.Operation;
@@ -27,6 +28,8 @@ final class RevisionGaps {
         long[] causes = Stream.concat(
                 Changes.operations(history).stream().filter(operation -> owners.of(operation).isEmpty() && mayHaveMadeOne(operation, owners)),
                 history.operations(LeaseAction.Grant.class).stream().filter(operation -> !operation.failed()))
+                // A lock or a campaign that gives up deletes its key again.
+                .flatMap(cause -> cause.indefinite() && cause.action() instanceof ElectionAction.Acquire ? Stream.of(cause, cause) : Stream.of(cause))
                 .mapToLong(Operation::index).sorted().toArray();
         List<Operation> responses = new ArrayList<>(Told.of(history).answers());
         responses.sort(Comparator.comparingLong(Operation::revision));
@@ -65,8 +68,8 @@ final class RevisionGaps {
         if (ofOthers > 0) ruling.fact("revisionsWhileAFaultFilledTheStore", ofOthers);
     }
 
-    /** An answered transaction that only deletes can have made no revision but the one in its header. */
+    /** An answered transaction that only deletes can have made no revision but the one in its header. A lock's header is that of its last read. */
     private static boolean mayHaveMadeOne(Operation operation, RevisionOwners owners) {
-        return !operation.ok() || operation.revision() == 0 || owners.isFree(operation.revision());
+        return !operation.ok() || operation.action() instanceof ElectionAction.Lock || operation.revision() == 0 || owners.isFree(operation.revision());
     }
 }

@@ -2,6 +2,7 @@ package io.minos.checker.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.Action;
+import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
@@ -99,7 +100,8 @@ public final class RevisionMonotonic implements Check {
 
     private static boolean isLinearizable(Operation operation) {
         Action action = operation.action();
-        boolean ordered = Told.isOfKeys(action) || action instanceof Action.Compact || action instanceof LeaseAction.Grant || action instanceof LeaseAction.Revoke;
+        boolean ordered = Told.isOfKeys(action) || action instanceof Action.Compact || action instanceof LeaseAction.Grant || action instanceof LeaseAction.Revoke
+                || action instanceof ApiCall;
         return operation.ok() && operation.revision() != 0 && ordered && !action.serializable();
     }
 

@@ -2,6 +2,7 @@ package io.minos.checker.check;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.ApiCall;
+import io.minos.checker.history.ElectionAction;
 import io.minos.checker.history.History;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
@@ -57,6 +58,7 @@ final class Told {
     /** Returns whether the request reads or changes keys. */
     static boolean isOfKeys(Action action) {
         if (action instanceof ApiCall call) return !call.rpc().startsWith("Lease");
+        if (action instanceof ElectionAction) return true;
         return action instanceof Action.OfKey || action instanceof Action.Txn || action instanceof Action.Range || action instanceof Action.ReadAt || action instanceof LeaseAction.Put || action instanceof LockAction;
     }
 

@@ -2,6 +2,7 @@ package io.minos.checker.check;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.ApiCall;
+import io.minos.checker.history.ElectionAction;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Kv;
@@ -62,7 +63,7 @@ public final class WitnessColumns {
             return;
         }
         // A key on a lease goes when nobody asks for it.
-        if (action instanceof Action.Other || action instanceof LeaseAction || action instanceof LockAction) unfit = true;
+        if (action instanceof Action.Other || action instanceof LeaseAction || action instanceof LockAction || action instanceof ElectionAction) unfit = true;
         if (unfit || !places(action) || !ok && !Changes.mayMakeRevision(operation)) return;
         if (operation.index() >= Integer.MAX_VALUE || operation.revision() >= Integer.MAX_VALUE) {
             unfit = true;

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface Action extends Value
         permits Action.OfKey, Action.Txn, Action.Range, Action.Compact, Action.Watch, Action.ReadAt, Action.Administration, Action.Other, LeaseAction, LockAction,
-        ApiCall, AuthCall, ObjectAction {
+        ApiCall, AuthCall, ElectionAction, ObjectAction {
     /** What the history calls an action, as {@link Event#f()}, or a component, if not by its own name. */
     @Retention(RetentionPolicy.RUNTIME)
     @interface Name {
@@ -314,7 +314,9 @@ public sealed interface Action extends Value
     }
 
     /** What an operator asks of the cluster: no key is read or changed. */
-    sealed interface Administration extends Action {
+    sealed interface Administration extends Action
+            permits Administration.MemberList, Administration.MemberAdd, Administration.MemberRemove, Administration.MemberPromote,
+                    Administration.Alarms, Administration.Disarm, Administration.Defragment, Administration.Leases, MaintenanceAction {
         /** What a list holds, in no order; empty: this is no list, or it has no answer. */
         default Optional<Set<?>> listed() {
             return Optional.empty();
@@ -325,13 +327,19 @@ public sealed interface Action extends Value
         }
 
         @Name(F.MEMBER_LIST)
-        record MemberList(@Answer(required = true) @Nullable List<Member> members) implements Administration {
+        record MemberList(@Answer(required = true) @Nullable List<Member> members,
+                @Answer @Nullable List<MemberAttributes> attributes) implements Administration {
+            public MemberList(@Nullable List<Member> members) {
+                this(members, null);
+            }
+
             public MemberList() {
                 this(null);
             }
 
             public MemberList {
                 members = members == null ? null : List.copyOf(members);
+                attributes = attributes == null ? null : List.copyOf(attributes);
             }
 
             @Override

@@ -1,5 +1,10 @@
 package io.minos.checker.history;
 
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /**
  * The names in {@link Event#f()}. What clients and operators ask and are told is in the records of {@link Action}, each under
  * its {@link Action.Name}; docs/histories.md has the same as a table. Keys and values are strings. A {@code kv} is
@@ -63,6 +68,7 @@ public final class F {
     public static final String LEASE_GRANT = "lease-grant";
     public static final String LEASE_KEEP_ALIVE = "lease-keep-alive";
     public static final String LEASE_REVOKE = "lease-revoke";
+    public static final String LEASE_TIME_TO_LIVE = "lease-time-to-live";
     public static final String LEASE_PUT = "lease-put";
     public static final String LOCK_TRY = "lock-try";
     public static final String LOCK_RELEASE = "lock-release";
@@ -105,6 +111,11 @@ public final class F {
     public static final String COVERAGE = "coverage";
     public static final String RAFT_LOG = "raft-log";
     public static final String BROKEN_PROMISE = "broken-promise";
+
+    /** The requests that a store supports only if it says that it has etcd's whole API. */
+    public static final Set<String> ONLY_ETCD = Stream.of(ApiCall.NAMES, AuthCall.NAMES, MaintenanceAction.NAMES,
+            ElectionAction.NAMES, List.of(LEASE_TIME_TO_LIVE))
+            .flatMap(List::stream).collect(Collectors.toUnmodifiableSet());
 
     private F() {}
 }

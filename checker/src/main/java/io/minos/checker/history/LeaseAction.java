@@ -1,5 +1,6 @@
 package io.minos.checker.history;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What is done with a lease. Ids are the client's choice as a rule, so that a grant of unknown outcome has a name all the same. */
@@ -33,6 +34,34 @@ public sealed interface LeaseAction extends Action {
         @Override
         public String says() {
             return "keep lease " + lease + " alive" + (ttl == null ? "" : ttl == 0 ? " → it is gone" : " → " + ttl + " s");
+        }
+    }
+
+    /**
+     * @param withKeys whether the attached keys are requested
+     * @param ttl whole seconds that remain, which may be negative; -1 if there is no such lease
+     * @param granted seconds that the lease was granted for; 0 if there is no such lease
+     */
+    @Name(F.LEASE_TIME_TO_LIVE)
+    record TimeToLive(long lease, boolean withKeys, @Answer(required = true) long ttl, @Answer(required = true) long granted,
+            @Answer(required = true) @Nullable List<String> keys) implements LeaseAction {
+        public TimeToLive {
+            keys = keys == null ? null : List.copyOf(keys);
+        }
+
+        public TimeToLive(long lease, boolean withKeys) {
+            this(lease, withKeys, 0, 0, null);
+        }
+
+        @Override
+        public boolean readOnly() {
+            return true;
+        }
+
+        @Override
+        public String says() {
+            return "time to live of lease " + lease + (keys == null ? "" : granted == 0 ? " → it is gone"
+                    : " → " + ttl + " of " + granted + " s" + (withKeys || !keys.isEmpty() ? ", keys " + keys : ""));
         }
     }
 

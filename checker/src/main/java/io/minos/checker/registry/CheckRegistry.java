@@ -20,11 +20,13 @@ import io.minos.checker.check.Compactions;
 import io.minos.checker.check.Convergence;
 import io.minos.checker.check.Durability;
 import io.minos.checker.check.DurableWrites;
+import io.minos.checker.check.ElectionCheck;
 import io.minos.checker.check.EnoughEvidence;
 import io.minos.checker.check.FaultsEffective;
 import io.minos.checker.check.FreshReads;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.Guarantees.Reads;
+import io.minos.checker.check.HashCheck;
 import io.minos.checker.check.HeldBackRequests;
 import io.minos.checker.check.InnerPromises;
 import io.minos.checker.check.Isolation;
@@ -51,8 +53,10 @@ import io.minos.checker.check.told.NamedChecks;
 import io.minos.checker.check.told.WorkloadCheck;
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.AuthCall;
+import io.minos.checker.history.ElectionAction;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
+import io.minos.checker.history.MaintenanceAction;
 import io.minos.checker.interop.Transactions;
 import io.minos.checker.model.named.Models;
 import io.minos.checker.registry.CheckDefinition.Need;
@@ -102,8 +106,11 @@ public final class CheckRegistry {
             of(CheckRegistry::watch, VIOLATED_BY_LOSS, ONLINE, SIMULATED).judging(F.WATCH),
             of(CheckRegistry::lease, VIOLATED_BY_LOSS, SIMULATED).judging(F.LEASE_GRANT),
             of(CheckRegistry::lock, VIOLATED_BY_LOSS, SIMULATED).judging(F.LOCK_TRY),
+            of(ElectionCheck.ofLocks(), VIOLATED_BY_LOSS).judging(ElectionAction.LOCK).needing(LINEARIZABLE),
+            of(ElectionCheck.ofElections(), VIOLATED_BY_LOSS).judging(ElectionAction.CAMPAIGN).needing(LINEARIZABLE),
             of(new Durability(), EXCUSABLE, PER_KEY, SIMULATED).needing(LINEARIZABLE, DURABLE),
             of(CheckRegistry::convergence, EXCUSABLE, SIMULATED, NEEDS_TWO_NODES),
+            of(new HashCheck(), EXCUSABLE, SIMULATED, NEEDS_TWO_NODES).judging(MaintenanceAction.HASH_KV),
             of(new RevisionMonotonic(), VIOLATED_BY_LOSS, ONLINE, SIMULATED).needing(LINEARIZABLE),
             of(new SerializableReads(), VIOLATED_BY_LOSS, SIMULATED),
             of(new Sessions(), VIOLATED_BY_LOSS, SIMULATED).judging(F.READ_AT).needing(LINEARIZABLE),

@@ -5,6 +5,7 @@ import com.google.protobuf.Message;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.AuthCall;
+import io.minos.checker.history.ElectionAction;
 import io.minos.checker.history.F;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
@@ -79,6 +80,8 @@ public final class EtcdStore implements Store {
             return ApiCalls.perform(call, call.as() == null ? this::send : new EtcdStore(endpoint.as(call.as()), wording)::send);
         } else if (asked instanceof AuthCall call) {
             return AuthCalls.perform(call, call.as() == null ? endpoint : endpoint.as(call.as()));
+        } else if (asked instanceof ElectionAction call) {
+            return ElectionCalls.perform(call, this::send, wording);
         } else if (asked instanceof LeaseAction lease) {
             return LeaseCalls.perform(lease, this::send);
         } else if (asked instanceof LockAction lock) {

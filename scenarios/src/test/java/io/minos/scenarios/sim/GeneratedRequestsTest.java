@@ -52,7 +52,8 @@ class GeneratedRequestsTest {
     }
 
     private static ApiCoverage play(List<Workload> workloads) {
-        var scenario = new Scenario("all", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 30), workloads,
+        var scenario = new Scenario("all", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 30),
+                workloads.stream().filter(workload -> workload.missing(SimulatorOffer::simulates).isEmpty()).toList(),
                 List.of(), Duration.ofSeconds(12), 300, 12, Duration.ofSeconds(2), Duration.ofMillis(500), List.of(),
                 OptionalLong.empty());
         Played played = SimulatedRun.play(new SimulatedScenario(scenario, WorldOptions.quiet(3),

@@ -2,7 +2,9 @@ package io.minos.node.replica;
 
 import io.minos.etcd.api.AlarmMember;
 import io.minos.etcd.api.Member;
+import io.minos.etcd.api.StatusResponse;
 import io.minos.node.mvcc.Stamp;
+import io.minos.node.outcome.EtcdError;
 import io.minos.node.raft.RaftStatus;
 import io.minos.node.v2.auth.V2Auth;
 import java.util.List;
@@ -40,5 +42,24 @@ public record Published(
             SortedSet<Long> removedMembers, V2Auth v2Auth, long sizeBytes, long sizeInUseBytes, int proposalsPending, int watchStreams, int watchers, int watchersBehind, boolean removed) {
         this(raft, revision, compactRevision, authRevision, stamp, alarms, members, removedMembers, v2Auth, sizeBytes, sizeInUseBytes, proposalsPending, watchStreams, watchers,
                 watchersBehind, removed, List.of());
+    }
+
+    /** Returns the response to a status request. */
+    public StatusResponse status(String version, boolean isLearner) {
+        StatusResponse.Builder status = StatusResponse.newBuilder()
+                .setHeader(stamp().header(revision()))
+                .setVersion(version)
+                .setDbSize(sizeBytes())
+                .setLeader(raft().leader())
+                .setRaftIndex(raft().commit())
+                .setRaftTerm(raft().term())
+                .setRaftAppliedIndex(raft().applied())
+                .setDbSizeInUse(sizeInUseBytes())
+                .setIsLearner(isLearner);
+        if (raft().leader() == 0) {
+            status.addErrors(EtcdError.NO_LEADER.text());
+        }
+        alarms().forEach(alarm -> status.addErrors("memberID:" + Long.toUnsignedString(alarm.getMemberID()) + " alarm:" + alarm.getAlarm() + " "));
+        return status.build();
     }
 }

@@ -244,22 +244,7 @@ final class NodeBackend implements Backend {
 
     @Override
     public CompletableFuture<StatusResponse> status(StatusRequest request) {
-        Published now = published.get();
-        StatusResponse.Builder status = StatusResponse.newBuilder()
-                .setHeader(now.stamp().header(now.revision()))
-                .setVersion(Version.ETCD)
-                .setDbSize(now.sizeBytes())
-                .setLeader(now.raft().leader())
-                .setRaftIndex(now.raft().commit())
-                .setRaftTerm(now.raft().term())
-                .setRaftAppliedIndex(now.raft().applied())
-                .setDbSizeInUse(now.sizeInUseBytes())
-                .setIsLearner(replica.refusalOfLearner().isPresent());
-        if (now.raft().leader() == 0) {
-            status.addErrors(EtcdError.NO_LEADER.text());
-        }
-        now.alarms().forEach(alarm -> status.addErrors("memberID:" + Long.toUnsignedString(alarm.getMemberID()) + " alarm:" + alarm.getAlarm() + " "));
-        return CompletableFuture.completedFuture(status.build());
+        return CompletableFuture.completedFuture(published.get().status(Version.ETCD, replica.refusalOfLearner().isPresent()));
     }
 
     @Override

@@ -17,6 +17,11 @@ public interface Generator {
 
     Step next(RandomGenerator random);
 
+    /** Returns the same as {@link #next(RandomGenerator)}, unless the generator times its requests by the load's clock. */
+    default Step next(RandomGenerator random, long nowNanos) {
+        return next(random);
+    }
+
     /** Returns whether an operation outside its workload's prefix is this generator's, which then observes it. */
     default boolean claims(Operation operation) {
         return false;

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Leases from their grant to their end: keys are hung on them and looked at, they are renewed eagerly or lazily, granted once
@@ -20,21 +21,37 @@ import java.util.stream.LongStream;
  * @param operationsPerLease after which a lease is let go
  * @param slots the leases in use
  * @param fresh number of the next lease and of the next value
+ * @param wholeApi whether it also asks for times to live and lists, lets the server choose ids, and renews at the moment of expiry
  */
-public record LeaseGenerator(String prefix, long ttlSeconds, int keysPerLease, int operationsPerLease, List<Slot> slots, Fresh fresh) implements Generator {
+public record LeaseGenerator(String prefix, long ttlSeconds, int keysPerLease, int operationsPerLease, List<Slot> slots, Fresh fresh, boolean wholeApi)
+        implements Generator {
     /** So that no other workload's lease has the same id. */
     private static final long IDS_FROM = 1_000_000;
     private static final int PUT_PERCENT = 20;
     private static final int AGAIN_PERCENT = 3;
     private static final int EAGER_PERCENT = 35;
     private static final int LAZY_PERCENT = 4;
+    private static final int LATE_PERCENT = 25;
+    private static final int SERVERS_ID_PERCENT = 30;
+    private static final int TIME_TO_LIVE_PERCENT = 35;
+    private static final int LIST_PERCENT = 3;
+    private static final long MILLISECOND = 1_000_000;
+    private static final long SECOND = 1_000 * MILLISECOND;
     /** How many more operations name a lease after it was revoked. */
     private static final int AFTERWARDS = 4;
 
     enum Phase { NEW, ASKED_FOR, HELD, REVOKED }
 
-    /** @param renewPercent of its operations that are keep-alives */
-    record Slot(long lease, Phase phase, int renewPercent, int used) {
+    /**
+     * @param lease 0 while the server chooses it
+     * @param renewPercent of its operations that are keep-alives
+     * @param lateNanos when its first renewal is due, close to its expiry; null if it waits for none
+     */
+    record Slot(long lease, Phase phase, int renewPercent, int used, @Nullable Long lateNanos) {
+        Slot(long lease, Phase phase, int renewPercent, int used) {
+            this(lease, phase, renewPercent, used, null);
+        }
+
         Slot in(Phase next) {
             return new Slot(lease, next, renewPercent, 0);
         }
@@ -49,6 +66,15 @@ public record LeaseGenerator(String prefix, long ttlSeconds, int keysPerLease, i
         }
     }
 
+    public LeaseGenerator(String prefix, long ttlSeconds, int keysPerLease, int operationsPerLease, List<Slot> slots, Fresh fresh) {
+        this(prefix, ttlSeconds, keysPerLease, operationsPerLease, slots, fresh, false);
+    }
+
+    /** Returns the same for a store with all of etcd's lease service. */
+    public LeaseGenerator withWholeApi() {
+        return new LeaseGenerator(prefix, ttlSeconds, keysPerLease, operationsPerLease, slots, fresh, true);
+    }
+
     public static LeaseGenerator of(String prefix, int leases, long ttlSeconds, int keysPerLease, int operationsPerLease) {
         List<Slot> slots = LongStream.range(0, leases).mapToObj(i -> new Slot(IDS_FROM + i, Phase.NEW, 0, 0)).toList();
         return new LeaseGenerator(prefix, ttlSeconds, keysPerLease, operationsPerLease, slots, new Fresh(IDS_FROM + leases, 0));
@@ -56,22 +82,43 @@ public record LeaseGenerator(String prefix, long ttlSeconds, int keysPerLease, i
 
     @Override
     public Step next(RandomGenerator random) {
+        return next(random, 0);
+    }
+
+    @Override
+    public Step next(RandomGenerator random, long nowNanos) {
+        for (int i = 0; i < slots.size(); i++) {
+            Slot late = slots.get(i);
+            if (late.phase() == Phase.HELD && late.lateNanos() != null && nowNanos - late.lateNanos() >= 0) {
+                return step(Operation.of(new LeaseAction.KeepAlive(late.lease())), i, new Slot(late.lease(), Phase.HELD, LAZY_PERCENT, 0));
+            }
+        }
         int index = random.nextInt(slots.size());
         Slot slot = slots.get(index);
         return switch (slot.phase()) {
-            case NEW -> step(Operation.of(new LeaseAction.Grant(slot.lease(), ttlSeconds)), index,
-                    new Slot(slot.lease(), Phase.ASKED_FOR, random.nextBoolean() ? EAGER_PERCENT : LAZY_PERCENT, 0));
+            case NEW -> grant(index, slot, random, nowNanos);
             case ASKED_FOR -> new Step(new Action.Range(prefix), this);
             case HELD -> held(index, slot, random);
             case REVOKED -> revoked(index, slot, random);
         };
     }
 
+    private Step grant(int index, Slot slot, RandomGenerator random, long nowNanos) {
+        long id = wholeApi && random.nextInt(100) < SERVERS_ID_PERCENT ? 0 : slot.lease();
+        Slot after = new Slot(id, Phase.ASKED_FOR, random.nextBoolean() ? EAGER_PERCENT : LAZY_PERCENT, 0);
+        if (wholeApi && random.nextInt(100) < LATE_PERCENT) {
+            // etcd looks for expired leases every 500 ms, so some renewals aim between the expiry and the revocation.
+            long offsetMillis = random.nextBoolean() ? random.nextInt(-60, 20) : random.nextInt(-20, 520);
+            after = new Slot(id, Phase.ASKED_FOR, 0, 0, nowNanos + ttlSeconds * SECOND + offsetMillis * MILLISECOND);
+        }
+        return step(Operation.of(new LeaseAction.Grant(id, ttlSeconds)), index, after);
+    }
+
     private Step held(int index, Slot slot, RandomGenerator random) {
-        if (slot.used() >= operationsPerLease) {
+        if (slot.used() >= operationsPerLease && slot.lateNanos() == null) {
             return random.nextBoolean() ? step(Operation.of(new LeaseAction.Revoke(slot.lease())), index, slot.in(Phase.REVOKED)) : new Step(new Action.Range(prefix), renewed(index));
         }
-        Slot after = new Slot(slot.lease(), Phase.HELD, slot.renewPercent(), slot.used() + 1);
+        Slot after = new Slot(slot.lease(), Phase.HELD, slot.renewPercent(), slot.used() + 1, slot.lateNanos());
         int percent = random.nextInt(100);
         if (percent < PUT_PERCENT) {
             Operation put = Operation.of(new LeaseAction.Put(slot.lease(), own(slot) + random.nextInt(keysPerLease), "v" + fresh.value()));
@@ -92,6 +139,12 @@ public record LeaseGenerator(String prefix, long ttlSeconds, int keysPerLease, i
 
     /** At its own keys, or at all, those of leases that were let go among them. */
     private Operation look(Slot slot, RandomGenerator random) {
+        int percent = wholeApi ? random.nextInt(100) : 100;
+        if (percent < TIME_TO_LIVE_PERCENT) {
+            return Operation.of(new LeaseAction.TimeToLive(slot.lease(), random.nextInt(4) > 0));
+        } else if (percent < TIME_TO_LIVE_PERCENT + LIST_PERCENT) {
+            return Operation.of(new Action.Administration.Leases());
+        }
         return Operation.of(new Action.Range(random.nextBoolean() ? own(slot) : prefix));
     }
 
@@ -118,13 +171,22 @@ public record LeaseGenerator(String prefix, long ttlSeconds, int keysPerLease, i
             boolean granted = outcome instanceof Outcome.Ok;
             boolean refused = outcome instanceof Outcome.Fail;
             if (first && granted) {
-                return with(index, slot.in(Phase.HELD), fresh);
+                return with(index, granted(slot, outcome.success().orElseThrow().told()), fresh);
             }
             // Whether the id has one lease or two is not known any more, or there is none.
             return first || !refused ? renewed(index) : this;
         }
         boolean gone = outcome instanceof Outcome.Ok<Answer> ok && ok.value().told() instanceof LeaseAction.KeepAlive alive && alive.ttl() != null && alive.ttl() == 0;
         return gone && slot.phase() == Phase.HELD ? renewed(index) : this;
+    }
+
+    /** The server may have chosen the id, and may have raised the time to live. */
+    private Slot granted(Slot slot, Action response) {
+        if (!wholeApi || !(response instanceof LeaseAction.Grant grant)) {
+            return slot.in(Phase.HELD);
+        }
+        Long late = slot.lateNanos() == null ? null : slot.lateNanos() + (grant.granted() - ttlSeconds) * SECOND;
+        return new Slot(grant.lease(), Phase.HELD, slot.renewPercent(), 0, late);
     }
 
     private LeaseGenerator renewed(int index) {
@@ -138,6 +200,6 @@ public record LeaseGenerator(String prefix, long ttlSeconds, int keysPerLease, i
     private LeaseGenerator with(int index, Slot slot, Fresh after) {
         List<Slot> next = new ArrayList<>(slots);
         next.set(index, slot);
-        return new LeaseGenerator(prefix, ttlSeconds, keysPerLease, operationsPerLease, next, after);
+        return new LeaseGenerator(prefix, ttlSeconds, keysPerLease, operationsPerLease, next, after, wholeApi);
     }
 }

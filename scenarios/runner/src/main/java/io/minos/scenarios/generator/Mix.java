@@ -37,13 +37,18 @@ public record Mix(List<Part> parts) implements Generator {
 
     @Override
     public Step next(RandomGenerator random) {
+        return next(random, 0);
+    }
+
+    @Override
+    public Step next(RandomGenerator random, long nowNanos) {
         int ticket = random.nextInt(parts.stream().mapToInt(Part::share).sum());
         int index = 0;
         while (ticket >= parts.get(index).share()) {
             ticket -= parts.get(index).share();
             index++;
         }
-        Step step = parts.get(index).generator().next(random);
+        Step step = parts.get(index).generator().next(random, nowNanos);
         return new Step(step.operation(), with(index, step.next()));
     }
 

@@ -4,6 +4,7 @@ import io.minos.checker.check.ApiCheck;
 import io.minos.checker.check.AuthCheck;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.ApiCall;
+import io.minos.checker.history.F;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
@@ -73,9 +74,9 @@ public final class LoadPlan<C> {
         this(scenario, clients, operation -> true, random, nowNanos);
     }
 
-    /** For a store that supports every kind of operation, if not every request. */
+    /** For a store that supports every kind of operation but those that only etcd has, if not every request. */
     public LoadPlan(Scenario scenario, Clients<C> clients, Predicate<Operation> answers, RandomGenerator random, long nowNanos) {
-        this(scenario, clients, f -> true, answers, random, nowNanos);
+        this(scenario, clients, f -> !F.ONLY_ETCD.contains(f), answers, random, nowNanos);
     }
 
     /**
@@ -130,9 +131,9 @@ public final class LoadPlan<C> {
         if (compaction.isPresent()) {
             return Operation.of(compaction.get());
         }
-        Generator.Step step = generator.next(random);
+        Generator.Step step = generator.next(random, nowNanos);
         while (!answers.test(step.operation())) {
-            step = generator.next(random);
+            step = generator.next(random, nowNanos);
         }
         generator = step.next();
         return step.operation();

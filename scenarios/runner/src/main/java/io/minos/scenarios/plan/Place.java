@@ -1,7 +1,5 @@
 package io.minos.scenarios.plan;
 
-import io.minos.checker.history.ApiCall;
-import io.minos.checker.history.AuthCall;
 import io.minos.checker.history.F;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.scenarios.scenario.Endpoints;
@@ -88,8 +86,7 @@ public enum Place implements Offer {
 
     @Override
     public boolean supports(String operation) {
-        return !isAttached() || !(BEYOND_OWN_KEYS.contains(operation) || ApiCall.NAMES.contains(operation)
-                || AuthCall.NAMES.contains(operation));
+        return !isAttached() || !(BEYOND_OWN_KEYS.contains(operation) || F.ONLY_ETCD.contains(operation));
     }
 
     @Override

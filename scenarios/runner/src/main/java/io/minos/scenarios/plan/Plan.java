@@ -21,6 +21,7 @@ import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.store.StoreProgram;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -174,7 +175,8 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
                 .with(asked.workloads().stream().filter(workload -> !workloads.containsKey(workload.kind()))
                         .map(workload -> workload instanceof Workload.Watch watch ? supported(watch, asked, offer) : workload).toList())
                 .withFaults(asked.faults().stream().filter(fault -> !faults.containsKey(fault.kind().text())).toList());
-        Scenario left = supported;
+        Scenario left = !changesMembers(supported) ? supported
+                : supported.with(supported.workloads().stream().map(Plan::withoutMemberChanges).toList());
         left.faults().forEach(fault -> requireInputs(asked.name(), fault, offer));
         if (Place.of(asked.cluster()) == Place.ATTACHED && left.faults().stream().anyMatch(FaultSpec::runsOnHost)) {
             throw new ScenarioException(asked.name() + ": a command with where: host needs the members' hosts:"
@@ -183,7 +185,7 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         if (asked.avoidKnownBugs()) {
             Map<String, String> triggers = offer.knownBugs().map(bugs -> bugs.in(supported)).orElse(Map.of());
             workloads.putAll(triggers);
-            left = KnownBugTriggers.without(supported, triggers.keySet());
+            left = KnownBugTriggers.without(left, triggers.keySet());
         }
         boolean retargeted = offer.lacks(Capability.LEADER).isPresent()
                 && left.faults().stream().anyMatch(fault -> fault.target().needsLeader());
@@ -196,6 +198,18 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         boolean drawn = offer.supports(WatchOptions.NAME);
         return new Workload.Watch(watch.streams(), watch.old(), watch.restartEvery(), watch.future(), watch.askProgress(),
                 drawn ? watch.perStream() : 1, watch.slow(), watch.negative() && drawn && Place.of(asked.cluster()) != Place.ATTACHED);
+    }
+
+    private static Workload withoutMemberChanges(Workload workload) {
+        return workload instanceof Workload.Maintenance maintenance
+                ? new Workload.Maintenance(maintenance.share(), false, maintenance.updateLearners()) : workload;
+    }
+
+    /** Returns whether a fault changes or counts the members, which a workload's learner would disturb. */
+    private static boolean changesMembers(Scenario scenario) {
+        return scenario.faultKinds().stream().anyMatch(EnumSet.of(FaultKind.MEMBER_REPLACE, FaultKind.MEMBER_ADD_LEARNER,
+                FaultKind.MEMBER_REMOVE, FaultKind.BIT_FLIP, FaultKind.WIPE, FaultKind.TORN_END, FaultKind.ROLL_BACK,
+                FaultKind.UPGRADE)::contains);
     }
 
     private static Map<String, String> unsupportedWorkloads(Scenario asked, Offer offer) {
@@ -307,6 +321,10 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         }
         if (!skippedFaults.isEmpty()) {
             sentences.add("Skipped faults: " + grouped(skippedFaults) + ".");
+        }
+        if (changesMembers(scenario) && asked.workloads(Workload.Maintenance.class).anyMatch(Workload.Maintenance::changeMembers)
+                && !skippedWorkloads.containsKey("maintenance")) {
+            sentences.add("The workload maintenance changes no members, since the faults may.");
         }
         if (retargeted) {
             sentences.add("The store names no leader, so faults for the leader or a follower hit any node.");

@@ -4,8 +4,11 @@ import io.minos.checker.check.CrashLoop;
 import io.minos.checker.check.RecoveryCheck;
 import io.minos.checker.check.RevisionMonotonic;
 import io.minos.checker.history.Action;
+import io.minos.checker.history.ElectionAction;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Kv;
+import io.minos.checker.history.MaintenanceAction;
+import io.minos.checker.history.MemberAttributes;
 import io.minos.checker.history.Recorder;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
@@ -29,6 +32,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** After the heal: waits until every node serves again, then reads everything from every node. Each attempt is recorded. */
@@ -297,6 +301,30 @@ final class FinalPhase implements LoadDriver {
             String remover = nodes.get((turn + 1) % nodes.size());
             added.map(answer -> ((Action.Administration.MemberAdd) answer.told()).id())
                     .ifPresent(id -> attempt(remover, system::connectDirectly, READ_TIMEOUT, Operation.of(new Action.Administration.MemberRemove(id))));
+        }
+    }
+
+    /** Asks every node for its status and its hash, and removes any learner that the workload {@code maintenance} has left. */
+    void endMaintenance() {
+        for (String node : system.nodes()) {
+            Function<Action, Optional<Action>> ask = request ->
+                    attempt(node, system::connectDirectly, READ_TIMEOUT, Operation.of(request)).map(Answer::told);
+            ask.apply(new MaintenanceAction.Status());
+            ask.apply(new MaintenanceAction.HashKv(0));
+            ask.apply(new Action.Administration.MemberList()).map(list -> ((Action.Administration.MemberList) list).attributes())
+                    .orElse(List.of()).stream().filter(MemberAttributes::neverStarts)
+                    .forEach(learner -> ask.apply(new Action.Administration.MemberRemove(learner.id())));
+        }
+    }
+
+    /** Reads who is first in a lock or an election until nobody is, or for longer than its leases may last. */
+    void awaitNoLeader(String name, Duration timeToLive) throws InterruptedException {
+        long deadline = System.nanoTime() + timeToLive.plus(LEASES_END_WITHIN).toNanos();
+        Operation read = Operation.of(new ElectionAction.Leader(name, null));
+        for (String node : system.nodes()) {
+            while (attempt(node, system::connect, timeout, read).isPresent() && System.nanoTime() < deadline) {
+                Thread.sleep(LOOK_MILLIS);
+            }
         }
     }
 

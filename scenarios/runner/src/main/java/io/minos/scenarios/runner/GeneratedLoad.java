@@ -117,7 +117,9 @@ final class GeneratedLoad implements TimedLoad {
     public void readFinalState(boolean recovered) throws InterruptedException {
         disconnect();
         for (Workload.Operating workload : scenario.workloads(Workload.Operating.class).toList()) {
-            if (!workload.leases().isZero()) {
+            if (workload instanceof Workload.OfService service) {
+                finals.awaitNoLeader(service.name(), workload.leases());
+            } else if (!workload.leases().isZero()) {
                 finals.awaitLeasesEnd(workload.prefix(), workload.leases());
             }
         }
@@ -125,6 +127,9 @@ final class GeneratedLoad implements TimedLoad {
         finals.readFinalState(recovered);
         finals.readKeySpaces(scenario.keySpaces());
         if (recovered) {
+            if (scenario.workloads(Workload.Maintenance.class).findAny().isPresent()) {
+                finals.endMaintenance();
+            }
             finals.changeMembers();
             finals.list();
         }

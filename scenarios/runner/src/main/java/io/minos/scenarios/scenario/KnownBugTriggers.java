@@ -17,6 +17,7 @@ public final class KnownBugTriggers {
     private static final Map<String, List<String>> TRIGGERS = Map.of(
             DIVERGENCE, List.of("api.revisionsInWrites", "auth.rangesInWrites"),
             "etcd issue 22445", List.of("api.putAndDelete"),
+            "etcd issue 21694", List.of("maintenance.updateLearners"),
             "etcd issue 20221", List.of("watch.future"),
             "etcd issue 15220", List.of("watch.askProgress"),
             "etcd pull request 20693", List.of("watch.negative"),

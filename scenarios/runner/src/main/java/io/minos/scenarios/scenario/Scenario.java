@@ -157,9 +157,9 @@ public record Scenario(
         return workloads.stream().filter(family::isInstance).map(family::cast);
     }
 
-    /** Of all keys that its workloads write, except for {@link #keySpaces}. */
+    /** Of all keys that its workloads write, except for {@link #keySpaces} and the keys that services make. */
     public List<String> writtenPrefixes() {
-        return workloads(Workload.Writing.class).filter(workload -> !(workload instanceof Workload.OfCalls))
+        return workloads(Workload.Writing.class).filter(workload -> !(workload instanceof Workload.OfCalls || workload instanceof Workload.OfService))
                 .map(Workload.Writing::prefix).toList();
     }
 

@@ -2,16 +2,20 @@ package io.minos.scenarios.scenario;
 
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.AuthCall;
+import io.minos.checker.history.ElectionAction;
 import io.minos.checker.history.F;
+import io.minos.checker.history.MaintenanceAction;
 import io.minos.client.operation.KubernetesRequests;
 import io.minos.scenarios.generator.BankGenerator;
 import io.minos.scenarios.generator.CounterGenerator;
+import io.minos.scenarios.generator.ElectionGenerator;
 import io.minos.scenarios.generator.Generator;
 import io.minos.scenarios.generator.LastingKeysGenerator;
 import io.minos.scenarios.generator.LeaseGenerator;
 import io.minos.scenarios.generator.ListAppendGenerator;
 import io.minos.scenarios.generator.LockGenerator;
 import io.minos.scenarios.generator.LongForkGenerator;
+import io.minos.scenarios.generator.MaintenanceGenerator;
 import io.minos.scenarios.generator.ReadThenWrite;
 import io.minos.scenarios.generator.RegisterGenerator;
 import io.minos.scenarios.generator.SetGenerator;
@@ -478,7 +482,13 @@ public sealed interface Workload {
 
         @Override
         public Generator generator() {
-            return LeaseGenerator.of(prefix(), held, ttlSeconds, keysPerLease, operationsPerLease);
+            return generator(f -> false);
+        }
+
+        @Override
+        public Generator generator(Predicate<String> supports) {
+            LeaseGenerator generator = LeaseGenerator.of(prefix(), held, ttlSeconds, keysPerLease, operationsPerLease);
+            return supports.test(F.LEASE_TIME_TO_LIVE) && supports.test(F.LEASES) ? generator.withWholeApi() : generator;
         }
 
         @Override
@@ -535,6 +545,117 @@ public sealed interface Workload {
         @Override
         public Duration leases() {
             return Duration.ofSeconds(ttlSeconds);
+        }
+    }
+
+    /** A workload whose keys are made by a service of the store. Only the service's calls read them. */
+    sealed interface OfService extends Operating {
+        int ttlSeconds();
+
+        /** Returns the name of its lock or election. */
+        default String name() {
+            return prefix() + kind();
+        }
+
+        @Override
+        default Duration leases() {
+            return Duration.ofSeconds(ttlSeconds());
+        }
+    }
+
+    /** One lock of etcd's lock service. Each contender that waits occupies a client. */
+    record LockService(int share, int contenders, int ttlSeconds) implements OfService {
+        public LockService {
+            positive("share", share);
+            positive("contenders", contenders);
+            positive("ttlSeconds", ttlSeconds);
+        }
+
+        public LockService() {
+            this(1, 2, 2);
+        }
+
+        @Override
+        public List<String> asks() {
+            return List.of(F.LEASE_GRANT, F.LEASE_KEEP_ALIVE, F.LEASE_REVOKE, ElectionAction.LEADER,
+                    ElectionAction.LOCK, ElectionAction.UNLOCK);
+        }
+
+        @Override
+        public String prefix() {
+            return "q/";
+        }
+
+        @Override
+        public Generator generator() {
+            return ElectionGenerator.of(name(), true, contenders, ttlSeconds);
+        }
+    }
+
+    /** One election of etcd's election service. Each candidate that waits occupies a client. */
+    record Election(int share, int candidates, int ttlSeconds) implements OfService {
+        public Election {
+            positive("share", share);
+            positive("candidates", candidates);
+            positive("ttlSeconds", ttlSeconds);
+        }
+
+        public Election() {
+            this(1, 2, 2);
+        }
+
+        @Override
+        public List<String> asks() {
+            return List.of(F.LEASE_GRANT, F.LEASE_KEEP_ALIVE, F.LEASE_REVOKE, ElectionAction.LEADER,
+                    ElectionAction.CAMPAIGN, ElectionAction.PROCLAIM, ElectionAction.RESIGN);
+        }
+
+        @Override
+        public String prefix() {
+            return "v/";
+        }
+
+        @Override
+        public Generator generator() {
+            return ElectionGenerator.of(name(), false, candidates, ttlSeconds);
+        }
+    }
+
+    /**
+     * Hashes, the status, alarms and members, requested during the load.
+     *
+     * @param changeMembers whether members are updated, and a learner that never starts is added and removed
+     * @param updateLearners whether that learner's URL is changed too
+     */
+    record Maintenance(int share, boolean changeMembers, boolean updateLearners) implements Operating {
+        public Maintenance {
+            positive("share", share);
+        }
+
+        public Maintenance() {
+            this(1, true, true);
+        }
+
+        @Override
+        public List<String> asks() {
+            return List.of(MaintenanceAction.HASH_KV, MaintenanceAction.STATUS, F.MEMBER_LIST, F.ALARMS, F.READ, F.WRITE);
+        }
+
+        @Override
+        public String prefix() {
+            return "m/";
+        }
+
+        @Override
+        public Generator generator() {
+            return generator(f -> true);
+        }
+
+        @Override
+        public Generator generator(Predicate<String> supports) {
+            boolean canChange = Stream.of(MaintenanceAction.MEMBER_UPDATE, F.MEMBER_ADD, F.MEMBER_PROMOTE, F.MEMBER_REMOVE)
+                    .allMatch(supports);
+            return MaintenanceGenerator.of(prefix(), changeMembers && canChange, updateLearners);
         }
     }
 

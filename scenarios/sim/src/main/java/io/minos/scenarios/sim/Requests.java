@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Message;
 import io.minos.etcd.api.DefragmentRequest;
 import io.minos.etcd.api.DeleteRangeRequest;
+import io.minos.etcd.api.HashKVRequest;
 import io.minos.etcd.api.LeaseGrantRequest;
 import io.minos.etcd.api.LeaseKeepAliveRequest;
 import io.minos.etcd.api.LeaseLeasesRequest;
@@ -73,6 +74,8 @@ final class Requests {
             return proposed(Validation.deleteRange(delete), claim, Command.newBuilder().setDeleteRange(delete));
         } else if (request instanceof TxnRequest txn) {
             return txn(txn, claim);
+        } else if (request instanceof HashKVRequest hash) {
+            return read(Optional.empty(), claim, true, Access::admin, granted -> Reads.hashKv(granted.view(), hash, granted.stamp()));
         } else if (request instanceof DefragmentRequest) {
             return new Made.Call(Event.Defragment::new);
         } else if (request instanceof LeaseGrantRequest grant) {

@@ -12,6 +12,7 @@ import io.minos.client.WatchEnd;
 import io.minos.client.WatchListener;
 import io.minos.etcd.api.MemberListRequest;
 import io.minos.etcd.api.MemberListResponse;
+import io.minos.etcd.api.StatusRequest;
 import io.minos.etcd.api.WatchCreateRequest;
 import io.minos.etcd.api.WatchRequest;
 import io.minos.etcd.api.WatchResponse;
@@ -132,6 +133,12 @@ record SimulatedClient(SimulatedSystem system, SimulatedMember member, long time
             if (request instanceof MemberListRequest) {
                 Message members = MemberListResponse.newBuilder().addAllMembers(member.published().members().values()).build();
                 answer(() -> succeed(members));
+                return;
+            }
+            if (request instanceof StatusRequest) {
+                var own = member.published().members().get(member.id());
+                Message status = member.published().status("simulated", own != null && own.getIsLearner());
+                answer(() -> succeed(status));
                 return;
             }
             begin(refused -> answer(() -> refused(refused)));

@@ -31,7 +31,8 @@ final class SimulatedLoad {
         List<Client> clients = clients(scenario.concurrency(), false);
         List<Client> readers = LoadPlan.readsPerSecond(scenario) == 0 ? List.of() : clients(system.members().size(), false);
         List<Client> roaming = clients(LoadPlan.sessions(scenario).map(Workload.Sessions::clients).orElse(0), true);
-        this.plan = new LoadPlan<>(scenario, new LoadPlan.Clients<>(clients, readers, roaming), system.cluster().randomness().stream("load", 0), system.agenda().now());
+        this.plan = new LoadPlan<>(scenario, new LoadPlan.Clients<>(clients, readers, roaming), SimulatorOffer::simulates, operation -> true,
+                system.cluster().randomness().stream("load", 0), system.agenda().now());
         goOn();
     }
 

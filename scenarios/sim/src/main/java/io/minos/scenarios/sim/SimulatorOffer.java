@@ -1,5 +1,7 @@
 package io.minos.scenarios.sim;
 
+import io.minos.checker.history.ElectionAction;
+import io.minos.checker.history.MaintenanceAction;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.scenarios.plan.Lack;
 import io.minos.scenarios.plan.Offer;
@@ -11,6 +13,16 @@ import java.util.Optional;
  * @param source the scenario, as {@code minos run} takes it
  */
 public record SimulatorOffer(String source) implements Offer {
+
+    /** The lock and election services are not part of the simulated node, and its own operator changes the members. */
+    static boolean simulates(String operation) {
+        return !ElectionAction.NAMES.contains(operation) && !operation.equals(MaintenanceAction.MEMBER_UPDATE);
+    }
+
+    @Override
+    public boolean supports(String operation) {
+        return simulates(operation);
+    }
 
     @Override
     public Optional<Lack> lacks(FaultKind kind) {

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
+import io.minos.checker.history.History;
+import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.WatchStream;
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.sim.SimulatedScenarioFile;
 import io.minos.scenarios.store.program.InMemoryRun;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
@@ -18,6 +21,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 
 /** The small, seeded form of {@code minos bench mutations}. */
@@ -77,6 +81,36 @@ class HistoryMutationTest {
 
         assertThat(mutations).extracting(mutation -> mutation.field() + " " + mutation.edit()).contains("Message.watchId far",
                 "Message.watchId of no watch", "Message.fragment set", "Message.fragment cleared", "WatchEvent.prev not asked for");
+        assertThat(score.survivors()).isEmpty();
+        assertThat(score.passes()).as("not named: %s", score.unnamed()).isTrue();
+    }
+
+    /** A run of services.yaml on etcd 3.7.4: the simulator has no lock or election service, and changes members only by its own operator. */
+    private static final TrueHistory OF_SERVICES = recorded("services.jsonl.gz");
+
+    private static TrueHistory recorded(String name) {
+        try (var gzip = new GZIPInputStream(Files.newInputStream(Path.of("src/test/testdata/mutation", name)))) {
+            Path file = Files.write(Files.createTempFile("history", ".jsonl"), gzip.readAllBytes());
+            History history = HistoryReader.read(file);
+            Files.delete(file);
+            return TrueHistory.of(name, history);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static List<HistoryMutation> ofServices() {
+        return OF_SERVICES.mutations(1, 1).stream().filter(mutation -> Stream.of("lease-time", "lease-revoke", "service-", "election-",
+                "hash-kv", "status", "member-update", "member-list").anyMatch(mutation.path()::startsWith)).toList();
+    }
+
+    @Test
+    void every_impossible_response_of_the_lease_lock_election_and_maintenance_services_is_invalid() {
+        assertThat(OF_SERVICES.judgement().verdict()).isEqualTo(Verdict.VALID);
+
+        MutationScore score = OF_SERVICES.score(ofServices());
+
+        assertThat(ofServices()).extracting(HistoryMutation::field).contains("HashKv.hash", "TimeToLive.ttl", "Status.raftIndex");
         assertThat(score.survivors()).isEmpty();
         assertThat(score.passes()).as("not named: %s", score.unnamed()).isTrue();
     }
@@ -169,6 +203,7 @@ class HistoryMutationTest {
         OF_OBJECTS.stream().flatMap(history -> ofObjects(history).stream()).map(HistoryMutation::field).forEach(fields::remove);
         ofCalls().stream().map(HistoryMutation::field).forEach(fields::remove);
         ofUsers().stream().map(HistoryMutation::field).forEach(fields::remove);
+        ofServices().stream().map(HistoryMutation::field).forEach(fields::remove);
         UnguaranteedField.ALL.forEach(unguaranteed -> fields.remove(unguaranteed.field()));
 
         assertThat(fields).isEmpty();

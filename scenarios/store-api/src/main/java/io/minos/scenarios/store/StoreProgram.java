@@ -1,7 +1,5 @@
 package io.minos.scenarios.store;
 
-import io.minos.checker.history.ApiCall;
-import io.minos.checker.history.AuthCall;
 import io.minos.checker.history.F;
 import io.minos.client.operation.WatchOptions;
 import io.minos.nemesis.cluster.Capability;
@@ -125,12 +123,12 @@ public interface StoreProgram {
     /**
      * Whether clients can ask this of it. Workloads that ask for more are left out, by name. Every store has to answer {@code read}, {@code write} and
      * {@code final-read}: Minos looks with them whether a node serves again, and what is left in the end. By default a store answers
-     * everything except the arbitrary requests of etcd's API ({@link ApiCall}).
+     * everything except the requests that only etcd's API has ({@link F#ONLY_ETCD}).
      *
      * @param f the operation's name in the history ({@link io.minos.checker.history.F})
      */
     default boolean answers(String f) {
-        return !ApiCall.NAMES.contains(f) && !AuthCall.NAMES.contains(f) && !f.equals(WatchOptions.NAME);
+        return !F.ONLY_ETCD.contains(f) && !f.equals(WatchOptions.NAME);
     }
 
     /** Returns what a probe has found it to support of etcd's API, if it speaks only a part of that. */

@@ -27,7 +27,7 @@ final class HeaderRules {
     HeaderRules(History history, KnownWrites writes) {
         this.writes = writes;
         for (Operation operation : history.operations()) {
-            if (operation.ok() && operation.revision() > 0 && !(operation.action() instanceof LeaseAction.KeepAlive)) {
+            if (operation.ok() && operation.revision() > 0 && !isForLeader(operation.action())) {
                 byNode.computeIfAbsent(String.valueOf(operation.node()), absent -> new ArrayList<>()).add(operation);
             }
         }
@@ -61,7 +61,11 @@ final class HeaderRules {
 
     /** A follower may relay the leader's response to a keep-alive, and the leader may be a member whose id no response gave. */
     private boolean mayBeOfUnknownLeader(FieldSite site) {
-        return unknownMembers && site.operation().action() instanceof LeaseAction.KeepAlive;
+        return unknownMembers && isForLeader(site.operation().action());
+    }
+
+    private static boolean isForLeader(Action action) {
+        return action instanceof LeaseAction.KeepAlive || action instanceof LeaseAction.TimeToLive;
     }
 
     /** Returns the other responses of the node that have no restart between them and this one. */
@@ -98,6 +102,6 @@ final class HeaderRules {
 
     /** The others are answered from the member's own state. */
     private static boolean isLinearizable(Action action) {
-        return !action.serializable() && !(action instanceof Action.Watch || action instanceof LeaseAction.KeepAlive || action instanceof Action.Administration);
+        return !action.serializable() && !(action instanceof Action.Watch || isForLeader(action) || action instanceof Action.Administration);
     }
 }

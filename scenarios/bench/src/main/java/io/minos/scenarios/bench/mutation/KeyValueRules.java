@@ -35,6 +35,7 @@ final class KeyValueRules implements MutationRules {
     private final HeaderRules headers;
     private final WatchRules watches;
     private final ClusterRules cluster;
+    private final ServiceRules services;
     private final ApiCallRules calls;
     private final AuthCallRules auth;
 
@@ -43,6 +44,7 @@ final class KeyValueRules implements MutationRules {
         writes = new KnownWrites(history);
         headers = new HeaderRules(history, writes);
         cluster = new ClusterRules(history);
+        services = new ServiceRules(history);
         calls = new ApiCallRules(history, writes);
         watches = new WatchRules(history, writes, headers, calls);
         auth = new AuthCallRules(history);
@@ -58,6 +60,8 @@ final class KeyValueRules implements MutationRules {
     public List<HistoryMutation> mutations(FieldSite site, RandomGenerator random) {
         Operation operation = site.operation();
         if (site.within(WatchStream.WatchEvent.class).filter(event -> !watches.isCertain(site, event)).isPresent()) return List.of();
+        Optional<List<HistoryMutation>> ofService = services.mutations(site);
+        if (ofService.isPresent()) return ofService.get();
         if (site.field().startsWith("Kv.")) return kv(site, site.parent(Kv.class));
         if (site.field().startsWith("Facts.")) return headers.mutations(site);
         Optional<List<HistoryMutation>> ofAuth = auth.mutations(site);

@@ -2,6 +2,7 @@ package io.minos.scenarios.bench.mutation;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.ApiCall;
+import io.minos.checker.history.ElectionAction;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.LeaseAction;
@@ -40,6 +41,8 @@ final class KnownWrites {
         for (Operation operation : history.operations()) {
             if (!operation.failed()) writes(operation).forEach(this::add);
             if (operation.action() instanceof ApiCall call && call.madeRevision()) byRevision.put(operation.revision(), operation);
+            boolean putsByService = operation.action() instanceof ElectionAction.Campaign || operation.action() instanceof ElectionAction.Proclaim;
+            if (operation.ok() && putsByService) byRevision.put(operation.revision(), operation);
             if (operation.ok() && !(operation.action() instanceof Action.Other)) shown(operation.action());
         }
         history.watches().forEach(stream -> stream.responses().forEach(response -> response.events().forEach(this::shown)));

@@ -22,10 +22,14 @@ public final class TrueRuns {
               - {kind: sessions, rate: 5}
               - {kind: lease}
               - {kind: lock}
+              - {kind: lock-service}
+              - {kind: election}
+              - {kind: maintenance, share: 2, updateLearners: false}
               - {kind: api}
               - {kind: auth, rangesInWrites: false}
               - {kind: watch, streams: 6, old: 1, perStream: 3}
-            rate: 80
+            concurrency: 10
+            rate: 100
             timeout: 1s
             compactEvery: 4s
             duration: 10s

@@ -1,0 +1,78 @@
+package io.minos.checker.check;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.minos.checker.history.Action;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.History;
+import io.minos.checker.history.LeaseAction;
+import io.minos.checker.history.Value;
+import io.minos.checker.linear.Budget;
+import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.CheckResult;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Builds a history from actions, one event a millisecond, for calls that the one-line notation does not have. */
+final class Script {
+    private final List<Event> events = new ArrayList<>();
+    private long nanos;
+    private long term = 2;
+
+    /** Adds a call that was answered, by the member whose id is the node's number. */
+    Script ok(int node, Action request, Action response, long revision) {
+        String process = "" + events.size();
+        add(process, "n" + node, Event.Type.INVOKE, request.f(), request, null, null);
+        return add(process, "n" + node, Event.Type.OK, request.f(), response, null, new Event.Facts(revision, term, "" + node));
+    }
+
+    Script ok(Action action, long revision) {
+        return ok(1, action, action, revision);
+    }
+
+    Script ended(Event.Type type, Action request, String error) {
+        String process = "" + events.size();
+        add(process, "n1", Event.Type.INVOKE, request.f(), request, null, null);
+        return add(process, "n1", type, request.f(), request, error, null);
+    }
+
+    Script write(long revision) {
+        return ok(new Action.Write("m/key", "v" + revision), revision);
+    }
+
+    Script grant(long lease, long revision) {
+        return ok(1, new LeaseAction.Grant(lease, 10), new LeaseAction.Grant(lease, 10, 10), revision);
+    }
+
+    Script pass(long seconds) {
+        nanos += seconds * 1_000_000_000;
+        return this;
+    }
+
+    Script newTerm() {
+        term++;
+        return this;
+    }
+
+    Script note(String process, String f, String field, String value) {
+        JsonNode json = JsonNodeFactory.instance.objectNode().put("id", "f1").put(field, value);
+        return add(process, null, Event.Type.INFO, f, new Value.Json(json), null, null);
+    }
+
+    private Script add(String process, @Nullable String node, Event.Type type, String f, Value value, @Nullable String error,
+            Event.@Nullable Facts facts) {
+        nanos += 1_000_000;
+        events.add(new Event(events.size(), nanos, process, node, type, f, value, error, facts));
+        return this;
+    }
+
+    CheckResult result(Check check) {
+        return check.check(History.of(events), Budget.unlimited());
+    }
+
+    /** Returns the kinds of the anomalies that the check finds. */
+    List<String> anomalies(Check check) {
+        return result(check).anomalies().stream().map(Anomaly::kind).distinct().toList();
+    }
+}
