@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.client.operation.WatchOptions;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
@@ -77,6 +78,17 @@ class PlanTest {
         assertThat(old.scenario().compactEvery()).isZero();
         assertThat(old.scenario().workloads(Workload.Api.class)).noneMatch(Workload.Api::revisionsInWrites).hasSize(1);
         assertThat(old.scenario().workloads(Workload.Watch.class)).noneMatch(Workload.Watch::future).hasSize(1);
+    }
+
+    @Test
+    void a_store_with_plain_watches_gets_no_drawn_ones_and_an_existing_cluster_no_negative_revisions() {
+        Scenario asked = scenario("{kind: register}, {kind: watch, perStream: 3, negative: true}", "");
+        Plan plain = Plan.of(asked, Offer.ofOperations(f -> !f.equals(WatchOptions.NAME)));
+
+        assertThat(plain.scenario().workloads(Workload.Watch.class)).containsExactly(new Workload.Watch());
+        assertThat(plain.limitsOfVerdict()).anyMatch(sentence -> sentence.startsWith("Only whole prefixes are watched"));
+        assertThat(Plan.of(asked, EXISTING, false).scenario().workloads(Workload.Watch.class))
+                .singleElement().matches(watch -> watch.perStream() == 3 && !watch.negative());
     }
 
     @Test

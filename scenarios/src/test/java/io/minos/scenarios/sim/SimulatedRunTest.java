@@ -3,10 +3,12 @@ package io.minos.scenarios.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
+import io.minos.checker.history.WatchStream;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.node.sim.WorldOptions;
 import io.minos.scenarios.scenario.Scenario;
@@ -41,6 +43,23 @@ class SimulatedRunTest {
         assertThat(played.doubts()).isEmpty();
         assertThat(played.operations()).isBetween(1_050L, 1_350L);
         assertThat(played.history()).filteredOn(event -> event.type() == Event.Type.OK).hasSizeGreaterThan(900);
+    }
+
+    @Test
+    void drawn_watches_have_every_shape_and_are_refused_and_canceled_in_mid_stream() {
+        var watch = new Workload.Watch(3, 1, Duration.ofSeconds(2), true, true, 8, 1, true);
+        Played played = SimulatedRun.play(quiet(List.of(new Workload.Register(), new Workload.Api(), watch)), 1);
+        List<WatchStream> watches = History.of(played.history()).watches();
+
+        assertThat(played.violation()).isEmpty();
+        assertThat(watches).extracting(WatchStream::watch).anyMatch(Action.Watch::binary).anyMatch(Action.Watch::noPut)
+                .anyMatch(Action.Watch::noDelete).anyMatch(Action.Watch::fragment).anyMatch(Action.Watch::noProgressNotify)
+                .anyMatch(one -> !one.prevKv()).anyMatch(one -> one.readPauseMillis() > 0).anyMatch(one -> !one.rangeEnd().isEmpty());
+        assertThat(watches).anyMatch(one -> one.responses().stream().anyMatch(one::wasCanceledByClientBefore));
+        assertThat(watches).flatExtracting(WatchStream::responses).anyMatch(response -> response.progress() && response.isOfNoWatch())
+                .anyMatch(response -> response.compactRevision() > 0).extracting(WatchStream.Response::cancelReason)
+                .contains("mvcc: watcher range is empty", "mvcc: duplicate watch ID provided on the WatchStream",
+                        "etcdserver: mvcc: required revision has been compacted");
     }
 
     @Test

@@ -184,6 +184,15 @@ class WatchPromiseTest {
     }
 
     @Test
+    void the_client_cancels_a_compacted_watcher_once() {
+        made.history.compacted(4);
+        create(all(3), 5);
+        stream.received(response(0).setCanceled(true).setCompactRevision(4).build());
+        stream.received(response(5).setCanceled(true).build());
+        assertBroken("watch-is-asked-for", () -> stream.received(response(5).setCanceled(true).build()));
+    }
+
+    @Test
     void cancelled_as_compacted_only_when_that_is_so() {
         create(all(3), 5);
         assertBroken("watch-compacted", () -> stream.received(response(0).setCanceled(true).setCompactRevision(4).build()));
