@@ -77,8 +77,14 @@ final class Window {
         if (said instanceof Action.Compact compact) compactRevisionMax = Math.max(compactRevisionMax, compact.revision());
         Value left = KeyProjection.onto(births::containsKey, said);
         if (left != null && !isIdle(left)) add(with(event, left));
-        else if (event.type() == Event.Type.INVOKE) passedOver.add(event.process());
+        else if (event.type() == Event.Type.INVOKE) passOver(event);
         // an answer always has what its invocation had: it is never left out alone
+    }
+
+    /** The operation may make a revision, or hold a watch id, so what is left is only a part of the history. */
+    private void passOver(Event invocation) {
+        passedOver.add(invocation.process());
+        whole &= invocation.said() instanceof Action.Administration;
     }
 
     private void add(Event event) {

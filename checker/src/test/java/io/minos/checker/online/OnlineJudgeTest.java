@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Notation;
@@ -71,6 +72,16 @@ class OnlineJudgeTest {
 
         assertThat(judge.keysLetGo()).isGreaterThan(300);
         assertThat(found.result().anomalies().get(0).key()).isEqualTo("old");
+    }
+
+    @Test
+    void a_revision_that_a_call_of_the_whole_api_made_is_no_violation() {
+        List<Event> events = new ArrayList<>(Notation.events("0 w a 1 @2 | 1 w b 1 @3 | 0 w a 2 @4"));
+        ApiCall put = new ApiCall("~/", "Put", JsonNodeFactory.instance.objectNode().put("key", "~/b"));
+        events.replaceAll(event -> !event.process().equals("1") ? event : new Event(event.index(), event.timeNanos(), "1", event.node(),
+                event.type(), put.f(), put.answered(JsonNodeFactory.instance.objectNode()), null, event.facts()));
+
+        assertThat(watched(judge(100), events, 1, 100)).isEmpty();
     }
 
     @Test
