@@ -9,9 +9,12 @@ import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.WatchStream;
+import io.minos.client.CallError;
 import io.minos.client.EtcdClient;
+import io.minos.client.EtcdConnector;
 import io.minos.client.HttpTransport;
 import io.minos.client.Outcome;
+import io.minos.client.Protocol;
 import io.minos.client.WatchEnd;
 import io.minos.client.operation.Operation.MicroOp;
 import java.io.IOException;
@@ -58,6 +61,20 @@ class EtcdStoreTest {
         }
         if (etcd != null) {
             etcd.close();
+        }
+    }
+
+    @Test
+    void over_grpc_a_write_above_either_limit_of_size_fails_definitely() {
+        try (var connector = EtcdConnector.start("test")) {
+            EtcdClient grpc = connector.client(Protocol.GRPC, etcd.url(), Duration.ofSeconds(30));
+
+            // --max-request-bytes is 1.5 MiB, and gRPC receives 512 KiB more.
+            assertThat(grpc.put("large", "x".repeat(1_700_000)).problem().orElseThrow())
+                    .returns("request-too-large", CallError::name).returns(true, CallError::definite);
+            assertThat(grpc.put("large", "x".repeat(2_200_000)).problem().orElseThrow())
+                    .returns("message-too-large", CallError::name).returns(true, CallError::definite);
+            assertThat(grpc.range("large").orElseThrow().getCount()).isZero();
         }
     }
 
