@@ -48,7 +48,7 @@ final class CoverageSection {
         for (CoverageText.Gap gap : gaps) {
             page.leaf("dt", gap.explanation()).open("dd");
             gap.fieldsByRpc().forEach((rpc, fields) -> {
-                page.open("span").leaf("b", rpc + (fields.isEmpty() ? "" : ":"));
+                page.open(fields.isEmpty() ? "span" : "div").leaf("b", rpc + (fields.isEmpty() ? "" : ":"));
                 fields.forEach(field -> page.text(" ").leaf("code", field));
                 page.close().text(" ");
             });
