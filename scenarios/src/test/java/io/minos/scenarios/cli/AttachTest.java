@@ -139,6 +139,9 @@ class AttachTest {
         Judgement judgement = JudgementFile.read(run.resolve("result.json"));
         assertThat(judgement.faults()).singleElement().satisfies(fault -> assertThat(fault.effective()).isTrue());
         assertThat(judgement.run()).containsEntry("attached", urls()).containsEntry("faultsLeftOut", "kill");
+        // On the wire, every key of a guest is attached to its lease.
+        assertThat(judgement.coverage().row("Put.lease").answered()).isPositive()
+                .isEqualTo(judgement.coverage().row("Put").answered());
         assertThat(run.resolve("commands")).isDirectoryContaining("glob:**/f1-n*.txt");
         assertThat(run.resolve("nodes")).doesNotExist();
         assertThat(keys("minos/")).isEmpty();

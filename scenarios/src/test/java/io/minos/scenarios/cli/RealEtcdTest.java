@@ -130,6 +130,8 @@ class RealEtcdTest {
         assertThat(judgement.verdict()).isEqualTo(Verdict.VALID);
         assertThat(judgement.faults()).hasSize(5).allMatch(Judgement.FaultRecord::effective);
         assertThat(judgement.availability().leaderChanges()).hasSizeGreaterThan(1);
+        assertThat(judgement.coverage().row("Range").sentUnder()).containsKeys("kill", "partition");
+        assertThat(judgement.coverage().row("Defragment").answeredUnder()).containsKey("defragment");
         assertThat(run.resolve("nodes")).isDirectoryContaining("glob:**/n1.data");
     }
 

@@ -2,10 +2,20 @@ package io.minos.scenarios.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.Message;
 import io.minos.checker.history.F;
 import io.minos.checker.verdict.ApiCoverage;
+import io.minos.client.Endpoint;
+import io.minos.client.OpenWatch;
+import io.minos.client.Outcome;
+import io.minos.client.Rpc;
+import io.minos.client.WatchListener;
 import io.minos.client.coverage.CoverageRows;
+import io.minos.client.coverage.RequestCounter;
+import io.minos.client.operation.EtcdStore;
+import io.minos.etcd.api.*;
 import io.minos.node.sim.WorldOptions;
+import io.minos.scenarios.generator.Generator;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.Workload;
@@ -15,12 +25,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Plays every kind of workload in the simulator, and holds what was sent against the schema and the list of what no
- * workload sends: client/src/main/resources/io/minos/client/coverage/not-generated.txt.
+ * Plays every kind of workload, and holds what was sent against the schema and the list of what no workload sends:
+ * client/src/main/resources/io/minos/client/coverage/not-generated.txt.
  */
 class GeneratedRequestsTest {
     /** The parameters besides flags that make a workload send more than it does by default. */
@@ -36,7 +49,56 @@ class GeneratedRequestsTest {
         }
         // Among the other workloads, the administrator of auth makes too few changes to reach every kind.
         sent = ApiCoverage.merge(List.of(play(ScenarioFile.workloads()), play(withEveryOption),
-                play(List.of(new Workload.Auth(1, 3, 3, 6, 30, true)))));
+                play(List.of(new Workload.Auth(1, 3, 3, 6, 30, true))), driveWhatIsNotSimulated()));
+    }
+
+    /** Gives the requests of workloads that the simulator skips, wholly or in part, to a store that accepts all. */
+    private static ApiCoverage driveWhatIsNotSimulated() {
+        RequestCounter counter = new RequestCounter();
+        EtcdStore store = new EtcdStore(counter.counting(new AcceptingEndpoint()));
+        RandomGenerator random = new SplittableRandom(1);
+        for (Workload workload : ScenarioFile.workloads()) {
+            if (workload instanceof Workload.Operating operating && (workload instanceof Workload.Maintenance
+                    || !workload.missing(SimulatorOffer::simulates).isEmpty())) {
+                Generator generator = operating.generator();
+                for (int i = 0; i < 2_000; i++) {
+                    Generator.Step step = generator.next(random);
+                    generator = step.next().observe(step.operation(), store.perform(step.operation()).join());
+                }
+            }
+        }
+        return counter.coverage();
+    }
+
+    /** Answers with as much as the generators need to go on. */
+    private static final class AcceptingEndpoint implements Endpoint {
+        private static final Member VOTER = Member.newBuilder().setID(1).setName("n1").addPeerURLs("http://n1").build();
+
+        private List<Member> members = List.of(VOTER);
+
+        @Override
+        @SuppressWarnings("unchecked") // each request gets the response of its type
+        public <Q extends Message, R extends Message> CompletableFuture<Outcome<R>> call(Rpc<Q, R> rpc, Q request) {
+            Message response = rpc.answer();
+            if (request instanceof PutRequest) {
+                response = PutResponse.newBuilder().setHeader(ResponseHeader.newBuilder().setRevision(5)).build();
+            } else if (request instanceof CampaignRequest) {
+                response = CampaignResponse.newBuilder().setLeader(LeaderKey.newBuilder().setRev(5)).build();
+            } else if (request instanceof MemberListRequest) {
+                response = MemberListResponse.newBuilder().addAllMembers(members).build();
+            } else if (request instanceof MemberAddRequest add) {
+                members = List.of(VOTER,
+                        Member.newBuilder().setID(2).setIsLearner(true).addAllPeerURLs(add.getPeerURLsList()).build());
+            } else if (request instanceof MemberRemoveRequest) {
+                members = List.of(VOTER);
+            }
+            return CompletableFuture.completedFuture(Outcome.ok((R) response));
+        }
+
+        @Override
+        public OpenWatch watch(WatchCreateRequest request, WatchListener listener) {
+            throw new AssertionError("generators open no watches");
+        }
     }
 
     private static Workload withEveryOption(Workload workload) throws ReflectiveOperationException {
