@@ -77,6 +77,11 @@ public final class EtcdConnector implements Closeable {
         return grpc;
     }
 
+    /** Ends all gRPC calls and connections. Later calls connect again. */
+    public void hangUp() {
+        grpc.hangUp();
+    }
+
     /** Ends all calls and connections, also those of the connectors that share its threads. */
     @Override
     public void close() {

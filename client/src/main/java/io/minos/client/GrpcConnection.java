@@ -118,13 +118,22 @@ final class GrpcConnection {
         }
     }
 
+    /** Ends the calls under way and the connection. The next call connects again. */
+    void hangUp() {
+        execute(this::dropChannels);
+    }
+
+    private void dropChannels() {
+        retireChannel();
+        List.copyOf(draining).forEach(ManagedChannel::shutdownNow);
+        draining.clear();
+    }
+
     /** Ends the calls under way and refuses later ones. */
     void close() {
         execute(() -> {
             closed = true;
-            retireChannel();
-            List.copyOf(draining).forEach(ManagedChannel::shutdownNow);
-            draining.clear();
+            dropChannels();
             transport.connections().remove(this);
         });
     }

@@ -133,6 +133,11 @@ public final class GrpcTransport implements Closeable {
         }
     }
 
+    /** Ends all calls and connections, as {@link #close} does, but lets later calls connect again. */
+    void hangUp() {
+        connections.forEach(GrpcConnection::hangUp);
+    }
+
     /** Ends all calls and connections, also those of the transports that share its threads. */
     @Override
     public void close() {

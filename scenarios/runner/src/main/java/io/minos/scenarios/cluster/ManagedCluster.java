@@ -329,6 +329,7 @@ public class ManagedCluster implements SystemUnderTest {
     @Override
     public void stop() throws IOException {
         Optional<String> leader = capabilities.leader();
+        store.hangUp();
         placement.refusePeers(true); // etcd would wait a second for a peer's connection that is open and unused
         Roster.stop(roster.alive().filter(member -> !leader.equals(Optional.of(member.name()))));
         Roster.stop(roster.alive());

@@ -154,6 +154,9 @@ public interface StoreNodes extends Closeable {
         return List.of();
     }
 
+    /** Ends the connections that a stopping node would wait for. It is called before all nodes are stopped. */
+    default void hangUp() {}
+
     @Override
     void close();
 }

@@ -300,6 +300,12 @@ public class EtcdNodes implements StoreNodes {
         operator.recoverSpace(prefix);
     }
 
+    /** A stopping etcd gives each gRPC connection a second to end. */
+    @Override
+    public void hangUp() {
+        connector.hangUp();
+    }
+
     @Override
     public void close() {
         logins.values().forEach(RootLogin::close);
