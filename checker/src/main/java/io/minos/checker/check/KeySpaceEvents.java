@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events that the watches of one key space must get: the changes that its replay is certain of. Values are not unique
- * there, so an event is judged by its revision, and not by who wrote its value.
+ * The events that the watches of one key space must get: the changes that its replay is certain of. Values are not
+ * unique there, so an event is judged by its revision, and not by who wrote its value.
  */
 final class KeySpaceEvents {
     private final ReplayResult replay;
@@ -59,7 +59,8 @@ final class KeySpaceEvents {
                 if (proof != null && replay.isCertain(revision) && !rewritten.contains(event)) {
                     Kv kv = event.delete() ? null : event.kv();
                     proven.add(new Timeline.Known(event.kv().key(), revision, kv == null ? null : kv.value(), kv,
-                            Timeline.Source.REPLAYED, proof.getValue().index(), proof.getValue().completedNanos(), List.of()));
+                            Timeline.Source.REPLAYED, proof.getValue().index(), proof.getValue().completedNanos(),
+                            List.of()));
                 }
             }
         });
@@ -78,22 +79,14 @@ final class KeySpaceEvents {
 
     private WatchEvent event(KeyChange change, long revision) {
         Kv prev = change.before() == null ? null : kv(change.before());
-        return change.after() == null ? new WatchEvent(true, new Kv(ByteText.abbreviate(change.key()), "", 0, revision, 0, 0), prev)
+        return change.after() == null
+                ? new WatchEvent(true, new Kv(ByteText.abbreviate(change.key()), "", 0, revision, 0, 0), prev)
                 : new WatchEvent(false, kv(change.after()), prev);
     }
 
     private Kv kv(KeyValue kv) {
         return new Kv(ByteText.abbreviate(kv.key()), ByteText.abbreviate(kv.value()), kv.create(), kv.mod(),
                 omitted.hasVersion(kv.key()) ? kv.version() : 0, kv.lease());
-    }
-
-    /** Returns a key or value with one character for each byte. A damaged abbreviation stays, and so matches nothing. */
-    static String expanded(String text) {
-        try {
-            return ByteText.expand(text);
-        } catch (IllegalArgumentException e) {
-            return text;
-        }
     }
 
     /** Returns the event without the fields that the store omits. */
@@ -125,19 +118,26 @@ final class KeySpaceEvents {
     boolean shows(WatchEvent event, WatchEvent change) {
         Kv kv = change.kv();
         boolean mayHaveCreate = change.delete() && change.prev() != null && omitted.hasPartialDeletions(kv.key());
-        return event.kv().equals(kv) || mayHaveCreate && event.kv().equals(new Kv(kv.key(), "", change.prev().create(), kv.mod(), 0, 0));
+        return event.kv().equals(kv)
+                || mayHaveCreate && event.kv().equals(new Kv(kv.key(), "", change.prev().create(), kv.mod(), 0, 0));
     }
 
     /** Returns whether the event has the change's previous value in every field. */
     boolean showsPrevious(WatchEvent event, WatchEvent change) {
         Kv prev = change.prev();
-        boolean mayLackLease = change.delete() && prev != null && omitted.hasPartialDeletions(prev.key());
-        return Objects.equals(event.prev(), prev)
-                || mayLackLease && new Kv(prev.key(), prev.value(), prev.create(), prev.mod(), prev.version(), 0).equals(event.prev());
+        if (Objects.equals(event.prev(), prev)) {
+            return true;
+        }
+        return change.delete() && prev != null && omitted.hasPartialDeletions(prev.key())
+                && new Kv(prev.key(), prev.value(), prev.create(), prev.mod(), prev.version(), 0).equals(event.prev());
     }
 
     /** Returns whether a call that began before this line may have put the value. */
     boolean mayBeWritten(@Nullable Kv kv, long line) {
-        return kv == null || firstPuts.getOrDefault(List.of(expanded(kv.key()), expanded(kv.value())), Operation.NEVER) < line;
+        if (kv == null) {
+            return true;
+        }
+        List<String> put = List.of(ByteText.expandOrKeep(kv.key()), ByteText.expandOrKeep(kv.value()));
+        return firstPuts.getOrDefault(put, Operation.NEVER) < line;
     }
 }

@@ -1,5 +1,6 @@
 package io.minos.checker.check;
 
+import io.minos.checker.history.ByteText;
 import io.minos.checker.history.WatchStream;
 import io.minos.checker.model.etcd.Request;
 import java.util.HashMap;
@@ -10,9 +11,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Knows the keys that one transaction may have changed more than once. etcd refuses most such transactions, but not those
- * whose deletion has an open end or stands in a later nested transaction ({@code checkIntervals}). Their events show
- * states within the transaction, which the replay does not have, so these events are neither evidence nor judged.
+ * Knows the keys that one transaction may have changed more than once. etcd refuses most such transactions, but not
+ * those whose deletion has an open end or stands in a later nested transaction ({@code checkIntervals}). Their events
+ * show states within the transaction, which the replay does not have, so these events are neither evidence nor judged.
  */
 final class RewrittenKeys {
     private final Map<Long, Set<String>> byRevision = new HashMap<>();
@@ -46,6 +47,6 @@ final class RewrittenKeys {
     }
 
     boolean contains(WatchStream.WatchEvent event) {
-        return contains(KeySpaceEvents.expanded(event.kv().key()), event.revision());
+        return contains(ByteText.expandOrKeep(event.kv().key()), event.revision());
     }
 }

@@ -48,6 +48,8 @@ final class StreamJudge {
     /** Whether the last response with events was a fragment, so that its last revision may have more events. */
     private boolean inFragments;
     private long bookmark;
+    /** The greatest progress that was reported for this watch alone, and not in response to a progress request. */
+    private long ownBookmark;
     private long prevsExcused;
 
     StreamJudge(WatchStream stream, Timeline timeline, @Nullable KeySpaceEvents space, CompactionRequests compactions,
@@ -84,6 +86,7 @@ final class StreamJudge {
         else if (revision < lastRevision) anomaly("bookmarkable", Shapes.PROGRESS_OUT_OF_STEP, "Progress said revision " + revision + " after an event of revision " + lastRevision + ".", null, response, List.of());
         else if (first > 0 && revision < first - 1) anomaly("bookmarkable", Shapes.PROGRESS_BEFORE_START, "Progress said revision " + revision + ", below the watch's start " + first + ".", null, response, List.of());
         bookmark = Math.max(bookmark, revision);
+        if (!response.isOfNoWatch()) ownBookmark = Math.max(ownBookmark, revision);
     }
 
     private void event(Response response, WatchEvent event) {
@@ -274,7 +277,8 @@ final class StreamJudge {
         String kind = below ? "compacted" : beforeFirst && watch.startRevision() > 0 ? "resumable" : "reliable";
         String summary = "Never told: " + known + (below ? ", compacted since, without the watch being cancelled" : "") + "; the stream went on to revision " + Math.max(lastRevision, bookmark) + ".";
         String shape = known.delete() && timeline.compactedAt(known.revision()) ? Shapes.DELETION_AT_COMPACTION : below ? Shapes.GAP_BELOW_COMPACTION : null;
-        anomaly(kind, gap(shape), summary, known.key(), null, List.of(known));
+        boolean overtaken = known.revision() > Math.max(lastRevision, ownBookmark);
+        anomaly(kind, gap(overtaken && shape == null ? Shapes.PROGRESS_OUT_OF_STEP : shape), summary, known.key(), null, List.of(known));
     }
 
     /** A stream that we ended must have been told, by then, of what happened long enough before. */

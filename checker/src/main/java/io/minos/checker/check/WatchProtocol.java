@@ -12,13 +12,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks what etcd's watch protocol says besides events: ids, refusals, cancellations, fragments, and who may get progress
- * notifications. The rules are those of {@code rpc.proto} and {@code v3rpc/watch.go}. They apply to responses that carry a
- * watch id, so not to stores with plain prefix watches.
+ * Checks what etcd's watch protocol says besides events: ids, refusals, cancellations, fragments, and who may get
+ * progress notifications. The rules are those of {@code rpc.proto} and {@code v3rpc/watch.go}. They apply to responses
+ * that carry a watch id, so not to stores with plain prefix watches.
  */
 final class WatchProtocol {
     private static final String EMPTY_RANGE = "watcher range is empty";
@@ -74,8 +75,7 @@ final class WatchProtocol {
         boolean wrong = reason.isEmpty()
                 || reason.contains(EMPTY_RANGE) && !request.keys().isEmpty()
                 || reason.contains(COMPACTED) && request.startRevision() == 0
-                || reason.contains(DUPLICATE_ID) && whole && (request.id() == 0 || holders(request, request.id()).stream()
-                        .noneMatch(holder -> mayHoldId(holder, watch.request().index())));
+                || reason.contains(DUPLICATE_ID) && whole && !mayBeDuplicate(watch);
         if (wrong) {
             anomaly("wrong-refusal", watch, response, "refuses the watch "
                     + (reason.isEmpty() ? "without a reason" : "for a reason that does not apply: " + reason));
@@ -83,9 +83,11 @@ final class WatchProtocol {
     }
 
     /** A watch that is canceled for compaction keeps its id until the client cancels it too. */
-    private static boolean mayHoldId(Created holder, long line) {
-        return holder.watch().responses().stream()
-                .noneMatch(response -> response.index() < line && response.canceled() && response.compactRevision() == 0);
+    private boolean mayBeDuplicate(WatchStream watch) {
+        Predicate<Response> freesId = response ->
+                response.index() < watch.request().index() && response.canceled() && response.compactRevision() == 0;
+        return watch.watch().id() != 0 && holders(watch.watch(), watch.watch().id()).stream()
+                .anyMatch(holder -> holder.watch().responses().stream().noneMatch(freesId));
     }
 
     private void creation(WatchStream watch, Response response) {
@@ -117,7 +119,8 @@ final class WatchProtocol {
     private void later(WatchStream watch, Response response, @Nullable Long id, @Nullable Response cancellation) {
         if (response.progress() && response.isOfNoWatch()) {
             if (!watch.watch().askProgress()) {
-                anomaly("unrequested", watch, response, "reports the progress of the whole stream, which nobody asked for");
+                anomaly("unrequested", watch, response,
+                        "reports the progress of the whole stream, which nobody asked for");
             }
             return;
         }
@@ -127,11 +130,15 @@ final class WatchProtocol {
             anomaly("watch-id", watch, response, "has the id " + response.watchId() + ", and the watch has " + id);
         }
         boolean acknowledges = response.canceled() && watch.wasCanceledByClientBefore(response);
-        if (cancellation != null && !(acknowledges && cancellation.compactRevision() != 0 && response.compactRevision() == 0)) {
-            anomaly("after-cancel", watch, response, "follows response #" + cancellation.index() + ", which canceled the watch");
+        boolean freesId = acknowledges && response.compactRevision() == 0;
+        boolean hasCause = acknowledges || response.compactRevision() != 0 || !response.cancelReason().isEmpty();
+        if (cancellation != null && !(freesId && cancellation.compactRevision() != 0)) {
+            anomaly("after-cancel", watch, response, "follows response #" + cancellation.index()
+                    + ", which canceled the watch");
         } else if (response.progress() && watch.watch().noProgressNotify()) {
-            anomaly("unrequested", watch, response, "is a progress notification, and the watch did not set progress_notify");
-        } else if (response.canceled() && !acknowledges && response.compactRevision() == 0 && response.cancelReason().isEmpty()) {
+            anomaly("unrequested", watch, response,
+                    "is a progress notification, and the watch did not set progress_notify");
+        } else if (response.canceled() && !hasCause) {
             anomaly("unrequested", watch, response, "cancels the watch without a request, a compaction or a reason");
         }
     }
@@ -150,8 +157,9 @@ final class WatchProtocol {
 
     private void anomaly(String kind, WatchStream watch, Response response, String what, Operation... others) {
         List<Operation> involved = Stream.concat(Stream.of(others), Stream.of(watch.request())).toList();
-        ruling.anomaly(new Anomaly(kind, "Response #" + response.index() + " of watch #" + watch.request().index() + " " + what + ".",
-                null, involved.stream().map(Operation::index).toList(), involved.stream().map(one -> one.describe() + ".").toList())
+        String summary = "Response #" + response.index() + " of watch #" + watch.request().index() + " " + what + ".";
+        ruling.anomaly(new Anomaly(kind, summary, null, involved.stream().map(Operation::index).toList(),
+                involved.stream().map(one -> one.describe() + ".").toList())
                 .with(new Impossible(watch.request().index(), response.index(), null)));
     }
 }

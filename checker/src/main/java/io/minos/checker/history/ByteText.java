@@ -52,6 +52,15 @@ public final class ByteText {
         return text.substring(0, mark) + text.substring(mark - 1, mark).repeat(length - mark);
     }
 
+    /** As {@link #expand}, but a damaged abbreviation stays as it is, and so matches no key or value of a store. */
+    public static String expandOrKeep(String text) {
+        try {
+            return expand(text);
+        } catch (IllegalArgumentException e) {
+            return text;
+        }
+    }
+
     /** Returns a text that contains keys and values for a person: with long runs shortened, and other bytes escaped. */
     public static String escape(String text) {
         StringBuilder shown = new StringBuilder();

@@ -11,17 +11,8 @@ public final class WatchedKeys {
 
     WatchedKeys(String prefix, String key, String end) {
         this.prefix = prefix;
-        this.key = expanded(key);
-        this.end = expanded(end);
-    }
-
-    /** A damaged abbreviation stays, and so matches no key that a store has. */
-    private static String expanded(String text) {
-        try {
-            return ByteText.expand(text);
-        } catch (IllegalArgumentException e) {
-            return text;
-        }
+        this.key = ByteText.expandOrKeep(key);
+        this.end = ByteText.expandOrKeep(end);
     }
 
     /** Returns whether these are all keys with the watch's prefix. */
@@ -39,12 +30,14 @@ public final class WatchedKeys {
         if (isPrefix()) {
             return candidate.startsWith(prefix);
         }
-        String bytes = expanded(candidate);
-        return end.isEmpty() ? bytes.equals(key) : bytes.compareTo(key) >= 0 && (end.equals(OPEN_END) || bytes.compareTo(end) < 0);
+        String bytes = ByteText.expandOrKeep(candidate);
+        return end.isEmpty() ? bytes.equals(key)
+                : bytes.compareTo(key) >= 0 && (end.equals(OPEN_END) || bytes.compareTo(end) < 0);
     }
 
     @Override
     public String toString() {
-        return isPrefix() ? prefix + "*" : ByteText.escape(end.isEmpty() ? key : "[" + key + ", " + (end.equals(OPEN_END) ? "…" : end) + ")");
+        return isPrefix() ? prefix + "*"
+                : ByteText.escape(end.isEmpty() ? key : "[" + key + ", " + (end.equals(OPEN_END) ? "…" : end) + ")");
     }
 }

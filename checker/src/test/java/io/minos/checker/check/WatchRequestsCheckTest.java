@@ -17,6 +17,7 @@ import io.minos.checker.known.KnownBugs;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Shapes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,8 +29,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The check {@code watch} on requests beyond a prefix. A script is a list of steps, separated by semicolons:
- * {@code v {fields}} requests the watch v, {@code v< {fields}} is a response to it, {@code v.} ends it, and {@code +7} lets
- * seven seconds pass. In responses, {@code A2} and the like stand for the events of {@link #EVENTS}.
+ * {@code v {fields}} requests the watch v, {@code v< {fields}} is a response to it, {@code v.} ends it, and {@code +7}
+ * lets seven seconds pass. In responses, {@code A2} and the like stand for the events of {@link #EVENTS}.
  */
 class WatchRequestsCheckTest {
     private static final ObjectMapper JSON = JsonMapper.builder()
@@ -108,9 +109,11 @@ class WatchRequestsCheckTest {
         } else if (rest.equals(".")) {
             add(watch, Event.Type.OK, F.WATCH, requests.get(watch), 0);
         } else if (rest.startsWith("<")) {
-            add(watch, Event.Type.INFO, F.WATCH_RESPONSE, json("{revision:5,watchId:0}").setAll(json(rest.substring(1))), 0);
+            add(watch, Event.Type.INFO, F.WATCH_RESPONSE, json("{revision:5,watchId:0}")
+                    .setAll(json(rest.substring(1))), 0);
         } else {
-            requests.put(watch, json("{prefix:'~/',startRevision:2,prevKv:false,stream:'s'}").put("watch", watch).put("binary", binary)
+            requests.put(watch, json("{prefix:'~/',startRevision:2,prevKv:false,stream:'s'}").put("watch", watch)
+                    .put("binary", binary)
                     .setAll(json(rest)));
             add(watch, Event.Type.INVOKE, F.WATCH, requests.get(watch), 0);
         }
@@ -223,12 +226,21 @@ class WatchRequestsCheckTest {
     }
 
     @Test
+    void an_event_that_only_requested_progress_has_passed_is_named_as_overtaken() {
+        writes();
+        CheckResult result = judge("v {askProgress:true}; v< CREATED; v< {progress:true,watchId:-1}");
+
+        assertThat(result.anomalies()).extracting(Anomaly::shape).containsOnly(Shapes.PROGRESS_OUT_OF_STEP);
+    }
+
+    @Test
     void a_gap_beside_an_accepted_watch_from_revision_minus_one_is_named_as_the_known_bug() {
         writes();
         CheckResult result = judge("v {}; v< CREATED; w {startRevision:-1}; w< {created:true,watchId:1}; v< {events:[A5]}");
 
         assertThat(KnownBugs.of("etcd", "3.6.5").namedIn(result).anomalies()).isNotEmpty()
                 .allSatisfy(anomaly -> assertThat(anomaly.looksLike().name()).isEqualTo("etcd pull request 20693"));
-        assertThat(KnownBugs.of("etcd", "3.6.6").namedIn(result).anomalies()).allMatch(anomaly -> anomaly.looksLike() == null);
+        assertThat(KnownBugs.of("etcd", "3.6.6").namedIn(result).anomalies())
+                .allMatch(anomaly -> anomaly.looksLike() == null);
     }
 }

@@ -18,8 +18,8 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One gRPC stream with many watches, as etcd's own client has it. Responses are passed to their watches by id, and none is
- * merged or corrected. Thread-safe. Sinks are called under its lock, and may call back on the same thread.
+ * One gRPC stream with many watches, as etcd's own client has it. Responses are passed to their watches by id, and none
+ * is merged or corrected. Thread-safe. Sinks are called under its lock, and may call back on the same thread.
  */
 public final class SharedWatchStream implements WatchedStream {
     /** Small, so that a pause soon holds the server up. */
@@ -46,7 +46,8 @@ public final class SharedWatchStream implements WatchedStream {
         this.name = name;
         this.readPause = readPause;
         this.wording = wording;
-        sender = streams.open(Rpc.WATCH, new Streams.Options(false, readPause.isZero() ? 0 : SLOW_WINDOW_BYTES), new Receiver());
+        sender = streams.open(Rpc.WATCH, new Streams.Options(false, readPause.isZero() ? 0 : SLOW_WINDOW_BYTES),
+                new Receiver());
         sender.request(1);
     }
 
@@ -59,8 +60,8 @@ public final class SharedWatchStream implements WatchedStream {
     }
 
     /**
-     * Creates a watch. Closing the result ends the sink at once and then sends a cancel request; what the server still sends
-     * for the watch reaches the sink after its end.
+     * Creates a watch. Closing the result ends the sink at once and then sends a cancel request; what the server still
+     * sends for the watch reaches the sink after its end.
      */
     synchronized WatchedStream watch(String watchName, WatchSpec spec, WatchSink sink) {
         Watch watch = new Watch(watchName, spec, sink, progressRequests);
@@ -75,7 +76,9 @@ public final class SharedWatchStream implements WatchedStream {
         return () -> cancel(watch);
     }
 
-    /** Asks up to which revision all watches have got their events. etcd does not answer while one of them is behind. */
+    /**
+     * Asks up to which revision all watches have got their events. etcd does not answer while one of them is behind.
+     */
     public synchronized void requestProgress() {
         progressRequests++;
         sender.send(WatchRequest.newBuilder().setProgressRequest(WatchProgressRequest.getDefaultInstance()).build());
@@ -112,7 +115,8 @@ public final class SharedWatchStream implements WatchedStream {
     }
 
     private void sendCancel(Watch watch) {
-        sender.send(WatchRequest.newBuilder().setCancelRequest(WatchCancelRequest.newBuilder().setWatchId(watch.id)).build());
+        sender.send(WatchRequest.newBuilder().setCancelRequest(WatchCancelRequest.newBuilder().setWatchId(watch.id))
+                .build());
     }
 
     private synchronized void received(WatchResponse response) {
@@ -145,7 +149,8 @@ public final class SharedWatchStream implements WatchedStream {
     private void delivered(Watch watch, WatchResponse response) {
         watch.canceledByServer |= response.getCanceled();
         if (!response.getCanceled()) {
-            // Events and progress share one queue in the server, so no response to an earlier progress request can follow.
+            // Events and progress share one queue in the server, so no response to an earlier progress request can
+            // follow.
             progressRequestsSettled = Math.max(progressRequestsSettled, watch.earlierProgressRequests);
         }
         watch.pass(response);
@@ -157,7 +162,8 @@ public final class SharedWatchStream implements WatchedStream {
      */
     private void progressed(WatchResponse response) {
         for (Watch watch : List.copyOf(open)) {
-            if (watch.isCreated() && !watch.canceledByServer && watch.earlierProgressRequests <= progressRequestsSettled) {
+            if (watch.isCreated() && !watch.canceledByServer
+                    && watch.earlierProgressRequests <= progressRequestsSettled) {
                 watch.pass(response);
             }
         }
@@ -191,7 +197,8 @@ public final class SharedWatchStream implements WatchedStream {
         }
 
         void pass(WatchResponse response) {
-            sink.response(wording.message(name, response, spec.options().binary()), Wording.facts(response.getHeader()));
+            sink.response(wording.message(name, response, spec.options().binary()),
+                    Wording.facts(response.getHeader()));
         }
     }
 

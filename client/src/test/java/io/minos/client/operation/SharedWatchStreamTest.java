@@ -30,8 +30,8 @@ class SharedWatchStreamTest {
         return stream.watch(name, spec, new WatchSink() {
             @Override
             public void response(WatchStream.Message response, io.minos.checker.history.Event.Facts facts) {
-                String what = response.created() ? "created" : response.canceled() ? "canceled" : response.progress() ? "progress"
-                        : response.events().get(0).kv().key();
+                String what = response.created() ? "created" : response.canceled() ? "canceled"
+                        : response.progress() ? "progress" : response.events().get(0).kv().key();
                 log.add(name + " " + what + " " + response.watchId());
             }
 
@@ -55,7 +55,8 @@ class SharedWatchStreamTest {
     }
 
     private void event(long id, byte... key) {
-        respond(id, WatchResponse.newBuilder().addEvents(Event.newBuilder().setKv(KeyValue.newBuilder().setKey(ByteString.copyFrom(key)))));
+        respond(id, WatchResponse.newBuilder()
+                .addEvents(Event.newBuilder().setKv(KeyValue.newBuilder().setKey(ByteString.copyFrom(key)))));
     }
 
     private void progress() {
@@ -80,14 +81,17 @@ class SharedWatchStreamTest {
 
     @Test
     void every_option_reaches_the_request_and_binary_keys_keep_their_bytes() {
-        watch("a", new WatchSpec("p/", -1, true, false, new WatchOptions("p/\u00ff", "\0", true, true, true, true, false, 7)));
+        watch("a", new WatchSpec("p/", -1, true, false,
+                new WatchOptions("p/\u00ff", "\0", true, true, true, true, false, 7)));
         respond(7, WatchResponse.newBuilder().setCreated(true));
         event(7, (byte) 0xff);
 
         assertThat(server.last.getCreateRequest()).isEqualTo(WatchCreateRequest.newBuilder()
-                .setKey(ByteString.copyFrom(new byte[] {'p', '/', (byte) 0xff})).setRangeEnd(ByteString.copyFrom(new byte[1]))
+                .setKey(ByteString.copyFrom(new byte[] {'p', '/', (byte) 0xff}))
+                .setRangeEnd(ByteString.copyFrom(new byte[1]))
                 .setStartRevision(-1).setPrevKv(true).setFragment(true).setWatchId(7)
-                .addFilters(WatchCreateRequest.FilterType.NOPUT).addFilters(WatchCreateRequest.FilterType.NODELETE).build());
+                .addFilters(WatchCreateRequest.FilterType.NOPUT).addFilters(WatchCreateRequest.FilterType.NODELETE)
+                .build());
         assertThat(log).endsWith("a \u00ff 7");
     }
 
@@ -164,7 +168,8 @@ class SharedWatchStreamTest {
 
         @Override
         @SuppressWarnings("unchecked") // only Rpc.WATCH is opened
-        public <Q extends Message, R extends Message> Sender<Q> open(Rpc<Q, R> rpc, Options options, Listener<R> responses) {
+        public <Q extends Message, R extends Message> Sender<Q> open(Rpc<Q, R> rpc, Options options,
+                Listener<R> responses) {
             listener = (Listener<WatchResponse>) responses;
             return (Sender<Q>) this;
         }

@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
-/** Draws any request that etcd's watch service takes, on the keys and revisions that responses have shown. Thread-safe. */
+/**
+ * Draws any request that etcd's watch service takes, on the keys and revisions that responses have shown. Thread-safe.
+ */
 final class WatchDraw {
     private static final int RECENT_KEYS_MAX = 12;
     private static final int RECENT_REVISIONS = 100;
@@ -22,8 +24,8 @@ final class WatchDraw {
     private static final int REVISIONS_BACK_FOR_FRAGMENTS = 1_500;
     private static final int REVISIONS_AHEAD_MAX = 30;
     /**
-     * Above all ids that a server assigns. No id is used twice: etcd keeps the events that were queued for a canceled watch,
-     * and delivers them to the next watch with its id.
+     * Above all ids that a server assigns. No id is used twice: etcd keeps the events that were queued for a canceled
+     * watch, and delivers them to the next watch with its id.
      */
     private static final long FIRST_CHOSEN_ID = 1L << 32;
 
@@ -71,8 +73,8 @@ final class WatchDraw {
         boolean noPut = filters <= 3;
         boolean noDelete = filters >= 3 && filters <= 6;
         boolean fragment = random.nextInt(3) == 0;
-        var options = new WatchOptions(keys.first(), keys.end(), binary, noPut, noDelete, fragment, random.nextBoolean(),
-                id(takenIds, random));
+        var options = new WatchOptions(keys.first(), keys.end(), binary, noPut, noDelete, fragment,
+                random.nextBoolean(), id(takenIds, random));
         return new WatchSpec(prefix, start(options, random), random.nextInt(3) > 0, asksProgress, options);
     }
 

@@ -21,9 +21,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens the streams of the watch workload, on a real cluster and in the simulator. Each begins with a watch of a whole prefix,
- * which its {@link WatchCourse} steers. Drawn watches join it and are canceled in mid-stream. The caller keeps the time, and
- * calls everything from one thread; responses may arrive on others.
+ * Opens the streams of the watch workload, on a real cluster and in the simulator. Each begins with a watch of a whole
+ * prefix, which its {@link WatchCourse} steers. Drawn watches join it and are canceled in mid-stream. The caller keeps
+ * the time, and calls everything from one thread; responses may arrive on others.
  */
 public final class WatchGroups {
     /** How often {@link Group#tick} is to be called. */
@@ -43,11 +43,11 @@ public final class WatchGroups {
 
     /**
      * @param prefixes of the workloads with text keys
-     * @param keySpaces of the workloads of calls. They get the first streams, whose events are evidence for their replay.
+     * @param keySpaces of the workloads of calls. They get the first streams, as evidence for their replay.
      * @param processes returns a process id that has not been used
      */
-    public WatchGroups(Workload.Watch workload, List<String> prefixes, List<String> keySpaces, Supplier<String> processes,
-            RandomGenerator random) {
+    public WatchGroups(Workload.Watch workload, List<String> prefixes, List<String> keySpaces,
+            Supplier<String> processes, RandomGenerator random) {
         this.workload = workload;
         // A key space without a slash is a single key, whose changes kine does not report.
         this.keySpaces = keySpaces.stream().filter(space -> space.endsWith("/")).toList();
@@ -139,7 +139,8 @@ public final class WatchGroups {
             over.forEach(watch -> watch.handle.close());
             drawn.removeAll(over);
             if (drawn.size() < drawnMax) {
-                drawn.add(new Watch(draw.next(shared == null ? List.of() : shared.takenIds(), asksProgress, random), null));
+                List<Long> takenIds = shared == null ? List.of() : shared.takenIds();
+                drawn.add(new Watch(draw.next(takenIds, asksProgress, random), null));
             }
             if (workload.askProgress() && random.nextBoolean()) {
                 requestProgress();
