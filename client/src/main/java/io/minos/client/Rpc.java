@@ -107,6 +107,10 @@ public record Rpc<Q extends Message, R extends Message>(String path, R answer, P
     /** For {@link Streams#open}: the database in pieces, and after them the SHA-256 of all. */
     public static final Rpc<SnapshotRequest, SnapshotResponse> SNAPSHOT =
             new Rpc<>("/v3/maintenance/snapshot", SnapshotResponse.getDefaultInstance(), q -> true, true);
+    /** For {@link Streams#open}: every leader of an election, and every value that it proclaims. */
+    public static final Rpc<LeaderRequest, LeaderResponse> OBSERVE =
+            new Rpc<>("/v3/election/observe", LeaderResponse.getDefaultInstance(), q -> true, true);
+
     /** For {@link Streams#open}. */
     public static final Rpc<WatchRequest, WatchResponse> WATCH = new Rpc<>("/v3/watch", WatchResponse.getDefaultInstance(), q -> true, true);
 

@@ -2,6 +2,7 @@ package io.minos.checker.check;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.ElectionAction;
+import io.minos.checker.history.Event;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.Operation;
@@ -68,6 +69,8 @@ final class CandidateQueue {
         for (Operation operation : operations) {
             if (operation.action() instanceof ElectionAction.Leader leader && operation.ok()) {
                 leader(operation, Objects.requireNonNull(leader.seen()).kv());
+            } else if (operation.action() instanceof ElectionAction.Observe observe && operation.ok()) {
+                observed(operation, Objects.requireNonNull(observe.responses()));
             } else if ("election-no-leader".equals(operation.error())) {
                 nobodyElse(operation, null);
             } else if (operation.action() instanceof ElectionAction.Proclaim proclaim) {
@@ -98,6 +101,37 @@ final class CandidateQueue {
             exists(call, candidacy);
         }
         nobodyElse(call, candidacy);
+    }
+
+    /**
+     * The first response about a leader is a read at its header's revision. The others are the events of its key, whose
+     * headers may be newer than they are (concurrency/election.go, observe).
+     */
+    private void observed(Operation stream, List<ElectionAction.Observed> responses) {
+        Kv previous = null;
+        long reached = Told.of(history).newestBefore(stream.index());
+        for (ElectionAction.Observed response : responses) {
+            Kv kv = response.seen().kv();
+            long revision = response.revision();
+            boolean skips = false;
+            if (kv != null && previous != null && previous.key().equals(kv.key())) {
+                skips = kv.version() != previous.version() + 1;
+                revision = kv.mod();
+            }
+            if (skips || revision < reached || revision > response.revision()
+                    || response.revision() > Told.of(history).oldestAfter(stream.completed())) {
+                wrong("out-of-order", stream, "skips or repeats a value, or has a revision out of order, at " + response);
+                return;
+            }
+            leader(at(stream, revision), kv);
+            previous = kv;
+            reached = revision + 1;
+        }
+    }
+
+    private static Operation at(Operation stream, long revision) {
+        return new Operation(stream.index(), stream.completed(), stream.invokedNanos(), stream.completedNanos(), stream.process(),
+                stream.node(), stream.f(), stream.outcome(), stream.action(), null, new Event.Facts(revision, 0, null));
     }
 
     private void leader(Operation read, @Nullable Kv kv) {

@@ -19,7 +19,8 @@ import java.util.TreeMap;
  *   <li>wrong-refusal: nobody led, or a proclamation was refused, while the leader's key had to exist.
  *   <li>gone: one of the above, or a renewal, shows that a lease ended while an answered renewal covered it.
  *   <li>unreleased, not-leader: a key was first, or could proclaim, after it was deleted.
- *   <li>out-of-order: the holders do not follow each other in the order of their keys' creation.
+ *   <li>out-of-order: the holders do not follow each other in the order of their keys' creation, or an
+ *       observer misses a value.
  *   <li>wrong-key: a key, lease, value, version or revision is not the one that the requests made.
  *   <li>outlives: a key was first long after its lease must have expired.
  * </ul>

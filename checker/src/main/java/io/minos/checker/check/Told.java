@@ -58,7 +58,7 @@ final class Told {
     /** Returns whether the request reads or changes keys. */
     static boolean isOfKeys(Action action) {
         if (action instanceof ApiCall call) return !call.rpc().startsWith("Lease");
-        if (action instanceof ElectionAction) return true;
+        if (action instanceof ElectionAction) return !(action instanceof ElectionAction.Observe);
         return action instanceof Action.OfKey || action instanceof Action.Txn || action instanceof Action.Range || action instanceof Action.ReadAt || action instanceof LeaseAction.Put || action instanceof LockAction;
     }
 

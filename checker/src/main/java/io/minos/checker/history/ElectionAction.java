@@ -14,10 +14,11 @@ public sealed interface ElectionAction extends Action {
     String CAMPAIGN = "election-campaign";
     String PROCLAIM = "election-proclaim";
     String LEADER = "election-leader";
+    String OBSERVE = "election-observe";
     String RESIGN = "election-resign";
 
     /** The names of these calls in the history. */
-    List<String> NAMES = List.of(LOCK, UNLOCK, CAMPAIGN, PROCLAIM, LEADER, RESIGN);
+    List<String> NAMES = List.of(LOCK, UNLOCK, CAMPAIGN, PROCLAIM, LEADER, OBSERVE, RESIGN);
 
     /** Returns the name of the lock or election. */
     String name();
@@ -86,6 +87,32 @@ public sealed interface ElectionAction extends Action {
         @Override
         public String says() {
             return "read the leader of " + name + (seen == null ? "" : " → " + (seen.kv() == null ? seen : seen.kv()));
+        }
+    }
+
+    /** Follows the leaders and their values on a stream, which the client closes after a short while. */
+    @Name(OBSERVE)
+    record Observe(String name, @Answer(required = true) @Nullable List<Observed> responses) implements ElectionAction {
+        public Observe {
+            responses = responses == null ? null : List.copyOf(responses);
+        }
+
+        @Override
+        public boolean readOnly() {
+            return true;
+        }
+
+        @Override
+        public String says() {
+            return "observe " + name + (responses == null ? "" : " → " + responses);
+        }
+    }
+
+    /** @param revision of the response's header */
+    record Observed(long revision, @Name("kv") Seen seen) {
+        @Override
+        public String toString() {
+            return (seen.kv() == null ? seen : seen.kv()) + " at revision " + revision;
         }
     }
 

@@ -57,7 +57,7 @@ public record Operation(
     /** Whether a client asked it in the course of the load: what administers goes past the faults, and final reads come after them. A call that blocks says nothing about the service. */
     public boolean ofLoad() {
         return !(f.equals(F.WATCH) || f.equals(F.FINAL_READ) || action instanceof Action.Administration
-                || action instanceof ElectionAction.Acquire);
+                || action instanceof ElectionAction.Acquire || action instanceof ElectionAction.Observe);
     }
 
     /** {@code header.revision} of the answer; 0 when not known. */

@@ -3,6 +3,7 @@ package io.minos.checker.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.history.Action;
+import io.minos.checker.history.ElectionAction;
 import io.minos.checker.history.ElectionAction.Campaign;
 import io.minos.checker.history.ElectionAction.Leader;
 import io.minos.checker.history.ElectionAction.Lock;
@@ -14,7 +15,9 @@ import io.minos.checker.history.Kv;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.Seen;
 import io.minos.checker.verdict.Verdict;
+import java.util.List;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ElectionCheckTest {
@@ -75,6 +78,22 @@ class ElectionCheckTest {
         assertThat(read(elected().ok(proclaim, 3), 1, "new", 2, 3, 2, 3).anomalies(ELECTION)).isEmpty();
         assertThat(read(elected().ok(proclaim, 3), 1, "v1", 2, 2, 1, 3).anomalies(ELECTION)).containsExactly("wrong-key");
         assertThat(read(elected().ended(Event.Type.INFO, proclaim, "timeout"), 1, "new", 2, 3, 2, 3).anomalies(ELECTION)).isEmpty();
+    }
+
+    private static List<String> observed(int... versions) {
+        List<String> values = List.of("v1", "second", "third");
+        List<ElectionAction.Observed> responses = IntStream.of(versions).mapToObj(version -> new ElectionAction.Observed(
+                version + 1, new Seen(new Kv("e/1", values.get(version - 1), 2, version + 1, version, 1)))).toList();
+        return elected().during(new ElectionAction.Observe("e", responses), script -> script
+                .ok(new Proclaim("e", "e/1", 2, 1, "second"), 3).ok(new Proclaim("e", "e/1", 2, 1, "third"), 4)).anomalies(ELECTION);
+    }
+
+    @Test
+    void an_observer_sees_every_value_of_a_leader_once() {
+        assertThat(observed(1, 2, 3)).isEmpty();
+        assertThat(observed(2, 3)).isEmpty();
+        assertThat(observed(1, 3)).containsExactly("out-of-order");
+        assertThat(observed(1, 2, 2)).containsExactly("out-of-order");
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Builds a history from actions, one event a millisecond, for calls that the one-line notation does not have. */
@@ -29,6 +30,13 @@ final class Script {
 
     Script ok(Action action, long revision) {
         return ok(1, action, action, revision);
+    }
+
+    /** Adds a call without a header, and the others while it is under way. */
+    Script during(Action action, UnaryOperator<Script> others) {
+        String process = "" + events.size();
+        return others.apply(add(process, "n1", Event.Type.INVOKE, action.f(), action, null, null))
+                .add(process, "n1", Event.Type.OK, action.f(), action, null, null);
     }
 
     Script ended(Event.Type type, Action request, String error) {

@@ -80,6 +80,8 @@ public final class EtcdStore implements Store {
             return ApiCalls.perform(call, call.as() == null ? this::send : new EtcdStore(endpoint.as(call.as()), wording)::send);
         } else if (asked instanceof AuthCall call) {
             return AuthCalls.perform(call, call.as() == null ? endpoint : endpoint.as(call.as()));
+        } else if (asked instanceof ElectionAction.Observe observe) {
+            return LeaderObserver.observe(observe.name(), endpoint, wording);
         } else if (asked instanceof ElectionAction call) {
             return ElectionCalls.perform(call, this::send, wording);
         } else if (asked instanceof LeaseAction lease) {

@@ -9,6 +9,8 @@ import io.minos.client.Endpoint;
 import io.minos.client.OpenWatch;
 import io.minos.client.Outcome;
 import io.minos.client.Rpc;
+import io.minos.client.Streams;
+import io.minos.client.WatchEnd;
 import io.minos.client.WatchListener;
 import io.minos.client.coverage.CoverageRows;
 import io.minos.client.coverage.RequestCounter;
@@ -24,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -62,7 +65,7 @@ class GeneratedRequestsTest {
                     || !workload.missing(SimulatorOffer::simulates).isEmpty())) {
                 Generator generator = operating.generator();
                 for (int i = 0; i < 2_000; i++) {
-                    Generator.Step step = generator.next(random);
+                    Generator.Step step = generator.next(random, Duration.ofMillis(40).toNanos() * i);
                     generator = step.next().observe(step.operation(), store.perform(step.operation()).join());
                 }
             }
@@ -75,6 +78,31 @@ class GeneratedRequestsTest {
         private static final Member VOTER = Member.newBuilder().setID(1).setName("n1").addPeerURLs("http://n1").build();
 
         private List<Member> members = List.of(VOTER);
+
+        /** A stream takes its request, and ends. */
+        @Override
+        public Optional<Streams> streams() {
+            return Optional.of(new Streams() {
+                @Override
+                public <Q extends Message, R extends Message> Sender<Q> open(Rpc<Q, R> rpc, Options options, Listener<R> listener) {
+                    return new Sender<>() {
+                        @Override
+                        public void send(Q request) {}
+
+                        @Override
+                        public void request(int responses) {}
+
+                        @Override
+                        public void halfClose() {
+                            listener.onEnd(new WatchEnd.Finished());
+                        }
+
+                        @Override
+                        public void close() {}
+                    };
+                }
+            });
+        }
 
         @Override
         @SuppressWarnings("unchecked") // each request gets the response of its type

@@ -15,13 +15,14 @@ import java.util.random.RandomGenerator;
 /**
  * Candidates for one lock of the lock service, or for one election. Each takes a new lease and blocks until it is
  * first. Then it proclaims values, lets go or lets its lease expire, and tries its lost leadership once more. Between
- * these steps the generator reads who is first.
+ * these steps the generator reads who is first, and once a second it observes an election.
  *
  * @param isLock whether candidates lock and unlock; otherwise they campaign, proclaim and resign
  * @param serial the next number for a lease or a value
+ * @param observedSecond the second of the load's clock in which it last opened a stream
  */
-public record ElectionGenerator(String name, boolean isLock, long ttlSeconds, List<Candidate> candidates, long serial)
-        implements Generator {
+public record ElectionGenerator(String name, boolean isLock, long ttlSeconds, List<Candidate> candidates, long serial,
+        long observedSecond) implements Generator {
 
     /** No other workload's lease has an id in these ranges. */
     private static final long LOCK_LEASES_FROM = 1L << 32;
@@ -50,7 +51,7 @@ public record ElectionGenerator(String name, boolean isLock, long ttlSeconds, Li
 
     public static ElectionGenerator of(String name, boolean isLock, int candidates, long ttlSeconds) {
         return new ElectionGenerator(name, isLock, ttlSeconds, Collections.nCopies(candidates, Candidate.OUTSIDE),
-                isLock ? LOCK_LEASES_FROM : ELECTION_LEASES_FROM);
+                isLock ? LOCK_LEASES_FROM : ELECTION_LEASES_FROM, 0);
     }
 
     @Override
@@ -73,7 +74,11 @@ public record ElectionGenerator(String name, boolean isLock, long ttlSeconds, Li
                 return step(index, one, random.nextInt(100), nowNanos);
             }
         }
-        return new Step(new ElectionAction.Leader(name, null), this);
+        // An observer occupies its client, so observers must stay rare at any rate.
+        boolean observes = !isLock && nowNanos / SECOND != observedSecond;
+        return observes ? new Step(new ElectionAction.Observe(name, null),
+                new ElectionGenerator(name, false, ttlSeconds, candidates, serial, nowNanos / SECOND))
+                : new Step(new ElectionAction.Leader(name, null), this);
     }
 
     private Step step(int index, Candidate one, int percent, long nowNanos) {
@@ -148,6 +153,6 @@ public record ElectionGenerator(String name, boolean isLock, long ttlSeconds, Li
     private ElectionGenerator with(int index, Candidate candidate) {
         List<Candidate> next = new ArrayList<>(candidates);
         next.set(index, candidate);
-        return new ElectionGenerator(name, isLock, ttlSeconds, next, serial + 1);
+        return new ElectionGenerator(name, isLock, ttlSeconds, next, serial + 1, observedSecond);
     }
 }

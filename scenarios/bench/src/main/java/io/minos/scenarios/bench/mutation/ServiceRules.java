@@ -44,7 +44,7 @@ final class ServiceRules {
     /** The result is empty if the field has no rule here. */
     Optional<List<HistoryMutation>> mutations(FieldSite site) {
         Operation operation = site.operation();
-        if (operation.action() instanceof ElectionAction.Leader) {
+        if (operation.action() instanceof ElectionAction.Leader || operation.action() instanceof ElectionAction.Observe) {
             return leader(site);
         }
         return Optional.ofNullable(switch (site.field()) {
@@ -74,7 +74,10 @@ final class ServiceRules {
     private Optional<List<HistoryMutation>> leader(FieldSite site) {
         boolean exact = history.operations(ElectionAction.Proclaim.class).stream().noneMatch(Operation::indefinite);
         return Optional.ofNullable(switch (site.field()) {
-            case "Leader.seen" -> List.of(site.to("missing", Seen.MISSING));
+            case "Observe.responses" -> site.value() instanceof List<?> list && !list.isEmpty()
+                    ? List.of(site.to("duplicated", KeyValueRules.duplicated(list, 0))) : List.of();
+            case "Observed.revision" -> List.of(site.to("zero", 0L));
+            case "Leader.seen", "Observed.seen" -> List.of(site.to("missing", Seen.MISSING));
             case "Kv.key", "Kv.value", "Kv.lease" -> byType(site);
             case "Kv.create", "Kv.mod", "Kv.version" -> exact ? site.offByOne() : List.of(site.to("far", site.number() + FAR));
             default -> null;
