@@ -12,6 +12,7 @@ workloads:
   - {kind: set, share: 2, elementsPerSet: 300}
   - {kind: txn, share: 2, groups: 3, keysPerGroup: 3, transactionsPerGroup: 60}
   - {kind: api}                 # any request of etcd's KV API, on ten keys that live for the whole run
+  - {kind: maintenance}         # hashes compared between members, the status, and a learner that comes and goes
   - {kind: sessions}            # clients that go from node to node
   - {kind: watch, streams: 6, old: 2, perStream: 3, slow: 1}
 
