@@ -74,7 +74,8 @@ public record SimulatedScenario(Scenario scenario, WorldOptions world, Duration 
 
     /** Returns the same with other workloads. */
     public SimulatedScenario with(List<Workload> workloads) {
-        return new SimulatedScenario(scenario.with(workloads), world, settleWithin, leases, users, askProgressEvery, operationsMax);
+        Scenario changed = scenario.with(workloads);
+        return new SimulatedScenario(changed, world, settleWithin, leases, changed.hasUsers() ? 0 : users, askProgressEvery, operationsMax);
     }
 
     /** What was chosen, in a few aligned lines; the words are those of scenario files. */

@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 public final class AuthGenerator implements Generator {
     /** During so many requests the administrator adds what is missing as fast as it can, so that users soon have rights. */
     private static final int OPENING_REQUESTS = 400;
-    private static final int LOGINS_KEPT = 32;
+    /** Enough that tokens from before a fault are still tried after it. */
+    private static final int LOGINS_KEPT = 256;
     private static final int LEASES_MAX = 2;
     /** Longer than any run: these leases end only by revocation. */
     private static final long TTL_SECONDS = 900_000_000;
