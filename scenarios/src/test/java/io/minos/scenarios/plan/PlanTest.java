@@ -30,6 +30,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -64,6 +65,17 @@ class PlanTest {
         };
         return Plan.of(ScenarioFile.parse("f.yaml", "name: s\navoidKnownBugs: true\ncompactEvery: 1s\n"
                 + "workloads: [{kind: api}, {kind: watch, future: true}]\n"), Place.LOCAL.and(etcd));
+    }
+
+    @Test
+    void the_workload_maintenance_leaves_the_members_to_the_faults_that_change_them() {
+        Function<String, Plan> under = fault -> Plan.of(ScenarioFile.parse("f.yaml", "name: s\nworkloads: [{kind: maintenance}]\n"
+                + "faults: [{kind: " + fault + ", target: follower, at: 1s, for: 1s}]\n"), Place.LOCAL);
+
+        assertThat(under.apply("kill").scenario().workloads()).containsExactly(new Workload.Maintenance());
+        assertThat(under.apply("member-replace").scenario().workloads()).containsExactly(new Workload.Maintenance(1, false, true));
+        assertThat(under.apply("member-replace").differences())
+                .containsExactly("The workload maintenance changes no members, since the faults may.");
     }
 
     @Test
