@@ -109,7 +109,12 @@ public class EtcdNodes implements StoreNodes {
     @Override
     public void enableAuthentication() throws IOException {
         AuthSetup.enable(this, journal);
-        members.values().forEach(member -> login(member.name()).keep(member.putting(), () -> runs.test(member.name())));
+        members.values().forEach(member -> login(member.name()).keep(member.putting(), () -> runs.test(member.name()),
+                () -> othersThan(member.name())));
+    }
+
+    private Stream<EtcdClient> othersThan(String node) {
+        return running().filter(member -> !member.name().equals(node)).map(Member::status);
     }
 
     @Override
@@ -208,7 +213,11 @@ public class EtcdNodes implements StoreNodes {
         EtcdClient client = asRoot(node).client(mix.own(), member(node).url(), within);
         try {
             Outcome<StatusResponse> status = client.status();
-            return learn(node, status).isPresent() || RootLogin.isNeeded(status);
+            if (RootLogin.isNeeded(status)) {
+                // Without a majority nobody can log in, and the refusal is all that the node can answer.
+                return !login(node).renew(client, othersThan(node)) || learn(node, client.status()).isPresent();
+            }
+            return learn(node, status).isPresent();
         } finally {
             client.close();
         }

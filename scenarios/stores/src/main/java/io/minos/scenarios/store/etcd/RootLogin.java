@@ -14,6 +14,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Keeps root logged in at one member. A member forgets tokens when it restarts, and one that lags makes a newer token
@@ -52,11 +54,22 @@ final class RootLogin implements AutoCloseable {
         return outcome;
     }
 
+    /**
+     * Logs in at the member, or at another if it is a learner, which serves no login and knows the token from the log.
+     *
+     * @return whether there is a new token
+     */
+    boolean renew(Endpoint member, Stream<? extends Endpoint> others) {
+        Outcome<AuthenticateResponse> own = attempt(member);
+        return own.success().isPresent() || own.problem().filter(error -> error.name().equals("learner")).isPresent()
+                && others.anyMatch(other -> attempt(other).success().isPresent());
+    }
+
     /** From now on logs in whenever the member refuses the token. */
-    void keep(Endpoint member, BooleanSupplier runs) {
+    void keep(Endpoint member, BooleanSupplier runs, Supplier<Stream<? extends Endpoint>> others) {
         renewals.scheduleWithFixedDelay(() -> {
             if (runs.getAsBoolean() && isNeeded(member.withToken(this::token).call(Rpc.RANGE, CHECK).join())) {
-                attempt(member);
+                renew(member, others.get());
             }
         }, CHECK_EVERY_MILLIS, CHECK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
     }
