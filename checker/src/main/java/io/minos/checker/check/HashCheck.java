@@ -54,7 +54,9 @@ public final class HashCheck implements Check {
 
     @Override
     public Optional<String> skipReason(History history) {
-        return history.run().path("nodes").size() == 1 ? Optional.of(Convergence.ONE_MEMBER) : Optional.empty();
+        boolean alone = history.run().path("nodes").size() <= 1
+                && history.operations(HashKv.class).stream().map(Operation::node).distinct().count() <= 1;
+        return alone ? Optional.of(Convergence.ONE_MEMBER) : Optional.empty();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.minos.scenarios.sim;
 
 import io.minos.checker.history.Action;
+import io.minos.checker.history.MaintenanceAction;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
@@ -227,6 +228,15 @@ final class Settling {
             each.add(SimulatedSystem.name(id) + " is at revision " + view.revision() + " with hash " + view.hashKv(view.revision()));
         }
         return String.join(", ", each);
+    }
+
+    /** Asks every survivor once for the hash of its keys. */
+    void hash() {
+        Set<Long> waiting = survivors();
+        for (long member : survivors()) {
+            system.perform(member, TIMEOUT, Operation.of(new MaintenanceAction.HashKv(0)), outcome -> waiting.remove(member));
+        }
+        await("read", waiting::isEmpty, () -> "no answer to a request for a hash from " + waiting);
     }
 
     /** All list the same members, alarms and leases; asked again and again until they do. */

@@ -156,6 +156,9 @@ public final class SimulatedRun {
         runUntil(LOAD_ENDS_WITHIN, informers::areIdle, "answer");
         settling.deliver(watchers);
         settling.converge();
+        if (scenario.workloads(Workload.Maintenance.class).findAny().isPresent()) {
+            settling.hash();
+        }
         settling.agree();
         settling.answer();
         system.counter().recordIn(recorder);
