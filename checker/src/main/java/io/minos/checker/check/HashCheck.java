@@ -78,7 +78,7 @@ public final class HashCheck implements Check {
         }
         ruling.fact("hashes", history.operations(HashKv.class).stream().filter(Operation::ok).count());
         ruling.fact("comparisons", comparisons);
-        if (comparisons == 0) {
+        if (comparisons == 0 && skipReason(history).isEmpty()) {
             ruling.doubt("no two members reported a hash for the same revision and compact revision");
         }
         return ruling.result(Quantity.of(comparisons, "comparison") + " between members, each with equal hashes");

@@ -46,6 +46,14 @@ class MaintenanceChecksTest {
     }
 
     @Test
+    void a_single_member_is_only_compared_with_itself() {
+        Script once = new Script().ok(new HashKv(5, 7L, 0), 9);
+
+        assertThat(once.result(HASH).verdict()).isEqualTo(Verdict.VALID);
+        assertThat(once.ok(new HashKv(5, 8L, 0), 9).anomalies(HASH)).containsExactly("diverged");
+    }
+
+    @Test
     void after_an_upgrade_only_members_of_one_version_are_compared() {
         Function<String, Script> upgraded = version -> hashes(status(status(
                 new Script().note(Event.NEMESIS, F.FAULT_INJECT, "kind", "upgrade"), 1, "3.5.9", 5), 2, version, 5), 5, 0, 0, 8);
