@@ -16,6 +16,7 @@ import java.util.Objects;
 public final class CoverageRows {
     private static final Map<String, String> NOT_GENERATED = read("not-generated.txt");
     private static final Map<String, String> NOT_IN_SCHEMA = read("not-in-schema.txt");
+    private static final Map<String, String> ALWAYS_REFUSED = read("always-refused.txt");
     private static final List<String> NAMES = merged();
 
     private CoverageRows() {}
@@ -38,6 +39,11 @@ public final class CoverageRows {
             listed = ApiSchema.ETCD.isFirstValue(listed) ? ApiCoverage.parentOf(parent) : parent;
         }
         return NOT_GENERATED.getOrDefault(listed, "");
+    }
+
+    /** Returns whether some workload sends what this row names, and a healthy store answers it without an error. */
+    public static boolean isAnswerable(String name) {
+        return reason(name).isEmpty() && !ALWAYS_REFUSED.containsKey(ApiCoverage.rpcOf(name));
     }
 
     /** Returns the names that {@code not-generated.txt} lists. Each stands for the rows below it too. */

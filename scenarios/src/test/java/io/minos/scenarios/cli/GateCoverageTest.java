@@ -59,9 +59,9 @@ class GateCoverageTest extends GateFixture {
     }
 
     @Test
-    void all_means_what_some_workload_sends() {
+    void all_means_what_the_workloads_can_get_answered() {
         run("kills", 1).covering(answered("kill", CoverageRows.names().stream()
-                .filter(name -> CoverageRows.reason(name).isEmpty()).toList())).in("runs/1");
+                .filter(CoverageRows::isAnswerable).toList())).in("runs/1");
 
         assertThat(gate("coverage: [{answered: all, under: kill}]", "runs")).isEqualTo(SHIP);
     }

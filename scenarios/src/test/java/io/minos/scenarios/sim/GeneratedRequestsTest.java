@@ -79,7 +79,7 @@ class GeneratedRequestsTest {
 
         private List<Member> members = List.of(VOTER);
 
-        /** A stream takes its request, and ends. */
+        /** A stream answers its request, and ends. */
         @Override
         public Optional<Streams> streams() {
             return Optional.of(new Streams() {
@@ -87,7 +87,9 @@ class GeneratedRequestsTest {
                 public <Q extends Message, R extends Message> Sender<Q> open(Rpc<Q, R> rpc, Options options, Listener<R> listener) {
                     return new Sender<>() {
                         @Override
-                        public void send(Q request) {}
+                        public void send(Q request) {
+                            listener.onResponse(rpc.answer());
+                        }
 
                         @Override
                         public void request(int responses) {}
@@ -167,6 +169,13 @@ class GeneratedRequestsTest {
         assertThat(CoverageRows.names().stream()
                 .filter(name -> sent.row(name).sent() > 0 && !CoverageRows.reason(name).isEmpty()))
                 .as("A workload sends these. Remove them from not-generated.txt").isEmpty();
+    }
+
+    @Test
+    void a_healthy_store_can_meet_a_demand_for_all() {
+        assertThat(CoverageRows.names().stream()
+                .filter(name -> CoverageRows.isAnswerable(name) && sent.row(name).answered() == 0))
+                .as("These were never answered. If that is meant, add their RPC to always-refused.txt").isEmpty();
     }
 
     @Test

@@ -59,14 +59,14 @@ final class CoverageDemands {
     private static CoverageDemand demand(Fields.Element element, long times, List<String> kinds) {
         String given = element.text();
         if (given.equalsIgnoreCase(ALL)) {
-            return new CoverageDemand(ALL, generated(CoverageRows.names()), times, kinds);
+            return new CoverageDemand(ALL, answerable(CoverageRows.names()), times, kinds);
         }
         if (!given.endsWith(ALL_BELOW)) {
             String name = row(element, given);
             return new CoverageDemand(name, List.of(name), times, kinds);
         }
         String top = row(element, given.substring(0, given.length() - ALL_BELOW.length()));
-        List<String> rows = generated(CoverageRows.names().stream().filter(name -> isBelow(name, top)).toList());
+        List<String> rows = answerable(CoverageRows.names().stream().filter(name -> isBelow(name, top)).toList());
         return new CoverageDemand(top + ALL_BELOW, rows.isEmpty() ? List.of(top) : rows, times, kinds);
     }
 
@@ -74,8 +74,8 @@ final class CoverageDemands {
         return name.equals(top) || (!name.isEmpty() && isBelow(ApiCoverage.parentOf(name), top));
     }
 
-    private static List<String> generated(List<String> names) {
-        return names.stream().filter(name -> CoverageRows.reason(name).isEmpty()).toList();
+    private static List<String> answerable(List<String> names) {
+        return names.stream().filter(CoverageRows::isAnswerable).toList();
     }
 
     private static String row(Fields.Element element, String given) {
