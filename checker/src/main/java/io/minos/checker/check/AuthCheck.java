@@ -1,7 +1,5 @@
 package io.minos.checker.check;
 
-import io.minos.checker.history.Action;
-import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.AuthCall;
 import io.minos.checker.history.Credentials;
 import io.minos.checker.history.History;
@@ -11,7 +9,6 @@ import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** Checks etcd's role-based access control while users, roles, permissions and passwords change. */
 public final class AuthCheck implements Check {
@@ -30,11 +27,6 @@ public final class AuthCheck implements Check {
     /** Returns whether a healthy store answers with this error because of who asks, or of its users and roles. */
     public static boolean isAboutTheCaller(String error) {
         return REFUSALS.contains(error) || AuthResponses.ERRORS.contains(error);
-    }
-
-    /** Returns the credentials of a request; null if it is Minos's own. */
-    public static @Nullable Credentials credentials(Action action) {
-        return action instanceof ApiCall call ? call.as() : action instanceof AuthCall call ? call.as() : null;
     }
 
     @Override
@@ -57,7 +49,7 @@ public final class AuthCheck implements Check {
                 ruling.unfinished("the time ran out at operation #" + operation.index());
                 break;
             }
-            Credentials caller = credentials(operation.action());
+            Credentials caller = Credentials.of(operation.action());
             if (operation.action() instanceof AuthCall) {
                 responses.check(operation);
             }

@@ -1,5 +1,7 @@
 package io.minos.checker.history;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * What a request shows about its sender. A request without any in the history is Minos's own, which is root's if
  * authentication is on.
@@ -14,6 +16,11 @@ public record Credentials(@Action.Flag String user, @Action.Flag String token) {
     /** Returns those of a client whose certificate has the user's name as its common name. */
     public static Credentials certificate(String user) {
         return new Credentials(user, "");
+    }
+
+    /** Returns the credentials of a request; null if it is Minos's own. */
+    public static @Nullable Credentials of(Action action) {
+        return action instanceof ApiCall call ? call.as() : action instanceof AuthCall call ? call.as() : null;
     }
 
     public boolean isAnonymous() {

@@ -3,7 +3,6 @@ package io.minos.scenarios.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThatCode;
 
-import io.minos.checker.check.AuthCheck;
 import io.minos.checker.history.Credentials;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.judge.JudgementFile;
@@ -103,8 +102,8 @@ class RealEtcdTest {
         assertThat(checks).filteredOn(check -> check.check().equals("auth")).singleElement().satisfies(auth ->
                 assertThat(auth.anomalies()).as(out.toString()).allMatch(anomaly -> anomaly.looksLike() != null));
         assertThat(HistoryReader.read(directory.resolve("run/history.jsonl")).operations())
-                .filteredOn(operation -> operation.ok() && AuthCheck.credentials(operation.action()) != null)
-                .extracting(operation -> AuthCheck.credentials(operation.action()))
+                .filteredOn(operation -> operation.ok() && Credentials.of(operation.action()) != null)
+                .extracting(operation -> Credentials.of(operation.action()))
                 .anyMatch(Credentials::isCertificate).anyMatch(user -> !user.token().isEmpty());
     }
 

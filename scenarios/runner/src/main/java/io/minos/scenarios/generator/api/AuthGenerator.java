@@ -2,7 +2,6 @@ package io.minos.scenarios.generator.api;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.minos.checker.check.AuthCheck;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.AuthCall;
 import io.minos.checker.history.Credentials;
@@ -174,7 +173,7 @@ public final class AuthGenerator implements Generator {
                     call.request().path("password").asText(), false);
             return Stream.concat(Stream.of(login), logins.stream()).limit(LOGINS_KEPT).toList();
         }
-        Credentials used = AuthCheck.credentials(asked);
+        Credentials used = Credentials.of(asked);
         // A signed token stays too old for good, where a simple one gets the current revision with each request.
         boolean refused = used != null && outcome.problem().filter(error -> error.name().equals("invalid-token")
                 || error.name().equals("auth-revision-old") && used.isSigned()).isPresent();

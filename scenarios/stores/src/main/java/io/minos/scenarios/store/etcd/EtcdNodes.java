@@ -1,7 +1,6 @@
 package io.minos.scenarios.store.etcd;
 
 import com.google.protobuf.ByteString;
-import io.minos.checker.check.AuthCheck;
 import io.minos.checker.history.Credentials;
 import io.minos.client.ClientMix;
 import io.minos.client.Diagnosis;
@@ -93,7 +92,7 @@ public class EtcdNodes implements StoreNodes {
     /** etcd knows users by their certificates only over TLS, and not through its gateway. */
     @Override
     public boolean answers(Operation operation) {
-        Credentials user = AuthCheck.credentials(operation.asked());
+        Credentials user = Credentials.of(operation.asked());
         return user == null || !user.isCertificate() || certificates.isPresent() && mix.own() == Protocol.GRPC;
     }
 
