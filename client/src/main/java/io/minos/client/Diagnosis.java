@@ -34,7 +34,7 @@ public record Diagnosis(Finding finding, String explanation) {
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(4);
     /** It has no key, so etcd refuses it without a leader, a login or a look at anybody's data. */
     private static final RangeRequest READ = RangeRequest.newBuilder().setSerializable(true).build();
-    /** A server's refusal, except for the codes that gRPC itself and proxies give: timed out, unimplemented, unavailable. */
+    /** A server's refusal, but not with a code that gRPC and proxies give: timed out, unimplemented, unavailable. */
     private static final Pattern REFUSAL = Pattern.compile("etcdserver: |^(gRPC|HTTP \\d+), code (?!(4|12|14),)");
     /** How the JDK reports a certificate that it does not accept, and an alert of the other side. */
     private static final Pattern CERTIFICATES = Pattern.compile(
@@ -71,7 +71,8 @@ public record Diagnosis(Finding finding, String explanation) {
         } else if (other.isEmpty()) {
             return onlyOther(protocol, again.get());
         }
-        return wantsGrpc ? explain(endpoint, port, again.get(), other.get()) : explain(endpoint, port, other.get(), again.get());
+        return wantsGrpc ? explain(endpoint, port, again.get(), other.get())
+                : explain(endpoint, port, other.get(), again.get());
     }
 
     /** Returns the error unless the read has reached etcd's KV service. */
@@ -110,7 +111,8 @@ public record Diagnosis(Finding finding, String explanation) {
         } else if (isTimeout(grpc) && isTimeout(gateway)) {
             return silent(grpc);
         }
-        String both = "serves neither etcd's gRPC API (" + grpc.detail() + ") nor its JSON gateway (" + gateway.detail() + ")";
+        String both = "serves neither etcd's gRPC API (" + grpc.detail() + ") nor its JSON gateway ("
+                + gateway.detail() + ")";
         // A proxy answers 5xx while the node behind it is starting.
         return gateway.detail().matches("(?s)HTTP [234].*") && !isTimeout(grpc) ? wrong(both)
                 : new Diagnosis(Finding.NO_ANSWER, both);

@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * <p>All state belongs to one event loop. Only {@link #execute} and {@link #close} may be called by other threads.
  */
 final class GrpcConnection {
-    static final Failure CLOSED = new Failure.Broken(Failure.Stage.NOT_SENT, Failure.Cause.BROKEN, "the client is closed");
+    static final Failure CLOSED =
+            new Failure.Broken(Failure.Stage.NOT_SENT, Failure.Cause.BROKEN, "the client is closed");
 
     /** The keys of etcd's {@code rpctypes/metadatafields.go} and {@code rpctypes/md.go}. */
     private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);

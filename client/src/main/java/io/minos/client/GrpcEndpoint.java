@@ -168,7 +168,8 @@ public final class GrpcEndpoint implements Endpoint, Streams {
         stream.request(Integer.MAX_VALUE);
         stream.send(WatchRequest.newBuilder().setCreateRequest(request).build());
         if (asksProgress) {
-            stream.send(WatchRequest.newBuilder().setProgressRequest(WatchProgressRequest.getDefaultInstance()).build());
+            stream.send(WatchRequest.newBuilder()
+                    .setProgressRequest(WatchProgressRequest.getDefaultInstance()).build());
         }
         return stream;
     }

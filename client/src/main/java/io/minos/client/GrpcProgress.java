@@ -72,7 +72,8 @@ final class GrpcProgress extends ClientStreamTracer.Factory {
         Throwable cause = status.getCause();
         String detail = cause == null || cause.getMessage() == null ? text : cause.getMessage();
         String line = detail.lines().findFirst().orElse(status.getCode().name());
-        return new Failure.Broken(stage, cause instanceof ConnectException ? Failure.Cause.REFUSED : Failure.Cause.BROKEN,
+        return new Failure.Broken(stage,
+                cause instanceof ConnectException ? Failure.Cause.REFUSED : Failure.Cause.BROKEN,
                 line.substring(0, Math.min(line.length(), DETAIL_CHARS_MAX)));
     }
 }

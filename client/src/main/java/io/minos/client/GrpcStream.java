@@ -49,7 +49,8 @@ final class GrpcStream<Q extends Message, R extends Message> implements Streams.
                 if (cancelled) {
                     end(new WatchEnd.Closed());
                 } else {
-                    end(status.isOk() ? new WatchEnd.Finished() : new WatchEnd.Broken(ErrorTable.classify(failure(status))));
+                    end(status.isOk() ? new WatchEnd.Finished()
+                            : new WatchEnd.Broken(ErrorTable.classify(failure(status))));
                 }
             }
         }.start(rpc, null, token, requiresLeader);

@@ -87,7 +87,8 @@ final class KeepAliveStream extends GrpcConnection.Exchange<LeaseKeepAliveRespon
     @Override
     public void onClose(Status status, Metadata trailers) {
         ended = true;
-        Failure failure = failure(timedOut && status.getCode() == Status.Code.CANCELLED ? Status.DEADLINE_EXCEEDED : status);
+        Failure failure =
+                failure(timedOut && status.getCode() == Status.Code.CANCELLED ? Status.DEADLINE_EXCEEDED : status);
         for (Renewal renewal : pending) {
             renewal.timer().cancel(false);
             renewal.outcome().complete(Rpc.LEASE_KEEP_ALIVE.failed(renewal.request(), failure));

@@ -74,7 +74,8 @@ record PortProbe(Optional<String> connectError, String reply, boolean speaksTls)
             tls.startHandshake();
             return true;
         } catch (SSLException e) {
-            return e.getCause() instanceof CertificateException || String.valueOf(e.getMessage()).contains("fatal alert");
+            return e.getCause() instanceof CertificateException
+                    || String.valueOf(e.getMessage()).contains("fatal alert");
         } catch (IOException silent) {
             return false;
         }

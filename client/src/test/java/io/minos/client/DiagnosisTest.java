@@ -47,14 +47,16 @@ class DiagnosisTest {
     @Test
     void a_grpc_server_without_the_kv_service_is_the_wrong_one() throws Exception {
         try (var server = grpc(Status.UNIMPLEMENTED.withDescription("unknown service etcdserverpb.KV"))) {
-            assertThat(diagnose(server.url(), 0, Finding.WRONG_SERVER)).contains("does not implement etcd's KV service");
+            assertThat(diagnose(server.url(), 0, Finding.WRONG_SERVER))
+                    .contains("does not implement etcd's KV service");
         }
     }
 
     @Test
     void a_gateway_behind_a_proxy_for_http_1_is_found() throws IOException {
         try (var server = replying(http(400, "{\"code\":3,\"message\":\"" + NO_KEY + "\"}"))) {
-            assertThat(diagnose(url(server), 0, Finding.OTHER_PROTOCOL)).startsWith("serves the JSON gateway and not gRPC");
+            assertThat(diagnose(url(server), 0, Finding.OTHER_PROTOCOL))
+                    .startsWith("serves the JSON gateway and not gRPC");
             assertThat(diagnose(url(server), 100, Finding.SERVES)).isEmpty();
         }
     }
@@ -88,7 +90,8 @@ class DiagnosisTest {
     /** Repeats while an overloaded machine lets the probes time out, as a run does. */
     private static String diagnose(String url, int gatewayPercent, Finding expected) {
         Diagnosis found = Diagnosis.of(CONNECTOR, url, new ClientMix(gatewayPercent));
-        for (int attempt = 0; attempt < 5 && found.finding() == Finding.NO_ANSWER && expected != Finding.NO_ANSWER; attempt++) {
+        for (int attempt = 0; attempt < 5 && found.finding() == Finding.NO_ANSWER
+                && expected != Finding.NO_ANSWER; attempt++) {
             found = Diagnosis.of(CONNECTOR, url, new ClientMix(gatewayPercent));
         }
         assertThat(found.finding()).as(found.explanation()).isEqualTo(expected);
@@ -96,7 +99,8 @@ class DiagnosisTest {
     }
 
     private static ScriptedGrpcServer grpc(Status status) throws IOException {
-        return new ScriptedGrpcServer(0, RangeRequest.getDefaultInstance(), (request, call) -> call.close(status, new Metadata()));
+        return new ScriptedGrpcServer(0, RangeRequest.getDefaultInstance(),
+                (request, call) -> call.close(status, new Metadata()));
     }
 
     private static String http(int status, String body) {

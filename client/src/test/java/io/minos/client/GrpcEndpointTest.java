@@ -52,7 +52,8 @@ class GrpcEndpointTest {
         for (int i = 0; i < 5; i++) {
             assertError(client.call(Rpc.PUT, PUT).get(), "connection-refused", true);
         }
-        try (var server = new ScriptedGrpcServer(port, PUT, (request, call) -> reply(call, PutResponse.getDefaultInstance()))) {
+        try (var server = new ScriptedGrpcServer(port, PUT,
+                (request, call) -> reply(call, PutResponse.getDefaultInstance()))) {
             assertThat(client.call(Rpc.PUT, PUT).get()).isInstanceOf(Outcome.Ok.class);
             assertThat(server.requests).containsExactly(PUT);
         }
@@ -61,7 +62,8 @@ class GrpcEndpointTest {
     @Test
     void a_server_that_never_speaks_was_sent_nothing() throws Exception {
         try (var silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            var client = new GrpcEndpoint(transport, "http://127.0.0.1:" + silent.getLocalPort(), Duration.ofMillis(100));
+            var client = new GrpcEndpoint(transport, "http://127.0.0.1:" + silent.getLocalPort(),
+                    Duration.ofMillis(100));
 
             assertError(client.call(Rpc.PUT, PUT).get(), "connect-timeout", true);
             assertError(client.call(Rpc.LEASE_KEEP_ALIVE, renewal(1)).get(), "connect-timeout", true);
@@ -84,11 +86,13 @@ class GrpcEndpointTest {
     @Test
     void unavailable_from_the_server_is_judged_by_its_text() throws Exception {
         try (var server = new ScriptedGrpcServer(0, PUT, (request, call) -> call.close(
-                Status.UNAVAILABLE.withDescription(((PutRequest) request).getValue().toStringUtf8()), new Metadata()))) {
+                Status.UNAVAILABLE.withDescription(((PutRequest) request).getValue().toStringUtf8()),
+                        new Metadata()))) {
             var client = new GrpcEndpoint(transport, server.url(), PATIENT);
 
             assertError(client.call(Rpc.PUT, putting("etcdserver: not capable")).get(), "not-capable", true);
-            assertError(client.call(Rpc.PUT, putting("etcdserver: request timed out")).get(), "request-timed-out", false);
+            assertError(client.call(Rpc.PUT, putting("etcdserver: request timed out")).get(),
+                    "request-timed-out", false);
             assertError(client.call(Rpc.PUT, putting("Connection refused")).get(), "unknown-error", false);
             assertThat(server.connected.availablePermits()).isEqualTo(1);
         }
@@ -96,17 +100,21 @@ class GrpcEndpointTest {
 
     @Test
     void a_response_above_the_default_limit_of_grpc_arrives() throws Exception {
-        var large = RangeResponse.newBuilder().addKvs(KeyValue.newBuilder().setValue(ByteString.copyFrom(new byte[5 << 20]))).build();
-        try (var server = new ScriptedGrpcServer(0, RangeRequest.getDefaultInstance(), (request, call) -> reply(call, large))) {
+        var large = RangeResponse.newBuilder()
+                .addKvs(KeyValue.newBuilder().setValue(ByteString.copyFrom(new byte[5 << 20]))).build();
+        try (var server = new ScriptedGrpcServer(0, RangeRequest.getDefaultInstance(),
+                (request, call) -> reply(call, large))) {
             var client = new GrpcEndpoint(transport, server.url(), PATIENT);
 
-            assertThat(client.call(Rpc.RANGE, RangeRequest.getDefaultInstance()).get().orElseThrow().equals(large)).isTrue();
+            assertThat(client.call(Rpc.RANGE, RangeRequest.getDefaultInstance()).get().orElseThrow().equals(large))
+                    .isTrue();
         }
     }
 
     @Test
     void closing_a_client_ends_its_connection_and_later_calls_are_not_sent() throws Exception {
-        try (var server = new ScriptedGrpcServer(0, PUT, (request, call) -> reply(call, PutResponse.getDefaultInstance()))) {
+        try (var server = new ScriptedGrpcServer(0, PUT,
+                (request, call) -> reply(call, PutResponse.getDefaultInstance()))) {
             var client = new GrpcEndpoint(transport, server.url(), PATIENT);
             client.call(Rpc.PUT, PUT).get().orElseThrow();
             client.close();
@@ -121,7 +129,8 @@ class GrpcEndpointTest {
         var token = new AtomicReference<>("first");
         try (var server = new ScriptedGrpcServer(0, renewal(0), (request, call) -> call.sendMessage(
                 LeaseKeepAliveResponse.newBuilder().setID(((LeaseKeepAliveRequest) request).getID()).build()))) {
-            var client = new GrpcEndpoint(transport.withToken(token::get).withRequireLeader(() -> true), server.url(), PATIENT);
+            var client = new GrpcEndpoint(transport.withToken(token::get).withRequireLeader(() -> true),
+                    server.url(), PATIENT);
             var one = client.call(Rpc.LEASE_KEEP_ALIVE, renewal(1));
             var two = client.call(Rpc.LEASE_KEEP_ALIVE, renewal(2));
             assertThat(one.get().orElseThrow().getID()).isEqualTo(1);
@@ -156,7 +165,8 @@ class GrpcEndpointTest {
             call.sendMessage(WatchResponse.newBuilder().setWatchId(1).build());
             call.sendMessage(WatchResponse.newBuilder().setWatchId(2).build());
         })) {
-            var stream = new GrpcEndpoint(transport, server.url(), PATIENT).open(Rpc.WATCH, new Streams.Options(false, 1024),
+            var stream = new GrpcEndpoint(transport, server.url(), PATIENT)
+                    .open(Rpc.WATCH, new Streams.Options(false, 1024),
                     new Streams.Listener<WatchResponse>() {
                         @Override
                         public void onResponse(WatchResponse response) {
@@ -199,6 +209,7 @@ class GrpcEndpointTest {
     }
 
     private static void assertError(Outcome<?> outcome, String name, boolean definite) {
-        assertThat(outcome.problem().orElseThrow()).returns(name, CallError::name).returns(definite, CallError::definite);
+        assertThat(outcome.problem().orElseThrow()).returns(name, CallError::name)
+                .returns(definite, CallError::definite);
     }
 }

@@ -42,8 +42,10 @@ class CertificateAuthorityTest {
     @BeforeAll
     static void start() throws IOException {
         CertificateAuthority.Issued node = AUTHORITY.forNode("n1", List.of("127.0.0.1"));
-        var credentials = TlsServerCredentials.newBuilder().keyManager(stream(node.certificatePem()), stream(node.keyPem()))
-                .trustManager(stream(AUTHORITY.certificatePem())).clientAuth(TlsServerCredentials.ClientAuth.REQUIRE).build();
+        var credentials = TlsServerCredentials.newBuilder()
+                .keyManager(stream(node.certificatePem()), stream(node.keyPem()))
+                .trustManager(stream(AUTHORITY.certificatePem()))
+                        .clientAuth(TlsServerCredentials.ClientAuth.REQUIRE).build();
         server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), credentials)
                 .addService(new KVGrpc.KVImplBase() {}).intercept(new NamingClients()).build().start();
     }
@@ -76,8 +78,10 @@ class CertificateAuthorityTest {
 
     /** Repeats while an overloaded machine lets the probes time out. */
     private static String diagnosis(EtcdConnector connector, String scheme) {
-        return Stream.generate(() -> Diagnosis.of(connector, scheme + "://127.0.0.1:" + server.getPort(), new ClientMix(0)))
-                .limit(5).filter(found -> found.finding() != Diagnosis.Finding.NO_ANSWER).findFirst().orElseThrow().explanation();
+        return Stream.generate(() ->
+                Diagnosis.of(connector, scheme + "://127.0.0.1:" + server.getPort(), new ClientMix(0)))
+                .limit(5).filter(found -> found.finding() != Diagnosis.Finding.NO_ANSWER)
+                        .findFirst().orElseThrow().explanation();
     }
 
     private static InputStream stream(String pem) {
@@ -86,7 +90,8 @@ class CertificateAuthorityTest {
 
     private static final class NamingClients implements ServerInterceptor {
         @Override
-        public <Q, R> ServerCall.Listener<Q> interceptCall(ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+        public <Q, R> ServerCall.Listener<Q> interceptCall(
+                ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
             try {
                 String name = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION).getPeerPrincipal().getName();
                 call.close(Status.PERMISSION_DENIED.withDescription(name), new Metadata());

@@ -112,7 +112,8 @@ final class CertificateAuthority implements NodeTls.ClientCertificates {
                     .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
             if (!hosts.isEmpty()) {
                 builder.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(hosts.stream()
-                        .map(host -> new GeneralName(IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host))
+                        .map(host -> new GeneralName(
+                                IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host))
                         .toArray(GeneralName[]::new)));
             }
             return new Issued(signed(builder, own.key()), keys.getPrivate());

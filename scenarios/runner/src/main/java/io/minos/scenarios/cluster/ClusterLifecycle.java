@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -20,6 +21,9 @@ public interface ClusterLifecycle extends Closeable {
 
     /** Starts it, and returns when every node serves. Node states go to the recorder until {@link #stop} returns. */
     void start(Recorder recorder, ProcessIds ids) throws IOException;
+
+    /** Sets who is told why {@link #start} is still waiting for a node, from some seconds on. */
+    default void explainSlowStart(Consumer<String> to) {}
 
     /** Asks who leads, for about a second at most; empty if no node says. */
     Optional<SystemUnderTest.Leadership> leadership();

@@ -45,6 +45,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -168,6 +169,11 @@ public class ManagedCluster implements SystemUnderTest {
                 throw new BypassRestart.Bypassed(traffic);
             });
         }
+    }
+
+    @Override
+    public void explainSlowStart(Consumer<String> to) {
+        processes.explainSlowStart(to);
     }
 
     /** Makes {@link #start} fail if the nodes bypass the proxies and a fault relies on those, or if they do not serve gRPC. */

@@ -17,15 +17,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Starts and kills the nodes of one cluster, waits until they answer, and records their states. Thread-safe. */
 final class NodeLifecycle implements Processes {
 
-    private static final Logger log = LoggerFactory.getLogger(NodeLifecycle.class);
     private static final Duration READY_WITHIN = Duration.ofSeconds(90);
     private static final Duration READY_UNDER_FAULT_WITHIN = Duration.ofSeconds(5);
     private static final Duration UNREACHABLE_AFTER = Duration.ofSeconds(3);
@@ -39,6 +37,7 @@ final class NodeLifecycle implements Processes {
     private final Placement placement;
     private final Map<String, List<Long>> crashesNanos = new ConcurrentHashMap<>();
     private volatile @Nullable Recorder recorder;
+    private volatile Consumer<String> delays = cause -> {};
     private volatile BooleanSupplier mayBeIsolated = () -> false;
 
     NodeLifecycle(Roster roster, StoreNodes store, Placement placement) {
@@ -66,7 +65,6 @@ final class NodeLifecycle implements Processes {
     private final class FirstStart implements Readiness {
         private final long startNanos = System.nanoTime();
         private long diagnosisNanos = startNanos + UNREACHABLE_AFTER.toNanos();
-        private boolean explained;
 
         @Override
         public boolean test(String node) throws IOException {
@@ -86,9 +84,8 @@ final class NodeLifecycle implements Processes {
                 throw new IOException(node + " " + hopeless.get());
             }
             String reason = store.reason(node);
-            if (!explained && !reason.isEmpty() && System.nanoTime() - startNanos > EXPLAINED_AFTER.toNanos()) {
-                explained = true;
-                log.warn("{} does not serve yet: {}; waiting up to {} s", node, reason, READY_WITHIN.toSeconds());
+            if (!reason.isEmpty() && System.nanoTime() - startNanos > EXPLAINED_AFTER.toNanos()) {
+                delays.accept("waiting up to " + READY_WITHIN.toSeconds() + " s for " + node + ": " + reason);
             }
         }
     }
@@ -112,6 +109,10 @@ final class NodeLifecycle implements Processes {
 
     private boolean isBootstrapping(Member member) {
         return member.start().program().isBootstrapping(placement.data(member.name()));
+    }
+
+    void explainSlowStart(Consumer<String> to) {
+        delays = to;
     }
 
     void stopRecording() {

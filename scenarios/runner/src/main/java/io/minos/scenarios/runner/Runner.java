@@ -59,6 +59,7 @@ final class Runner implements Closeable {
     /** Starts the cluster. The load phase has begun when this returns. */
     void setUp() throws IOException {
         enter(Phase.SETUP);
+        cluster.explainSlowStart(progress::because);
         cluster.start(recorder, ids);
         cluster.requestCounter().ifPresent(requests -> {
             requests.reset();

@@ -8,7 +8,7 @@ import io.minos.client.EtcdClient;
 import io.minos.client.Outcome;
 import io.minos.client.Rpc;
 
-/** The call {@code Maintenance.Downgrade}, which came after etcd 3.4 and so is not in the schema that Minos compiles. */
+/** The call {@code Maintenance.Downgrade}, which came after etcd 3.4 and so is not in Minos's schema. */
 final class Downgrade {
     private static final Descriptors.FileDescriptor SCHEMA = schema("""
             name: "downgrade.proto" package: "etcdserverpb" syntax: "proto3"
@@ -25,7 +25,8 @@ final class Downgrade {
             }
             """);
     private static final Rpc<DynamicMessage, DynamicMessage> RPC = new Rpc<>("/v3/maintenance/downgrade",
-            DynamicMessage.getDefaultInstance(SCHEMA.findMessageTypeByName("DowngradeResponse")), request -> false, false);
+            DynamicMessage.getDefaultInstance(SCHEMA.findMessageTypeByName("DowngradeResponse")),
+                    request -> false, false);
 
     private Downgrade() {}
 
