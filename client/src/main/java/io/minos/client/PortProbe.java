@@ -28,8 +28,8 @@ record PortProbe(Optional<String> connectError, String reply, boolean speaksTls)
     static PortProbe of(URI endpoint) {
         var address = new InetSocketAddress(endpoint.getHost(), GrpcTransport.port(endpoint));
         String place = endpoint.getHost() + ":" + address.getPort();
-        try (Socket socket = connect(address)) {
-            return new PortProbe(Optional.empty(), reply(socket), shakesHands(address));
+        try {
+            return new PortProbe(Optional.empty(), reply(connect(address)), shakesHands(address));
         } catch (UnknownHostException e) {
             return unreachable("cannot be reached: the name " + endpoint.getHost() + " does not resolve");
         } catch (ConnectException e) {
@@ -56,7 +56,7 @@ record PortProbe(Optional<String> connectError, String reply, boolean speaksTls)
     }
 
     private static String reply(Socket socket) {
-        try {
+        try (socket) {
             socket.getOutputStream().write("GET /version HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             byte[] bytes = new byte[REPLY_BYTES];
             int length = socket.getInputStream().read(bytes);

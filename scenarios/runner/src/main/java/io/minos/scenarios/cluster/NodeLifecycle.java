@@ -27,7 +27,7 @@ final class NodeLifecycle implements Processes {
     private static final Duration READY_WITHIN = Duration.ofSeconds(90);
     private static final Duration READY_UNDER_FAULT_WITHIN = Duration.ofSeconds(5);
     private static final Duration UNREACHABLE_AFTER = Duration.ofSeconds(3);
-    private static final Duration EXPLAINED_AFTER = Duration.ofSeconds(8);
+    private static final Duration EXPLAINED_AFTER = Duration.ofSeconds(5);
     private static final Duration BOOTSTRAP_WITHIN = Duration.ofSeconds(2);
     private static final long BOOTSTRAP_POLL_MILLIS = 5;
     private static final Duration ANSWER_WITHIN = Duration.ofMillis(700);
