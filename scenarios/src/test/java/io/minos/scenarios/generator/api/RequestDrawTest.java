@@ -1,5 +1,7 @@
 package io.minos.scenarios.generator.api;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Message;
 import io.minos.checker.check.ApiCheck;
@@ -14,7 +16,6 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class RequestDrawTest {
     private static List<Message> drawn(String space, boolean hazards) {
