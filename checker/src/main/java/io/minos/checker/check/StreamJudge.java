@@ -68,11 +68,14 @@ final class StreamJudge {
 
     /** Judges what was received, in the order it was. Progress after the watch's cancellation is that of the connection, and says nothing of it. */
     void received() {
+        boolean created = false;
         boolean canceled = false;
         for (Response response : stream.responses()) {
             // From now: the first revision after the one the server created the watch at.
             if (response.created() && first == 0 && watch.startRevision() == 0) first = response.revision() + 1;
-            if (response.progress() && !canceled) progress(response);
+            created |= response.created();
+            // etcd holds a watch's events back until it has announced the watch, but not the progress of the whole stream.
+            if (response.progress() && !canceled && (created || !response.isOfNoWatch())) progress(response);
             for (WatchEvent event : response.events()) event(response, event);
             if (!response.events().isEmpty()) inFragments = response.fragment();
             canceled |= response.canceled();

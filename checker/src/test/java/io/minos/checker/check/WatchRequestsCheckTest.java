@@ -192,6 +192,7 @@ class WatchRequestsCheckTest {
             unrequested | v {startRevision:0,noProgressNotify:true}; v< CREATED; v< {progress:true}
             unrequested | v {startRevision:0}; v< CREATED; v< {progress:true,watchId:-1}
             none        | v {startRevision:0,noProgressNotify:true,askProgress:true}; v< CREATED; v< {progress:true,watchId:-1}
+            none        | v {askProgress:true}; v< {progress:true,watchId:-1}; v< CREATED; v< {events:[A2]}
             resumable   | v {askProgress:true}; v< CREATED; v< {progress:true,watchId:-1}
             """)
     void ids_refusals_cancellations_and_progress_follow_the_protocol(String kind, String script) {
