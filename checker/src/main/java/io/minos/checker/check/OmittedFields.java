@@ -9,8 +9,8 @@ import io.minos.checker.model.etcd.KeyValue;
 import java.util.List;
 
 /**
- * The fields that a store with a part of etcd's API leaves out of its responses, as its run event lists them. The checks
- * expect these fields to be zero, and judge all others as always.
+ * The fields that a store with a part of etcd's API leaves out of its responses, as its run event lists them. The
+ * checks expect these fields to be zero, and judge all others as always.
  */
 public final class OmittedFields {
     /** The field of the run event with the omissions, separated by commas. */
@@ -19,7 +19,9 @@ public final class OmittedFields {
     public static final String VERSION = "version";
     /** A transaction on {@code compact_rev_key} returns no response to its put, and that key without any revision. */
     public static final String CLAIM_DETAILS = "details of compact_rev_key";
-    /** A deletion keeps the key's create revision, and {@code prev_kv} lacks its own lease. Kubernetes reads neither. */
+    /**
+     * A deletion keeps the key's create revision, and {@code prev_kv} lacks its own lease. Kubernetes reads neither.
+     */
     public static final String EVENT_DETAILS = "details of watch events";
 
     private static final String COMPACT_REV_KEY = "compact_rev_key";
@@ -70,15 +72,17 @@ public final class OmittedFields {
     /** Returns the model's response to a call as this store must give it. */
     Answer removedFrom(Answer expected, ApiCall call) {
         if (claimDetails && call.space().equals(COMPACT_REV_KEY) && expected instanceof Answer.Txn txn) {
-            return new Answer.Txn(txn.revision(), txn.succeeded(), txn.answers().stream()
-                    .filter(Answer.Range.class::isInstance).map(read -> withoutRevisions((Answer.Range) read)).toList());
+            List<Answer> reads = txn.answers().stream().filter(Answer.Range.class::isInstance)
+                    .map(read -> withoutRevisions((Answer.Range) read)).toList();
+            return new Answer.Txn(txn.revision(), txn.succeeded(), reads);
         }
         return removedFrom(expected);
     }
 
     private static Answer withoutRevisions(Answer.Range read) {
-        return new Answer.Range(0, read.kvs().stream()
-                .map(kv -> new KeyValue(kv.key(), kv.value(), 0, 0, kv.version(), kv.lease())).toList(), read.more(), read.count());
+        List<KeyValue> kvs = read.kvs().stream()
+                .map(kv -> new KeyValue(kv.key(), kv.value(), 0, 0, kv.version(), kv.lease())).toList();
+        return new Answer.Range(0, kvs, read.more(), read.count());
     }
 
     private Answer removedFrom(Answer expected) {
@@ -91,7 +95,8 @@ public final class OmittedFields {
         } else if (expected instanceof Answer.DeleteRange delete) {
             return new Answer.DeleteRange(delete.revision(), delete.deleted(), removedFrom(delete.prevs()));
         } else if (expected instanceof Answer.Txn txn) {
-            return new Answer.Txn(txn.revision(), txn.succeeded(), txn.answers().stream().map(this::removedFrom).toList());
+            return new Answer.Txn(txn.revision(), txn.succeeded(),
+                    txn.answers().stream().map(this::removedFrom).toList());
         }
         return expected;
     }

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.ApiCheck;
+import io.minos.checker.check.Check;
 import io.minos.checker.check.OmittedFields;
+import io.minos.checker.check.WatchCheck;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.Event;
@@ -37,7 +39,8 @@ class KubernetesWorkloadTest {
         Scenario scenario = new Scenario("k8s", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 20),
                 List.of(new Workload.Kubernetes(1, 12, 4, 100)), List.of(), Duration.ofSeconds(12), 200, 10,
                 Duration.ofSeconds(2), Duration.ZERO, List.of(), OptionalLong.empty());
-        return new SimulatedScenario(scenario, WorldOptions.quiet(3), Duration.ofSeconds(30), 0, SimulatedScenario.WITHOUT_END);
+        return new SimulatedScenario(scenario, WorldOptions.quiet(3), Duration.ofSeconds(30), 0,
+                SimulatedScenario.WITHOUT_END);
     }
 
     private static Stream<Operation> answered(String f) {
@@ -57,7 +60,8 @@ class KubernetesWorkloadTest {
 
     @Test
     void a_later_page_begins_after_the_last_key_at_the_revision_of_the_first() {
-        Set<String> continuations = answered(ApiCall.RANGE).filter(page -> call(page).response().has("more")).map(page -> {
+        Set<String> continuations = answered(ApiCall.RANGE).filter(page -> call(page).response().has("more"))
+                .map(page -> {
             JsonNode kvs = call(page).response().path("kvs");
             return kvs.get(kvs.size() - 1).path("key").asText() + "\0@"
                     + call(page).request().path("revision").asLong(page.revision());
@@ -65,7 +69,8 @@ class KubernetesWorkloadTest {
         List<Operation> later = answered(ApiCall.RANGE)
                 .filter(page -> call(page).request().path("key").asText().endsWith("\0")).toList();
 
-        assertThat(later).extracting(page -> call(page).request().path("key").asText() + "@" + call(page).request().path("revision"))
+        assertThat(later).extracting(page -> call(page).request().path("key").asText() + "@" + call(page).request()
+                .path("revision"))
                 .hasSizeGreaterThan(50).isSubsetOf(continuations);
         assertThat(later).anyMatch(page -> page.revision() > call(page).request().path("revision").asLong());
     }
@@ -74,7 +79,8 @@ class KubernetesWorkloadTest {
     void writes_meet_conflicts_and_only_events_have_leases() {
         List<ApiCall> txns = answered(ApiCall.TXN).map(KubernetesWorkloadTest::call).toList();
 
-        assertThat(txns).filteredOn(txn -> txn.space().equals("/k8s/")).extracting(ApiCall::madeRevision).contains(true, false);
+        assertThat(txns).filteredOn(txn -> txn.space().equals("/k8s/")).extracting(ApiCall::madeRevision)
+                .contains(true, false);
         assertThat(txns).filteredOn(txn -> txn.request().at("/success/0/request_put").has("lease")).isNotEmpty()
                 .allMatch(txn -> txn.request().at("/compare/0/key").asText().startsWith("/k8s/events/"));
     }
@@ -87,7 +93,8 @@ class KubernetesWorkloadTest {
                 .map(claim -> claim.request().at("/success/0/request_put/value").asLong()).toList();
 
         assertThat(won).hasSizeLessThan(claims.size());
-        assertThat(HISTORY.operations(Action.Compact.class)).extracting(compact -> ((Action.Compact) compact.action()).revision())
+        assertThat(HISTORY.operations(Action.Compact.class))
+                .extracting(compact -> ((Action.Compact) compact.action()).revision())
                 .hasSizeGreaterThan(10).isSubsetOf(won).doesNotContain(0L);
     }
 
@@ -119,18 +126,61 @@ class KubernetesWorkloadTest {
         assertThat(result.reason()).contains("create_revision");
     }
 
+    @Test
+    void a_claim_without_its_details_passes_only_if_the_run_says_that_the_store_omits_them() {
+        Consumer<JsonNode> asKine = call -> {
+            if (call.path("space").asText().equals("compact_rev_key") && call.path("response").has("responses")) {
+                if (call.at("/response/responses/0/response_range") instanceof ObjectNode read) {
+                    ((ObjectNode) read.without("header").at("/kvs/0"))
+                            .remove(List.of("create_revision", "mod_revision"));
+                } else {
+                    ((ObjectNode) call.get("response")).remove("responses");
+                }
+            }
+        };
+
+        assertThat(judged(new ApiCheck(), "", asKine).verdict()).isEqualTo(Verdict.INVALID);
+        assertThat(judged(new ApiCheck(), OmittedFields.CLAIM_DETAILS, asKine).verdict()).isEqualTo(Verdict.VALID);
+    }
+
+    @Test
+    void events_may_lack_the_previous_lease_if_the_run_says_so_but_never_the_previous_value() {
+        Consumer<JsonNode> withoutLease = previous(kv -> kv.remove("lease"));
+
+        assertThat(judged(new WatchCheck(), "", withoutLease).verdict()).isEqualTo(Verdict.INVALID);
+        assertThat(judged(new WatchCheck(), OmittedFields.EVENT_DETAILS, withoutLease).verdict())
+                .isEqualTo(Verdict.VALID);
+        assertThat(judged(new WatchCheck(), OmittedFields.EVENT_DETAILS, previous(kv -> kv.put("value", ""))).verdict())
+                .isEqualTo(Verdict.INVALID);
+    }
+
+    private static Consumer<JsonNode> previous(Consumer<ObjectNode> change) {
+        return message -> message.path("events").findValues("prev").stream().filter(JsonNode::isObject)
+                .forEach(kv -> change.accept((ObjectNode) kv));
+    }
+
     /** Judges the history by the check api, after a change to every object that a response shows. */
     private static CheckResult judged(String omitted, Consumer<ObjectNode> change) {
+        return judged(new ApiCheck(), omitted, call -> {
+            if (call.path("space").asText().equals("/k8s/")) {
+                call.findValues("kvs").forEach(kvs -> kvs.forEach(kv -> change.accept((ObjectNode) kv)));
+            }
+        });
+    }
+
+    /** Judges the history after a change to the value of every event. */
+    private static CheckResult judged(Check check, String omitted, Consumer<JsonNode> change) {
         List<Event> events = PLAYED.history().stream().map(event -> {
             JsonNode value = event.value() == null ? null : event.value().deepCopy();
             if (event.f().equals(F.RUN)) {
                 ((ObjectNode) value).put(OmittedFields.FACT, omitted);
-            } else if (ApiCall.NAMES.contains(event.f()) && value.path("space").asText().equals("/k8s/")) {
-                value.findValues("kvs").forEach(kvs -> kvs.forEach(kv -> change.accept((ObjectNode) kv)));
+            } else if (value != null) {
+                change.accept(value);
             }
-            return new Event(event.index(), event.timeNanos(), event.process(), event.node(), event.type(), event.f(), value,
+            return new Event(event.index(), event.timeNanos(), event.process(), event.node(), event.type(), event.f(),
+                    value,
                     event.error(), event.facts());
         }).toList();
-        return new ApiCheck().check(History.of(events), Budget.unlimited());
+        return check.check(History.of(events), Budget.unlimited());
     }
 }

@@ -48,7 +48,8 @@ class ApiProbeTest {
             Failure failure = failures.apply(request);
             R response = request instanceof RangeRequest ? (R) RangeResponse.newBuilder()
                     .addKvs(KeyValue.newBuilder().setModRevision(2).setVersion(version)).build() : rpc.answer();
-            return CompletableFuture.completedFuture(failure == null ? Outcome.ok(response) : rpc.failed(request, failure));
+            return CompletableFuture.completedFuture(failure == null ? Outcome.ok(response)
+                    : rpc.failed(request, failure));
         }
 
         @Override
@@ -81,7 +82,8 @@ class ApiProbeTest {
     void refused_rpcs_shapes_and_options_and_omitted_fields_are_found() throws IOException {
         ApiSupport support = ApiProbe.of(new FakeEndpoint(0, ApiProbeTest::asKine));
 
-        assertThat(support.refused()).containsExactlyInAnyOrder(F.TXN, F.GUARDED_TXN, F.DELETE, F.LOCK_TRY, F.LOCK_RELEASE,
+        assertThat(support.refused())
+                .containsExactlyInAnyOrder(F.TXN, F.GUARDED_TXN, F.DELETE, F.LOCK_TRY, F.LOCK_RELEASE,
                 F.LEASE_REVOKE, ApiCall.DELETE_RANGE, ApiCall.LEASE_REVOKE, ApiSupport.SERIALIZABLE_READS);
         assertThat(support.accepted()).contains(F.READ, F.WATCH, F.COMPACT, ApiCall.TXN);
         assertThat(support.omittedFields()).containsExactly(OmittedFields.VERSION, OmittedFields.EVENT_DETAILS);
@@ -100,7 +102,8 @@ class ApiProbeTest {
         ApiSupport support = ApiProbe.of(new FakeEndpoint(1,
                 request -> request instanceof MemberAddRequest ? refusal(2, "member add is not supported") : null));
 
-        assertThat(support.restrict(Capability.ofStores())).doesNotContain(Capability.MEMBERS).contains(Capability.OPERATORS);
+        assertThat(support.restrict(Capability.ofStores())).doesNotContain(Capability.MEMBERS)
+                .contains(Capability.OPERATORS);
     }
 
     @Test

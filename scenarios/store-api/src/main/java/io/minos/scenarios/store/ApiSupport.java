@@ -52,8 +52,11 @@ public record ApiSupport(List<String> accepted, List<String> refused, List<Strin
 
     /** Returns a sentence on what the store lacks; empty if it lacks nothing. */
     public Optional<String> describe() {
-        return refused.isEmpty() ? Optional.empty() : Optional.of("The store supports only a part of etcd's API: it refuses "
-                + String.join(", ", refused)
-                + (omittedFields.isEmpty() ? "" : ", and its responses omit " + String.join(", ", omittedFields)) + ".");
+        if (refused.isEmpty()) {
+            return Optional.empty();
+        }
+        String omits = omittedFields.isEmpty() ? "" : ", and its responses omit " + String.join(", ", omittedFields);
+        return Optional.of("The store supports only a part of etcd's API: it refuses " + String.join(", ", refused)
+                + omits + ".");
     }
 }

@@ -9,8 +9,8 @@ import io.minos.client.operation.Operation;
 import java.util.Optional;
 
 /**
- * The compactor of one kube-apiserver ({@code storage/etcd3/compact.go}). In each round it claims {@code compact_rev_key}
- * by its version, and if it wins, compacts at the revision that it saw in its previous round.
+ * The compactor of one kube-apiserver ({@code storage/etcd3/compact.go}). In each round it claims
+ * {@code compact_rev_key} by its version, and if it wins, compacts at the revision that it saw in its previous round.
  *
  * @param version of the key, as far as this apiserver knows
  * @param revision of the store in the previous round; 0 before the first
@@ -19,8 +19,8 @@ record Compactor(long version, long revision) {
     static final Compactor NEW = new Compactor(0, 0);
 
     Operation claim() {
-        return Operation.of(
-                ApiJson.call(KubernetesRequests.COMPACT_REV_KEY, KubernetesRequests.claimCompaction(version, revision)));
+        return Operation.of(ApiJson.call(KubernetesRequests.COMPACT_REV_KEY,
+                KubernetesRequests.claimCompaction(version, revision)));
     }
 
     boolean hasSent(ApiCall claim) {

@@ -13,7 +13,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** Names the keys of the workload as kube-apiserver does, {@code PREFIX/RESOURCE/NAMESPACE/NAME}, and pages its lists. */
+/**
+ * Names the keys of the workload as kube-apiserver does, {@code PREFIX/RESOURCE/NAMESPACE/NAME}, and pages its
+ * lists.
+ */
 final class Registry {
     /** It is not {@code /registry/}, in which kine keeps a key of its own. */
     static final String PREFIX = "/k8s/";
@@ -35,7 +38,8 @@ final class Registry {
             return resource + "kube-node-lease/node-" + random.nextInt(NODES);
         }
         int number = random.nextInt(objects);
-        return resource + NAMESPACES.get(number % NAMESPACES.size()) + (resource.equals(PODS) ? "pod-" : "event-") + number;
+        return resource + NAMESPACES.get(number % NAMESPACES.size()) + (resource.equals(PODS) ? "pod-" : "event-")
+                + number;
     }
 
     /** Draws the prefix of a resource, or of a resource within one namespace. */

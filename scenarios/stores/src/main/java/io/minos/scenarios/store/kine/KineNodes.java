@@ -67,7 +67,8 @@ final class KineNodes implements StoreNodes {
     @Override
     public Optional<String> put(String node, String key, byte[] value) {
         return problemOf(Rpc.PUT,
-                PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).setValue(ByteString.copyFrom(value)).build(),
+                PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).setValue(ByteString.copyFrom(value))
+                        .build(),
                 PUT_WITHIN);
     }
 

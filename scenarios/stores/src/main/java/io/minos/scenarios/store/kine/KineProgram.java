@@ -57,8 +57,8 @@ record KineProgram(Path executable, ApiSupport support) implements StoreProgram 
         Map<String, String> all = new TreeMap<>(Map.of("metrics-bind-address", "0"));
         all.putAll(flags);
         all.put("listen-address", node.client().getAddress().getHostAddress() + ":" + node.client().getPort());
-        List<String> words = new ArrayList<>(
-                List.of("sh", "-c", IN_DIRECTORY, "kine", node.data().toString(), executable.toAbsolutePath().toString()));
+        List<String> words = new ArrayList<>(List.of("sh", "-c", IN_DIRECTORY, "kine", node.data().toString(),
+                executable.toAbsolutePath().toString()));
         all.forEach((flag, value) -> words.add("--" + flag + "=" + value));
         return words;
     }

@@ -34,9 +34,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Sends one request of each kind that workloads send, to a store that is thrown away afterwards. Only an explicit refusal
- * counts as a lack. Any other error and any wrong response may be a bug, which is for the run to find. For the same
- * reason a field counts as omitted only in a store that also refuses something.
+ * Sends one request of each kind that workloads send, to a store that is thrown away afterwards. Only an explicit
+ * refusal counts as a lack. Any other error and any wrong response may be a bug, which is for the run to find. For the
+ * same reason a field counts as omitted only in a store that also refuses something.
  */
 final class ApiProbe {
     private static final String PREFIX = "probe/";
@@ -61,7 +61,9 @@ final class ApiProbe {
     /** @throws IOException if a request gets no response, so that nothing can be concluded */
     static ApiSupport of(Endpoint endpoint) throws IOException {
         ApiProbe probe = new ApiProbe(endpoint);
-        for (Operation sample : Stream.of(ofKeys(), ofLeasesAndLocks(), ofApi(), ofOperators()).flatMap(List::stream).toList()) {
+        List<Operation> samples =
+                Stream.of(ofKeys(), ofLeasesAndLocks(), ofApi(), ofOperators()).flatMap(List::stream).toList();
+        for (Operation sample : samples) {
             probe.note(sample.f(), probe.errorOf(sample));
         }
         probe.note(ApiSupport.SERIALIZABLE_READS, probe.errorOf(Operation.of(new Action.Read(PREFIX + "a", true))));
@@ -108,7 +110,8 @@ final class ApiProbe {
         return Stream.concat(Stream.of(new Operation.Administration.MemberAdd("no-url", true)),
                 Stream.of(new Action.Administration.MemberList(), new Action.Administration.MemberPromote(NO_MEMBER),
                         new Action.Administration.MemberRemove(NO_MEMBER), new Action.Administration.Alarms(),
-                        new Action.Administration.Disarm("NOSPACE", NO_MEMBER, null), new Action.Administration.Leases(),
+                        new Action.Administration.Disarm("NOSPACE", NO_MEMBER, null),
+                        new Action.Administration.Leases(),
                         new Action.Administration.Defragment(), new Action.Compact(1)).map(Operation::of)).toList();
     }
 
@@ -141,7 +144,8 @@ final class ApiProbe {
             }
             JsonNode wonClaim = response(KubernetesRequests.claimCompaction(0, 0));
             JsonNode lostClaim = response(KubernetesRequests.claimCompaction(0, 0));
-            if (lacks(wonClaim, "responses") && lacks(lostClaim.at("/responses/0/response_range/kvs/0"), "mod_revision")) {
+            if (lacks(wonClaim, "responses")
+                    && lacks(lostClaim.at("/responses/0/response_range/kvs/0"), "mod_revision")) {
                 omitted.add(OmittedFields.CLAIM_DETAILS);
             }
             if (accepted.containsAll(List.of(F.WATCH, ApiCall.LEASE_GRANT)) && deletionLacksDetails(watch)) {
@@ -155,8 +159,10 @@ final class ApiProbe {
         String key = WATCHED + "leased";
         long lease = response(LeaseGrantRequest.newBuilder().setTTL(TTL_SECONDS).build()).path("ID").asLong();
         response(KubernetesRequests.create(key, "1", lease));
-        response(KubernetesRequests.delete(key, response(KubernetesRequests.get(key)).at("/kvs/0/mod_revision").asLong()));
-        return watch.deletion().filter(event -> event.kv().create() != 0 && event.prev() != null && event.prev().lease() == 0)
+        long modRevision = response(KubernetesRequests.get(key)).at("/kvs/0/mod_revision").asLong();
+        response(KubernetesRequests.delete(key, modRevision));
+        return watch.deletion()
+                .filter(event -> event.kv().create() != 0 && event.prev() != null && event.prev().lease() == 0)
                 .isPresent();
     }
 

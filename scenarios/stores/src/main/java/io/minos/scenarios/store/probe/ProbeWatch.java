@@ -27,8 +27,8 @@ final class ProbeWatch implements WatchSink, AutoCloseable {
 
     /** Waits for the first response; empty if it creates the watch. */
     Optional<CallError> errorOfCreation() {
-        return creation.completeOnTimeout(Optional.of(new CallError("timeout", false, "")), SECONDS_MAX, TimeUnit.SECONDS)
-                .join();
+        CallError timeout = new CallError("timeout", false, "");
+        return creation.completeOnTimeout(Optional.of(timeout), SECONDS_MAX, TimeUnit.SECONDS).join();
     }
 
     /** Waits for a deletion; empty if none comes. */
