@@ -15,7 +15,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -112,24 +111,6 @@ final class KeySpaceEvents {
     Optional<WatchEvent> change(WatchEvent event) {
         return certain.getOrDefault(event.revision(), List.of()).stream()
                 .filter(change -> change.kv().key().equals(event.kv().key())).findFirst();
-    }
-
-    /** Returns whether the event has the change's key in every field. */
-    boolean shows(WatchEvent event, WatchEvent change) {
-        Kv kv = change.kv();
-        boolean mayHaveCreate = change.delete() && change.prev() != null && omitted.hasPartialDeletions(kv.key());
-        return event.kv().equals(kv)
-                || mayHaveCreate && event.kv().equals(new Kv(kv.key(), "", change.prev().create(), kv.mod(), 0, 0));
-    }
-
-    /** Returns whether the event has the change's previous value in every field. */
-    boolean showsPrevious(WatchEvent event, WatchEvent change) {
-        Kv prev = change.prev();
-        if (Objects.equals(event.prev(), prev)) {
-            return true;
-        }
-        return change.delete() && prev != null && omitted.hasPartialDeletions(prev.key())
-                && new Kv(prev.key(), prev.value(), prev.create(), prev.mod(), prev.version(), 0).equals(event.prev());
     }
 
     /** Returns whether a call that began before this line may have put the value. */

@@ -44,14 +44,6 @@ public final class OmittedFields {
         return !versions || key.equals(COMPACT_REV_KEY);
     }
 
-    /**
-     * Returns whether the event of a deletion is that of a store without versions, such as kine: it may keep the key's create
-     * revision, which etcd's schema does not forbid, and its previous value may omit the lease.
-     */
-    boolean hasPartialDeletions(String key) {
-        return !hasVersion(key);
-    }
-
     /** Returns a key that was shown as the model needs it, to which version 0 means that the key does not exist. */
     KeyValue existing(KeyValue shown) {
         return hasVersion(shown.key()) ? shown : withVersion(shown, 1);

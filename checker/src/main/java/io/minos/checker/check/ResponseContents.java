@@ -252,8 +252,7 @@ final class ResponseContents {
         }
         if (!event.delete()) {
             fields(watch, line, kv);
-        } else if (!kv.value().isEmpty() || kv.version() != 0 || kv.lease() != 0
-                || kv.create() != 0 && !OmittedFields.of(history).hasPartialDeletions(kv.key())) {
+        } else if (!kv.value().isEmpty() || kv.create() != 0 || kv.version() != 0 || kv.lease() != 0) {
             malformed(watch, line, "incomplete", "has a deletion of " + kv.key() + " that still holds " + KeyState.describe(kv));
         }
         Kv prev = event.prev();

@@ -144,9 +144,9 @@ final class StreamJudge {
             anomaly("phantom", "No operation explains " + event + ".", key, response, List.of());
         } else if (change == null || !space.isCertain(event)) {
             if (!space.mayBeWritten(event.prev(), response.index())) prevAnomaly("came with a value before it that nobody wrote: " + event.prev(), response, event, null);
-        } else if (!space.shows(event, change)) {
+        } else if (!event.kv().equals(change.kv())) {
             anomaly("wrong-event", "The event " + event + " has " + KeyState.describe(event.kv()) + "; it must be " + change + " with " + KeyState.describe(change.kv()) + ".", key, response, List.of());
-        } else if (event.prev() != null && !space.showsPrevious(event, change)) {
+        } else if (event.prev() != null && !event.prev().equals(change.prev())) {
             prevAnomaly("came with the previous value " + KeyState.describe(event.prev()) + "; it must have " + (change.prev() == null ? "none" : KeyState.describe(change.prev())), response, event, null);
         }
     }

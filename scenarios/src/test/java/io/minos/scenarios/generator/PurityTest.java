@@ -18,7 +18,9 @@ class PurityTest {
     @Test
     void generators_know_values_and_operations_only() {
         classes().should().onlyDependOnClassesThat().resideInAnyPackage(
-                "io.minos.scenarios.generator", "io.minos.client", "io.minos.client.operation", "io.minos.checker.history", "java.lang..", "java.util", "java.util.function",
+                "io.minos.scenarios.generator..", "io.minos.etcd.api", "com.google.protobuf", "com.fasterxml.jackson.databind",
+                "java.nio.charset", "java.time", "java.util.concurrent", // informers wait for futures, through their driver
+                "io.minos.client", "io.minos.client.operation", "io.minos.checker.history", "java.lang..", "java.util", "java.util.function",
                 "java.util.random", "java.util.stream",
                 "org.jspecify.annotations").check(GENERATORS);
     }
