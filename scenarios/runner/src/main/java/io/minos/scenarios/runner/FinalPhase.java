@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 final class FinalPhase implements LoadDriver {
     private static final Duration READ_WITHIN = Duration.ofSeconds(30);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
-    /** For a read that needs a quorum, when a majority is dead for good. */
+    /** For a request that needs a quorum, when a majority is dead for good. */
     private static final Duration NO_QUORUM_TIMEOUT = Duration.ofSeconds(1);
     /** Beyond what the check of convergence allows a member to be behind. */
     private static final Duration ALIKE_WITHIN = Duration.ofSeconds(12);
@@ -238,8 +238,7 @@ final class FinalPhase implements LoadDriver {
     }
 
     private Optional<Answer> readOnce(String node, Operation.FinalRead read) {
-        Duration within = !read.serializable() && hasLostQuorum() ? NO_QUORUM_TIMEOUT : READ_TIMEOUT;
-        Optional<Answer> answer = attempt(node, system::connectDirectly, within, read);
+        Optional<Answer> answer = attempt(node, system::connectDirectly, READ_TIMEOUT, read);
         answer.ifPresent(given -> kvs(given.told()).forEach(kv -> lastRevisions.merge(read.prefix(), kv.mod(), Math::max)));
         return answer;
     }
@@ -254,7 +253,8 @@ final class FinalPhase implements LoadDriver {
 
     private CompletableFuture<Outcome<Answer>> send(String node, BiFunction<String, Duration, Store> connection,
             Duration timeout, Operation operation) {
-        var client = new RecordedStore(recorder, connection.apply(node, timeout), node);
+        Duration within = !operation.asked().serializable() && hasLostQuorum() ? NO_QUORUM_TIMEOUT : timeout;
+        var client = new RecordedStore(recorder, connection.apply(node, within), node);
         return client.perform(ids.next(), operation).whenComplete((outcome, failure) -> client.disconnect());
     }
 
