@@ -33,7 +33,8 @@ final class DriverCompilation {
 
     /** Returns at once. It does nothing in a JVM that the launcher has not started, such as that of a test. */
     static void limit() {
-        if (System.getProperty(LauncherProcess.PROPERTY) != null
+        boolean hasC2 = !System.getProperty("java.vm.info", "").contains("emulated-client");
+        if (hasC2 && System.getProperty(LauncherProcess.PROPERTY) != null
                 && Runtime.getRuntime().availableProcessors() <= PROCESSORS_MAX && !DONE.getAndSet(true)) {
             var thread = new Thread(DriverCompilation::addDirective, "compiler-directive");
             thread.setDaemon(true);
