@@ -80,7 +80,11 @@ class ReadmeTest {
         Scenario example = ScenarioFile.parse("workloads.md", "name: example\n" + yaml("workloads.md"));
 
         assertThat(example.workloads()).isEqualTo(ScenarioFile.workloads("", example.workloads().stream().map(Workload::kind).toList()));
-        assertThat(example.workloads()).hasSize((int) Stream.of(Workload.class.getDeclaredClasses()).filter(Class::isRecord).count());
+        assertThat(example.workloads()).hasSize((int) kinds(Workload.class).count());
+    }
+
+    private static Stream<Class<?>> kinds(Class<?> family) {
+        return family.isRecord() ? Stream.of(family) : Stream.of(family.getPermittedSubclasses()).flatMap(ReadmeTest::kinds);
     }
 
     @Test

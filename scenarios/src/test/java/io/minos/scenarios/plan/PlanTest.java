@@ -12,9 +12,11 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.reports.Caveats;
 import io.minos.scenarios.catalogue.Catalogue;
+import io.minos.scenarios.scenario.ApiWorkload;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.KnownBugTriggers;
+import io.minos.scenarios.scenario.MaintenanceWorkload;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
@@ -72,8 +74,8 @@ class PlanTest {
         Function<String, Plan> under = fault -> Plan.of(ScenarioFile.parse("f.yaml", "name: s\nworkloads: [{kind: maintenance}]\n"
                 + "faults: [{kind: " + fault + ", target: follower, at: 1s, for: 1s}]\n"), Place.LOCAL);
 
-        assertThat(under.apply("kill").scenario().workloads()).containsExactly(new Workload.Maintenance());
-        assertThat(under.apply("member-replace").scenario().workloads()).containsExactly(new Workload.Maintenance(1, false, true));
+        assertThat(under.apply("kill").scenario().workloads()).containsExactly(new MaintenanceWorkload());
+        assertThat(under.apply("member-replace").scenario().workloads()).containsExactly(new MaintenanceWorkload(1, false, true));
         assertThat(under.apply("member-replace").differences())
                 .containsExactly("The workload maintenance changes no members, since the faults may.");
     }
@@ -88,7 +90,7 @@ class PlanTest {
 
         assertThat(old.skippedWorkloads()).containsOnlyKeys("api.revisionsInWrites", "watch.future", "compactEvery");
         assertThat(old.scenario().compactEvery()).isZero();
-        assertThat(old.scenario().workloads(Workload.Api.class)).noneMatch(Workload.Api::revisionsInWrites).hasSize(1);
+        assertThat(old.scenario().workloads(ApiWorkload.class)).noneMatch(ApiWorkload::revisionsInWrites).hasSize(1);
         assertThat(old.scenario().workloads(Workload.Watch.class)).noneMatch(Workload.Watch::future).hasSize(1);
     }
 

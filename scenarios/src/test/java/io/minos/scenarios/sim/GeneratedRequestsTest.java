@@ -18,6 +18,8 @@ import io.minos.client.operation.EtcdStore;
 import io.minos.etcd.api.*;
 import io.minos.node.sim.WorldOptions;
 import io.minos.scenarios.generator.Generator;
+import io.minos.scenarios.scenario.AuthWorkload;
+import io.minos.scenarios.scenario.MaintenanceWorkload;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.Workload;
@@ -52,7 +54,7 @@ class GeneratedRequestsTest {
         }
         // Among the other workloads, the administrator of auth makes too few changes to reach every kind.
         sent = ApiCoverage.merge(List.of(play(ScenarioFile.workloads()), play(withEveryOption),
-                play(List.of(new Workload.Auth(1, 3, 3, 6, 30, true))), driveWhatIsNotSimulated()));
+                play(List.of(new AuthWorkload(1, 3, 3, 6, 30, true))), driveWhatIsNotSimulated()));
     }
 
     /** Gives the requests of workloads that the simulator skips, wholly or in part, to a store that accepts all. */
@@ -61,7 +63,7 @@ class GeneratedRequestsTest {
         EtcdStore store = new EtcdStore(counter.counting(new AcceptingEndpoint()));
         RandomGenerator random = new SplittableRandom(1);
         for (Workload workload : ScenarioFile.workloads()) {
-            if (workload instanceof Workload.Operating operating && (workload instanceof Workload.Maintenance
+            if (workload instanceof Workload.Operating operating && (workload instanceof MaintenanceWorkload
                     || !workload.missing(SimulatorOffer::simulates).isEmpty())) {
                 Generator generator = operating.generator();
                 for (int i = 0; i < 2_000; i++) {

@@ -19,8 +19,8 @@ import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
 import io.minos.node.sim.WorldOptions;
+import io.minos.scenarios.scenario.KubernetesWorkload;
 import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +37,7 @@ class KubernetesWorkloadTest {
 
     private static SimulatedScenario scenario() {
         Scenario scenario = new Scenario("k8s", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 20),
-                List.of(new Workload.Kubernetes(1, 12, 4, 100)), List.of(), Duration.ofSeconds(12), 200, 10,
+                List.of(new KubernetesWorkload(1, 12, 4, 100)), List.of(), Duration.ofSeconds(12), 200, 10,
                 Duration.ofSeconds(2), Duration.ZERO, List.of(), OptionalLong.empty());
         return new SimulatedScenario(scenario, WorldOptions.quiet(3), Duration.ofSeconds(30), 0,
                 SimulatedScenario.WITHOUT_END);

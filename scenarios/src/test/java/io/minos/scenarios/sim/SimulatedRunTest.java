@@ -11,6 +11,7 @@ import io.minos.checker.history.Operation;
 import io.minos.checker.history.WatchStream;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.node.sim.WorldOptions;
+import io.minos.scenarios.scenario.ApiWorkload;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.Workload;
@@ -48,7 +49,7 @@ class SimulatedRunTest {
     @Test
     void drawn_watches_have_every_shape_and_are_refused_and_canceled_in_mid_stream() {
         var watch = new Workload.Watch(3, 1, Duration.ofSeconds(2), true, true, 8, 1, true);
-        Played played = SimulatedRun.play(quiet(List.of(new Workload.Register(), new Workload.Api(), watch)), 1);
+        Played played = SimulatedRun.play(quiet(List.of(new Workload.Register(), new ApiWorkload(), watch)), 1);
         List<WatchStream> watches = History.of(played.history()).watches();
 
         assertThat(played.violation()).isEmpty();

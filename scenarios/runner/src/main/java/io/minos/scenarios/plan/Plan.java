@@ -14,6 +14,7 @@ import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.scenario.Connections;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.KnownBugTriggers;
+import io.minos.scenarios.scenario.MaintenanceWorkload;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.Upgrades;
@@ -201,8 +202,8 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
     }
 
     private static Workload withoutMemberChanges(Workload workload) {
-        return workload instanceof Workload.Maintenance maintenance
-                ? new Workload.Maintenance(maintenance.share(), false, maintenance.updateLearners()) : workload;
+        return workload instanceof MaintenanceWorkload maintenance
+                ? new MaintenanceWorkload(maintenance.share(), false, maintenance.updateLearners()) : workload;
     }
 
     /** Returns whether a fault changes or counts the members, which a workload's learner would disturb. */
@@ -322,7 +323,7 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         if (!skippedFaults.isEmpty()) {
             sentences.add("Skipped faults: " + grouped(skippedFaults) + ".");
         }
-        if (changesMembers(scenario) && asked.workloads(Workload.Maintenance.class).anyMatch(Workload.Maintenance::changeMembers)
+        if (changesMembers(scenario) && asked.workloads(MaintenanceWorkload.class).anyMatch(MaintenanceWorkload::changeMembers)
                 && !skippedWorkloads.containsKey("maintenance")) {
             sentences.add("The workload maintenance changes no members, since the faults may.");
         }

@@ -62,7 +62,7 @@ public final class KnownBugTriggers {
     /** Returns the load that sends what {@link #withoutCorruption} has left out: the workloads api and auth alone, at every node. */
     public static Scenario heldBackLoad(Scenario scenario) {
         List<Workload> workloads = scenario.workloads().stream()
-                .filter(workload -> workload instanceof Workload.Api || workload instanceof Workload.Auth).toList();
+                .filter(workload -> workload instanceof ApiWorkload || workload instanceof AuthWorkload).toList();
         return scenario.with(Map.of("workloads", workloads, "rate", HELD_BACK_RATE,
                 "concurrency", 2 * scenario.cluster().nodes(), COMPACTION, Duration.ZERO));
     }

@@ -165,7 +165,7 @@ public record Scenario(
 
     /** Returns whether it has the workload {@code auth}, which needs authentication to be on. */
     public boolean hasUsers() {
-        return workloads(Workload.Auth.class).findAny().isPresent();
+        return workloads(AuthWorkload.class).findAny().isPresent();
     }
 
     /** Returns the key spaces of its workloads of calls, whose keys may be any bytes. */
@@ -175,7 +175,7 @@ public record Scenario(
 
     /** Returns how many informers of Kubernetes watch. */
     public int informers() {
-        return workloads(Workload.Kubernetes.class).mapToInt(Workload.Kubernetes::informers).sum();
+        return workloads(KubernetesWorkload.class).mapToInt(KubernetesWorkload::informers).sum();
     }
 
     /** Returns about how long a run takes on an idle machine, with setup, recovery, final reads and judgement. */

@@ -1,29 +1,19 @@
 package io.minos.scenarios.scenario;
 
 import io.minos.checker.history.ApiCall;
-import io.minos.checker.history.AuthCall;
-import io.minos.checker.history.ElectionAction;
 import io.minos.checker.history.F;
-import io.minos.checker.history.MaintenanceAction;
-import io.minos.client.operation.KubernetesRequests;
 import io.minos.scenarios.generator.BankGenerator;
 import io.minos.scenarios.generator.CounterGenerator;
-import io.minos.scenarios.generator.ElectionGenerator;
 import io.minos.scenarios.generator.Generator;
 import io.minos.scenarios.generator.LastingKeysGenerator;
 import io.minos.scenarios.generator.LeaseGenerator;
 import io.minos.scenarios.generator.ListAppendGenerator;
 import io.minos.scenarios.generator.LockGenerator;
 import io.minos.scenarios.generator.LongForkGenerator;
-import io.minos.scenarios.generator.MaintenanceGenerator;
 import io.minos.scenarios.generator.ReadThenWrite;
 import io.minos.scenarios.generator.RegisterGenerator;
 import io.minos.scenarios.generator.SetGenerator;
 import io.minos.scenarios.generator.TxnGenerator;
-import io.minos.scenarios.generator.api.ApiGenerator;
-import io.minos.scenarios.generator.api.AuthGenerator;
-import io.minos.scenarios.generator.api.RequestDraw;
-import io.minos.scenarios.generator.kubernetes.KubernetesGenerator;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -35,9 +25,9 @@ import java.util.stream.Stream;
  * arguments has their defaults. Each kind has key prefixes of its own.
  */
 public sealed interface Workload {
-    /** As scenario files name it: its record, in small letters with hyphens. */
+    /** As scenario files name it: its record without "Workload", in small letters with hyphens. */
     default String kind() {
-        return getClass().getSimpleName().replaceAll("(?<=.)(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
+        return getClass().getSimpleName().replace("Workload", "").replaceAll("(?<=.)(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
     }
 
     /**
@@ -63,7 +53,8 @@ public sealed interface Workload {
     }
 
     /** One that takes its share of the load, as against watching. */
-    sealed interface Operating extends Writing {
+    sealed interface Operating extends Writing
+            permits Register, Set, Txn, OfCalls, OfObjects, LongFork, Lease, Lock, OfService, MaintenanceWorkload {
         /** How much of the load it is, relative to the others. */
         int share();
 
@@ -89,9 +80,9 @@ public sealed interface Workload {
         private static final int VALUE_BYTES_MAX = 16 << 10;
 
         public Register {
-            positive("share", share);
-            positive("keys", keys);
-            positive("operationsPerKey", operationsPerKey);
+            WorkloadBounds.positive("share", share);
+            WorkloadBounds.positive("keys", keys);
+            WorkloadBounds.positive("operationsPerKey", operationsPerKey);
             if (valueBytes < 0 || valueBytes > VALUE_BYTES_MAX) {
                 throw new IllegalArgumentException("valueBytes must be 0 to " + VALUE_BYTES_MAX + ", not " + valueBytes);
             }
@@ -137,8 +128,8 @@ public sealed interface Workload {
 
     record Set(int share, int elementsPerSet) implements Operating {
         public Set {
-            positive("share", share);
-            positive("elementsPerSet", elementsPerSet);
+            WorkloadBounds.positive("share", share);
+            WorkloadBounds.positive("elementsPerSet", elementsPerSet);
         }
 
         public Set() {
@@ -163,10 +154,10 @@ public sealed interface Workload {
 
     record Txn(int share, int groups, int keysPerGroup, int transactionsPerGroup) implements Operating {
         public Txn {
-            positive("share", share);
-            positive("groups", groups);
-            positive("keysPerGroup", keysPerGroup);
-            positive("transactionsPerGroup", transactionsPerGroup);
+            WorkloadBounds.positive("share", share);
+            WorkloadBounds.positive("groups", groups);
+            WorkloadBounds.positive("keysPerGroup", keysPerGroup);
+            WorkloadBounds.positive("transactionsPerGroup", transactionsPerGroup);
         }
 
         public Txn() {
@@ -190,137 +181,9 @@ public sealed interface Workload {
     }
 
     /** A workload of {@link ApiCall}s, whose prefix is their key space. The check {@code api} judges its keys. */
-    sealed interface OfCalls extends Operating {
+    sealed interface OfCalls extends Operating permits ApiWorkload, KubernetesWorkload, AuthWorkload {
         default List<String> keySpaces() {
             return List.of(prefix());
-        }
-    }
-
-    /**
-     * The traffic of kube-apiserver.
-     *
-     * @param objects the number of names that pods have, and events
-     * @param informers how many clients list a resource and then watch it
-     * @param operationsPerCompaction of this workload, between two compactions; 0: it does not compact
-     */
-    record Kubernetes(int share, int objects, int informers, int operationsPerCompaction) implements OfCalls {
-        public Kubernetes {
-            positive("share", share);
-            within("objects", objects, 1, 1_000);
-            within("informers", informers, 0, 100);
-            if (operationsPerCompaction != 0) {
-                within("operationsPerCompaction, unless it is 0,", operationsPerCompaction, 10, Integer.MAX_VALUE);
-            }
-        }
-
-        public Kubernetes() {
-            this(4, 12, 4, 200);
-        }
-
-        @Override
-        public List<String> asks() {
-            return informers == 0 ? List.of(ApiCall.RANGE, ApiCall.TXN) : List.of(ApiCall.RANGE, ApiCall.TXN, F.WATCH);
-        }
-
-        @Override
-        public String prefix() {
-            return KubernetesGenerator.PREFIX;
-        }
-
-        @Override
-        public List<String> keySpaces() {
-            return operationsPerCompaction == 0 ? List.of(prefix()) : List.of(prefix(), KubernetesRequests.COMPACT_REV_KEY);
-        }
-
-        @Override
-        public Generator generator() {
-            return generator(f -> true);
-        }
-
-        @Override
-        public Generator generator(Predicate<String> supports) {
-            return new KubernetesGenerator(new KubernetesGenerator.Settings(objects,
-                    supports.test(F.COMPACT) ? operationsPerCompaction : 0, supports.test(ApiCall.LEASE_GRANT)));
-        }
-
-        @Override
-        public Workload smaller() {
-            return objects == 1 ? this : new Kubernetes(share, objects / 2, informers / 2, operationsPerCompaction);
-        }
-    }
-
-    /**
-     * Any request that etcd's schema allows, on a few keys that live for the whole run.
-     *
-     * @param largeValues whether values near etcd's limit of 1.5 MiB are written
-     * @param revisionsInWrites whether a transaction that writes may also read at a revision
-     * @param putAndDelete whether a transaction may put and delete one key in a way that etcd fails to refuse
-     */
-    record Api(int share, int keys, boolean largeValues, boolean revisionsInWrites, boolean putAndDelete) implements OfCalls {
-        public Api {
-            positive("share", share);
-            txnKeys("keys", keys, 1);
-        }
-
-        public Api() {
-            this(4, 10, false, true, false);
-        }
-
-        @Override
-        public List<String> asks() {
-            return ApiCall.NAMES;
-        }
-
-        @Override
-        public String prefix() {
-            return RequestDraw.LAST_SPACE;
-        }
-
-        @Override
-        public Generator generator() {
-            return ApiGenerator.of(new ApiGenerator.Options(keys, largeValues, revisionsInWrites, putAndDelete));
-        }
-
-        @Override
-        public Workload smaller() {
-            return keys == 1 ? this : new Api(share, keys / 2, largeValues, revisionsInWrites, putAndDelete);
-        }
-    }
-
-    /**
-     * Turns authentication on. Users work on a few keys while an administrator changes their rights.
-     *
-     * @param changePercent how many of its requests change a user or a role, unless a change is under way
-     * @param rangesInWrites whether a transaction that writes may also have ranges at its top level
-     */
-    record Auth(int share, int users, int roles, int keys, int changePercent, boolean rangesInWrites) implements OfCalls {
-        public Auth {
-            positive("share", share);
-            positive("users", users);
-            positive("roles", roles);
-            txnKeys("keys", keys, 1);
-            if (changePercent < 1 || changePercent > 50) {
-                throw new IllegalArgumentException("changePercent must be 1 to 50, not " + changePercent);
-            }
-        }
-
-        public Auth() {
-            this(4, 3, 3, 6, 5, true);
-        }
-
-        @Override
-        public List<String> asks() {
-            return Stream.concat(AuthCall.NAMES.stream(), ApiCall.NAMES.stream()).toList();
-        }
-
-        @Override
-        public String prefix() {
-            return AuthCall.SPACE;
-        }
-
-        @Override
-        public Generator generator() {
-            return new AuthGenerator(new AuthGenerator.Options(users, roles, keys, changePercent, rangesInWrites));
         }
     }
 
@@ -341,11 +204,11 @@ public sealed interface Workload {
     record Bank(int share, int accounts, int balance, int maxTransfer, int operationsPerBank)
             implements OfObjects {
         public Bank {
-            positive("share", share);
-            txnKeys("accounts", accounts, 2);
-            positive("balance", balance);
-            positive("maxTransfer", maxTransfer);
-            positive("operationsPerBank", operationsPerBank);
+            WorkloadBounds.positive("share", share);
+            WorkloadBounds.txnKeys("accounts", accounts, 2);
+            WorkloadBounds.positive("balance", balance);
+            WorkloadBounds.positive("maxTransfer", maxTransfer);
+            WorkloadBounds.positive("operationsPerBank", operationsPerBank);
         }
 
         public Bank() {
@@ -371,10 +234,10 @@ public sealed interface Workload {
     /** Elle's list-append transactions. */
     record ListAppend(int share, int keysPerGroup, int maxTxnLength, int transactionsPerGroup) implements OfObjects {
         public ListAppend {
-            positive("share", share);
-            positive("keysPerGroup", keysPerGroup);
-            txnKeys("maxTxnLength", maxTxnLength, 1);
-            positive("transactionsPerGroup", transactionsPerGroup);
+            WorkloadBounds.positive("share", share);
+            WorkloadBounds.positive("keysPerGroup", keysPerGroup);
+            WorkloadBounds.txnKeys("maxTxnLength", maxTxnLength, 1);
+            WorkloadBounds.positive("transactionsPerGroup", transactionsPerGroup);
         }
 
         public ListAppend() {
@@ -400,8 +263,8 @@ public sealed interface Workload {
     /** Additions to a counter, and reads of it. */
     record Counter(int share, int operationsPerCounter) implements OfObjects {
         public Counter {
-            positive("share", share);
-            positive("operationsPerCounter", operationsPerCounter);
+            WorkloadBounds.positive("share", share);
+            WorkloadBounds.positive("operationsPerCounter", operationsPerCounter);
         }
 
         public Counter() {
@@ -427,8 +290,8 @@ public sealed interface Workload {
     /** Keys that are written once, and read in groups. */
     record LongFork(int share, int keysPerGroup) implements Operating {
         public LongFork {
-            positive("share", share);
-            txnKeys("keysPerGroup", keysPerGroup, 2);
+            WorkloadBounds.positive("share", share);
+            WorkloadBounds.txnKeys("keysPerGroup", keysPerGroup, 2);
         }
 
         public LongFork() {
@@ -459,11 +322,11 @@ public sealed interface Workload {
      */
     record Lease(int share, int held, int ttlSeconds, int keysPerLease, int operationsPerLease) implements Operating {
         public Lease {
-            positive("share", share);
-            positive("held", held);
-            positive("ttlSeconds", ttlSeconds);
-            positive("keysPerLease", keysPerLease);
-            positive("operationsPerLease", operationsPerLease);
+            WorkloadBounds.positive("share", share);
+            WorkloadBounds.positive("held", held);
+            WorkloadBounds.positive("ttlSeconds", ttlSeconds);
+            WorkloadBounds.positive("keysPerLease", keysPerLease);
+            WorkloadBounds.positive("operationsPerLease", operationsPerLease);
         }
 
         public Lease() {
@@ -506,9 +369,9 @@ public sealed interface Workload {
      */
     record Lock(int share, int locks, int contendersPerLock, int ttlSeconds, int dozePercent, boolean strict) implements Operating {
         public Lock {
-            positive("share", share);
-            positive("locks", locks);
-            positive("ttlSeconds", ttlSeconds);
+            WorkloadBounds.positive("share", share);
+            WorkloadBounds.positive("locks", locks);
+            WorkloadBounds.positive("ttlSeconds", ttlSeconds);
             if (contendersPerLock < 2) {
                 throw new IllegalArgumentException("contendersPerLock must be 2 or more, not " + contendersPerLock);
             }
@@ -549,7 +412,7 @@ public sealed interface Workload {
     }
 
     /** A workload whose keys are made by a service of the store. Only the service's calls read them. */
-    sealed interface OfService extends Operating {
+    sealed interface OfService extends Operating permits LockServiceWorkload, ElectionWorkload {
         int ttlSeconds();
 
         /** Returns the name of its lock or election. */
@@ -560,102 +423,6 @@ public sealed interface Workload {
         @Override
         default Duration leases() {
             return Duration.ofSeconds(ttlSeconds());
-        }
-    }
-
-    /** One lock of etcd's lock service. Each contender that waits occupies a client. */
-    record LockService(int share, int contenders, int ttlSeconds) implements OfService {
-        public LockService {
-            positive("share", share);
-            positive("contenders", contenders);
-            positive("ttlSeconds", ttlSeconds);
-        }
-
-        public LockService() {
-            this(1, 2, 2);
-        }
-
-        @Override
-        public List<String> asks() {
-            return List.of(F.LEASE_GRANT, F.LEASE_KEEP_ALIVE, F.LEASE_REVOKE, ElectionAction.LEADER,
-                    ElectionAction.LOCK, ElectionAction.UNLOCK);
-        }
-
-        @Override
-        public String prefix() {
-            return "q/";
-        }
-
-        @Override
-        public Generator generator() {
-            return ElectionGenerator.of(name(), true, contenders, ttlSeconds);
-        }
-    }
-
-    /** One election of etcd's election service. Each candidate that waits occupies a client. */
-    record Election(int share, int candidates, int ttlSeconds) implements OfService {
-        public Election {
-            positive("share", share);
-            positive("candidates", candidates);
-            positive("ttlSeconds", ttlSeconds);
-        }
-
-        public Election() {
-            this(1, 2, 2);
-        }
-
-        @Override
-        public List<String> asks() {
-            return List.of(F.LEASE_GRANT, F.LEASE_KEEP_ALIVE, F.LEASE_REVOKE, ElectionAction.LEADER,
-                    ElectionAction.CAMPAIGN, ElectionAction.PROCLAIM, ElectionAction.RESIGN);
-        }
-
-        @Override
-        public String prefix() {
-            return "v/";
-        }
-
-        @Override
-        public Generator generator() {
-            return ElectionGenerator.of(name(), false, candidates, ttlSeconds);
-        }
-    }
-
-    /**
-     * Hashes, the status, alarms and members, requested during the load.
-     *
-     * @param changeMembers whether members are updated, and a learner that never starts is added and removed
-     * @param updateLearners whether that learner's URL is changed too
-     */
-    record Maintenance(int share, boolean changeMembers, boolean updateLearners) implements Operating {
-        public Maintenance {
-            positive("share", share);
-        }
-
-        public Maintenance() {
-            this(1, true, true);
-        }
-
-        @Override
-        public List<String> asks() {
-            return List.of(MaintenanceAction.HASH_KV, MaintenanceAction.STATUS, F.MEMBER_LIST, F.ALARMS, F.READ, F.WRITE);
-        }
-
-        @Override
-        public String prefix() {
-            return "m/";
-        }
-
-        @Override
-        public Generator generator() {
-            return generator(f -> true);
-        }
-
-        @Override
-        public Generator generator(Predicate<String> supports) {
-            boolean canChange = Stream.of(MaintenanceAction.MEMBER_UPDATE, F.MEMBER_ADD, F.MEMBER_PROMOTE, F.MEMBER_REMOVE)
-                    .allMatch(supports);
-            return MaintenanceGenerator.of(prefix(), changeMembers && canChange, updateLearners);
         }
     }
 
@@ -676,7 +443,7 @@ public sealed interface Workload {
         private static final int PER_STREAM_MAX = 100;
 
         public Watch {
-            positive("streams", streams);
+            WorkloadBounds.positive("streams", streams);
             if (perStream < 1 || perStream > PER_STREAM_MAX) {
                 throw new IllegalArgumentException("perStream must be 1 to " + PER_STREAM_MAX + ", not " + perStream);
             }
@@ -731,7 +498,7 @@ public sealed interface Workload {
      */
     record Readers(int rate) implements Workload {
         public Readers {
-            positive("rate", rate);
+            WorkloadBounds.positive("rate", rate);
         }
 
         public Readers() {
@@ -753,8 +520,8 @@ public sealed interface Workload {
      */
     record Sessions(int clients, int rate) implements Writing {
         public Sessions {
-            positive("clients", clients);
-            positive("rate", rate);
+            WorkloadBounds.positive("clients", clients);
+            WorkloadBounds.positive("rate", rate);
         }
 
         public Sessions() {
@@ -769,23 +536,6 @@ public sealed interface Workload {
         @Override
         public String prefix() {
             return "c/";
-        }
-    }
-
-    /** Limits the keys of one transaction, so that its parts stay within the 128 that etcd allows. */
-    private static void txnKeys(String name, int value, int least) {
-        within(name, value, least, 64);
-    }
-
-    private static void within(String name, int value, int least, int most) {
-        if (value < least || value > most) {
-            throw new IllegalArgumentException(name + " must be " + least + " to " + most + ", not " + value);
-        }
-    }
-
-    private static void positive(String name, int value) {
-        if (value < 1) {
-            throw new IllegalArgumentException(name + " must be positive, not " + value);
         }
     }
 }

@@ -1,6 +1,8 @@
 package io.minos.scenarios.sim;
 
 import io.minos.node.sim.Randomness;
+import io.minos.scenarios.scenario.ApiWorkload;
+import io.minos.scenarios.scenario.AuthWorkload;
 import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +23,7 @@ record DrawnLoad(List<Workload> workloads, double rate, int concurrency, Duratio
         workloads.addAll(leasing(new Dice(randomness.stream("swarm-leasing", 0))));
         Dice api = new Dice(randomness.stream("swarm-api", 0));
         if (api.chance(0.4)) {
-            workloads.add(new Workload.Api(api.between(1, 4), api.between(2, 16), false, true, false));
+            workloads.add(new ApiWorkload(api.between(1, 4), api.between(2, 16), false, true, false));
         }
         Dice watches = new Dice(randomness.stream("swarm-watches", 0));
         workloads.replaceAll(workload -> workload instanceof Workload.Watch watch && watches.chance(0.4) ? new Workload.Watch(watch.streams(),
@@ -29,7 +31,7 @@ record DrawnLoad(List<Workload> workloads, double rate, int concurrency, Duratio
         int users = users(new Dice(randomness.stream("swarm-users", 0)));
         Dice auth = new Dice(randomness.stream("swarm-auth", 0));
         if (users == 0 && auth.chance(0.15)) {
-            workloads.add(new Workload.Auth(auth.between(2, 6), auth.between(1, 4), auth.between(1, 4), auth.between(2, 8),
+            workloads.add(new AuthWorkload(auth.between(2, 6), auth.between(1, 4), auth.between(1, 4), auth.between(2, 8),
                     auth.between(2, 15), true));
         }
         return new DrawnLoad(workloads,

@@ -14,6 +14,7 @@ import io.minos.node.sim.SimulatedMember;
 import io.minos.node.sim.promise.Promises;
 import io.minos.scenarios.generator.kubernetes.Informers;
 import io.minos.scenarios.load.Phase;
+import io.minos.scenarios.scenario.MaintenanceWorkload;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
@@ -156,7 +157,7 @@ public final class SimulatedRun {
         runUntil(LOAD_ENDS_WITHIN, informers::areIdle, "answer");
         settling.deliver(watchers);
         settling.converge();
-        if (scenario.workloads(Workload.Maintenance.class).findAny().isPresent()) {
+        if (scenario.workloads(MaintenanceWorkload.class).findAny().isPresent()) {
             settling.hash();
         }
         settling.agree();

@@ -8,6 +8,7 @@ import io.minos.checker.check.OmittedFields;
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.F;
 import io.minos.scenarios.plan.Plan;
+import io.minos.scenarios.scenario.KubernetesWorkload;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
@@ -87,7 +88,7 @@ class KineTest {
                 "there is no kine on the PATH");
         StoreProgram kine = Stores.program("kine");
 
-        assertThat(new Workload.Kubernetes().missing(kine::answers)).isEmpty();
+        assertThat(new KubernetesWorkload().missing(kine::answers)).isEmpty();
         assertThat(kine.support().refused()).contains(F.TXN, F.LEASE_REVOKE, ApiSupport.SERIALIZABLE_READS);
         assertThat(kine.support().omittedFields()).contains(OmittedFields.VERSION);
     }
