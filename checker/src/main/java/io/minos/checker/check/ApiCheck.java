@@ -58,6 +58,7 @@ public final class ApiCheck implements Check {
         }
         List<Operation> calls = history.operations(ApiCall.class);
         unknownErrors(calls, history, ruling);
+        UnservedRequests.check(calls, ruling);
         long answered = calls.stream().filter(Operation::ok).count();
         long refused = calls.stream().filter(CallOutcomes::isRefusal).count();
         ruling.fact("responses", answered);

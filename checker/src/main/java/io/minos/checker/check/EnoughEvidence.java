@@ -1,6 +1,8 @@
 package io.minos.checker.check;
 
 import io.minos.checker.history.Action;
+import io.minos.checker.history.ApiCall;
+import io.minos.checker.history.AuthCall;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
@@ -88,10 +90,16 @@ public final class EnoughEvidence implements Check {
             byKind.computeIfAbsent(request.action().serializable() ? "serializable " + request.f() : request.f(), absent -> new ArrayList<>()).add(request);
         }
         byKind.forEach((kind, sent) -> {
-            if (sent.size() <= UNANSWERED_MAX || sent.stream().anyMatch(Operation::ok)) return;
+            if (sent.size() <= UNANSWERED_MAX || sent.stream().anyMatch(EnoughEvidence::isAnswered)) return;
             String error = sent.get(sent.size() - 1).error();
             ruling.doubt("none of " + sent.size() + " " + kind + " requests" + whose + " was answered" + (error == null ? "" : " (last error: " + error + ")"));
         });
+    }
+
+    /** The users of the workload auth lack rights on purpose, so to them a denial is an answer, which its check judges. */
+    private static boolean isAnswered(Operation request) {
+        boolean ofUser = request.action() instanceof AuthCall || request.action() instanceof ApiCall call && call.as() != null;
+        return request.ok() || ofUser && "permission-denied".equals(request.error());
     }
 
     /** Only what was read in the end can be seen to be lost: every node must have answered for every key that was changed. */

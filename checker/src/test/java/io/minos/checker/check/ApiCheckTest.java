@@ -262,6 +262,22 @@ class ApiCheckTest {
         assertThat(result().reason()).contains("no final read of ~/* was answered by n2", "an error that etcd does not have").doesNotContain("n1");
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, UNKNOWN", "40, VALID"})
+    void a_shape_of_request_that_always_times_out_is_unknown_unless_others_do_so_too(int otherTimeouts, Verdict expected) {
+        for (int i = 0; i < 12; i++) {
+            ok("Range", "{key:'~/a'}", "{}", 1);
+            ended(Event.Type.FAIL, "Range", "{key:'~/a',sort_order:'DESCEND'}", "request-timed-out");
+        }
+        for (int i = 0; i < otherTimeouts; i++) {
+            ended(Event.Type.FAIL, "Range", "{key:'~/a'}", "timeout");
+        }
+
+        assertThat(result().verdict()).isEqualTo(expected);
+        assertThat(result().reason().equals("none of 12 requests with Range.sort_order=DESCEND was served (last error: request-timed-out)"))
+                .isEqualTo(expected == Verdict.UNKNOWN);
+    }
+
     @Test
     void a_field_of_the_wrong_type_is_a_failure_of_the_history_and_no_verdict() {
         ok("Range", "{key:'~/a',limit:'many'}", "{}", 1);

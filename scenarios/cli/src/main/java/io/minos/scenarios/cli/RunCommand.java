@@ -98,7 +98,7 @@ final class RunCommand extends Subcommand {
     private @Nullable String timeLimit;
 
     @Option(names = "--workload", paramLabel = "KIND", split = ",", description = "In place of the scenario's workloads: register, set, txn, bank, list-append, counter, long-fork, "
-            + "api, lease, lock, watch, readers, sessions; several with commas.")
+            + "api, kubernetes, auth, maintenance, lease, lock, lock-service, election, watch, readers, sessions; several with commas.")
     private List<String> workloads = List.of();
 
     @Option(names = "--avoid-known-bugs", description = "Leave out the requests that trigger a known bug of the store's version.")

@@ -9,9 +9,9 @@ import io.minos.client.operation.WatchSpec;
 import io.minos.scenarios.generator.api.RequestDraw;
 import io.minos.scenarios.scenario.Workload;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /**
@@ -34,7 +34,7 @@ final class WatchDraw {
     private final Workload.Watch workload;
     private final List<String> prefixes;
     private final List<String> keySpaces;
-    private final Map<String, List<String>> recentKeys = new HashMap<>();
+    private final Map<String, List<String>> recentKeys = new TreeMap<>();
     private long revision;
     private long compacted;
     private long nextId = FIRST_CHOSEN_ID;
