@@ -103,7 +103,8 @@ public record Rpc<Q extends Message, R extends Message>(String path, R answer, P
     public static final Rpc<MoveLeaderRequest, MoveLeaderResponse> MOVE_LEADER = writing("/v3/maintenance/transfer-leadership", MoveLeaderResponse.getDefaultInstance());
     /** The answer's token says who asks, in the header {@code Authorization}. */
     public static final Rpc<AuthenticateRequest, AuthenticateResponse> AUTHENTICATE = reading("/v3/auth/authenticate", AuthenticateResponse.getDefaultInstance());
-    public static final Rpc<HashKVRequest, HashKVResponse> HASH_KV = reading("/v3/maintenance/hash", HashKVResponse.getDefaultInstance());
+    /** The gateway of etcd 3.4 has no path for it; {@code /v3/maintenance/hash} is the RPC {@code Hash} in every version. */
+    public static final Rpc<HashKVRequest, HashKVResponse> HASH_KV = reading("/v3/maintenance/hashkv", HashKVResponse.getDefaultInstance());
     /** For {@link Streams#open}: the database in pieces, and after them the SHA-256 of all. */
     public static final Rpc<SnapshotRequest, SnapshotResponse> SNAPSHOT =
             new Rpc<>("/v3/maintenance/snapshot", SnapshotResponse.getDefaultInstance(), q -> true, true);

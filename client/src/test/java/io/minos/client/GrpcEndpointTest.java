@@ -43,6 +43,7 @@ class GrpcEndpointTest {
             }
         }
         assertThat(GrpcMethods.of(Rpc.HASH_KV).getFullMethodName()).isEqualTo("etcdserverpb.Maintenance/HashKV");
+        assertThat(Rpc.HASH_KV.path()).as("not the path of the RPC Hash").isEqualTo("/v3/maintenance/hashkv");
     }
 
     @Test
