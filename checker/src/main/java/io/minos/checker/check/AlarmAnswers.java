@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Checks every field of the answers to {@code alarms} and {@code disarm}. */
 final class AlarmAnswers {
     private static final String CORRUPT = "CORRUPT";
-    private static final String DAMAGING = "bit-flip|torn-end|roll-back|wipe";
+    static final String DAMAGING = "bit-flip|torn-end|roll-back|wipe";
 
     private final History history;
     private final AlarmTimeline timeline;

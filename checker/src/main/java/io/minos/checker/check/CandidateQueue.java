@@ -117,6 +117,8 @@ final class CandidateQueue {
             if (kv != null && previous != null && previous.key().equals(kv.key())) {
                 skips = kv.version() != previous.version() + 1;
                 revision = kv.mod();
+            } else if (previous != null) {
+                skips = wasReplaced(previous);
             }
             if (skips || revision < reached || revision > response.revision()
                     || response.revision() > Told.of(history).oldestAfter(stream.completed())) {
@@ -127,6 +129,12 @@ final class CandidateQueue {
             previous = kv;
             reached = revision + 1;
         }
+    }
+
+    /** A stream turns to the next leader only when it has delivered all events of the last one's key. */
+    private boolean wasReplaced(Kv value) {
+        Candidacy leader = byKey.get(value.key());
+        return leader != null && leader.proclamations.stream().anyMatch(later -> later.ok() && later.revision() > value.mod());
     }
 
     private static Operation at(Operation stream, long revision) {

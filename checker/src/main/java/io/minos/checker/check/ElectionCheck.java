@@ -9,6 +9,7 @@ import io.minos.checker.verdict.CheckResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -27,6 +28,8 @@ import java.util.TreeMap;
  */
 public final class ElectionCheck implements Check {
     private static final double DRIFT = 0.01;
+    /** So many streams must have had something to deliver before their silence counts. */
+    private static final int SILENT_STREAMS_MIN = 3;
 
     private final String name;
     private final Class<? extends ElectionAction> acquisition;
@@ -65,6 +68,7 @@ public final class ElectionCheck implements Check {
         long acquisitions = 0;
         for (List<Operation> calls : byName.values()) {
             acquisitions += new CandidateQueue(history, calls, DRIFT, ruling).judge();
+            doubtSilentObservers(calls, ruling);
         }
         if (!new LeaseCheck().concerns(history)) {
             Leases.of(history).all().forEach(new LeaseLives(history, DRIFT, ruling)::judge);
@@ -77,5 +81,30 @@ public final class ElectionCheck implements Check {
             ruling.doubt("no candidate took over from another");
         }
         return ruling.result(Quantity.of(acquisitions, "holder") + ", one at a time, as " + Quantity.of(reads, "read") + " confirm");
+    }
+
+    /**
+     * etcd promises no time by which a stream delivers, so silence is no violation. But if no stream ever gets past its first
+     * response although the leader's value changes, nothing shows that {@code Observe} works.
+     */
+    private static void doubtSilentObservers(List<Operation> calls, Ruling ruling) {
+        List<Operation> streams = calls.stream().filter(call -> call.ok() && call.action() instanceof ElectionAction.Observe).toList();
+        if (streams.stream().anyMatch(stream -> responses(stream).size() > 1)) {
+            return;
+        }
+        long silent = streams.stream().filter(stream -> calls.stream().anyMatch(call -> isUndelivered(call, stream))).count();
+        if (silent >= SILENT_STREAMS_MIN) {
+            ruling.doubt("no Observe stream delivered a change, although the leader or its value changed during " + silent + " of them");
+        }
+    }
+
+    private static boolean isUndelivered(Operation change, Operation stream) {
+        return change.ok() && (change.action() instanceof ElectionAction.Proclaim || change.action() instanceof ElectionAction.Campaign)
+                && change.completed() > stream.index() && change.completed() < stream.completed()
+                && responses(stream).stream().allMatch(response -> response.revision() < change.revision());
+    }
+
+    private static List<ElectionAction.Observed> responses(Operation stream) {
+        return Objects.requireNonNull(((ElectionAction.Observe) stream.action()).responses());
     }
 }

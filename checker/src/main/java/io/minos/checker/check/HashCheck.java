@@ -54,6 +54,11 @@ public final class HashCheck implements Check {
 
     @Override
     public Optional<String> skipReason(History history) {
+        if (history.operations(HashKv.class).stream().noneMatch(Operation::ok)
+                && history.operations(HashKv.class).stream().anyMatch(call -> "no-such-path".equals(call.error()))
+                && history.run().path("protocol").asText().equals("JSON gateway")) {
+            return Optional.of("all clients use the JSON gateway, and this store's gateway has no path for HashKV");
+        }
         boolean alone = history.run().path("nodes").size() <= 1
                 && history.operations(HashKv.class).stream().map(Operation::node).distinct().count() <= 1;
         return alone ? Optional.of(Convergence.ONE_MEMBER) : Optional.empty();
@@ -65,7 +70,8 @@ public final class HashCheck implements Check {
                 "Members that have compacted alike report the same hash of their keys at the same revision.", history);
         long comparisons = 0;
         Set<String> differing = new HashSet<>();
-        for (Map.Entry<Subject, List<Operation>> group : comparable(history).entrySet()) {
+        Map<Subject, List<Operation>> groups = comparable(history);
+        for (Map.Entry<Subject, List<Operation>> group : groups.entrySet()) {
             Operation first = group.getValue().get(0);
             for (Operation other : group.getValue()) {
                 comparisons += Objects.equals(first.node(), other.node()) ? 0 : 1;
@@ -80,6 +86,10 @@ public final class HashCheck implements Check {
         ruling.fact("comparisons", comparisons);
         if (comparisons == 0 && skipReason(history).isEmpty()) {
             ruling.doubt("no two members reported a hash for the same revision and compact revision");
+        }
+        long revisions = groups.keySet().stream().map(Subject::revision).distinct().count();
+        if (revisions > 1 && groups.values().stream().flatMap(List::stream).map(call -> hash(call).hash()).distinct().count() == 1) {
+            ruling.doubt("the hash is the same at all " + revisions + " revisions, so equal hashes say nothing about the keys");
         }
         return ruling.result(Quantity.of(comparisons, "comparison") + " between members, each with equal hashes");
     }

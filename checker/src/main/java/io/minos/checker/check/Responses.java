@@ -40,6 +40,7 @@ public final class Responses implements Check {
             responses += stream.responses().size();
         }
         repeatRequests(history, ruling);
+        ImpossibleErrors.check(history, ruling);
         RevisionErrors.check(history, ruling);
         new ResponseHeaders(history, ruling).check();
         new ListedElements(history, ruling).check();

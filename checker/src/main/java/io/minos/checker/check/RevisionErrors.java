@@ -1,27 +1,17 @@
 package io.minos.checker.check;
 
 import io.minos.checker.history.Action;
-import io.minos.checker.history.ApiCall;
-import io.minos.checker.history.ElectionAction;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import java.util.List;
 
-/** Checks the errors "compacted" and "future revision", and the responses to compactions. {@link Compactions} checks reads of old revisions. */
+/** Checks the responses to compactions. {@link Compactions} checks reads of old revisions. */
 final class RevisionErrors {
-    private static final String COMPACTED = "compacted";
     private static final String FUTURE = "future-revision";
 
     private RevisionErrors() {}
 
     static void check(History history, Ruling ruling) {
-        for (Operation operation : history.operations()) {
-            boolean refused = COMPACTED.equals(operation.error()) || FUTURE.equals(operation.error());
-            if (refused && Told.isOfKeys(operation.action()) && !(operation.action() instanceof Action.ReadAt || operation.action() instanceof ApiCall
-                    || operation.action() instanceof ElectionAction.Acquire)) {
-                wrong(operation, "names no revision, and was refused with the error " + operation.error(), ruling, operation);
-            }
-        }
         List<Operation> compactions = history.operations(Action.Compact.class);
         for (Operation compaction : compactions) {
             long revision = revision(compaction);

@@ -131,4 +131,38 @@ class ElectionCheckTest {
         assertThat(gaveUp.apply(5L).anomalies(revisions)).isEmpty();
         assertThat(gaveUp.apply(6L).anomalies(revisions)).containsExactly("gap");
     }
+
+    private static ElectionAction.Observed value(long lease, String value, long create, long mod, long version) {
+        return new ElectionAction.Observed(mod, new Seen(new Kv("e/" + lease, value, create, mod, version, lease)));
+    }
+
+    private static List<String> observedTakeover(ElectionAction.Observed... responses) {
+        return elected().during(new ElectionAction.Observe("e", List.of(responses)), script ->
+                campaign(script.ok(new Proclaim("e", "e/1", 2, 1, "last"), 3).ok(RESIGN, 4), 2, 5)).anomalies(ELECTION);
+    }
+
+    @Test
+    void an_observer_sees_the_last_value_of_a_leader_before_the_next_leader() {
+        assertThat(observedTakeover(value(1, "v1", 2, 2, 1), value(1, "last", 2, 3, 2), value(2, "v2", 5, 5, 1))).isEmpty();
+        assertThat(observedTakeover(value(1, "v1", 2, 2, 1), value(2, "v2", 5, 5, 1))).containsExactly("out-of-order");
+    }
+
+    /** During each stream the leader proclaims once; a stream delivers at most the value before and the value after. */
+    private static Verdict streams(int count, int delivered) {
+        Script script = elected();
+        for (int version = 1; version <= count; version++) {
+            long revision = version + 2;
+            Action proclaim = new Proclaim("e", "e/1", 2, 1, "v" + (version + 1));
+            List<ElectionAction.Observed> responses = IntStream.range(version, version + delivered)
+                    .mapToObj(shown -> value(1, "v" + shown, 2, shown + 1, shown)).toList();
+            script.during(new ElectionAction.Observe("e", responses), open -> open.ok(proclaim, revision));
+        }
+        return campaign(script.ok(RESIGN, count + 3), 2, count + 4).result(ELECTION).verdict();
+    }
+
+    @Test
+    void observers_that_never_deliver_a_change_leave_the_verdict_open() {
+        assertThat(List.of(streams(3, 2), streams(2, 0))).containsOnly(Verdict.VALID);
+        assertThat(List.of(streams(3, 1), streams(3, 0))).containsOnly(Verdict.UNKNOWN);
+    }
 }

@@ -105,4 +105,53 @@ class MaintenanceChecksTest {
         assertThat(withLearner().ended(Event.Type.INFO, promote, "not-promoted").anomalies(RESPONSES)).isEmpty();
         assertThat(withLearner().ok(promote, 0).anomalies(RESPONSES)).containsExactly("promoted-unstarted");
     }
+
+    @Test
+    void a_hash_that_never_changes_proves_nothing() {
+        Function<Long, Verdict> second = hash -> new Script().ok(new HashKv(5, 7L, 0), 9).ok(new HashKv(6, hash, 0), 9).result(HASH).verdict();
+
+        assertThat(second.apply(8L)).isEqualTo(Verdict.VALID);
+        assertThat(second.apply(7L)).isEqualTo(Verdict.UNKNOWN);
+    }
+
+    @Test
+    void only_a_gateway_may_lack_hashes() {
+        Function<String, Verdict> through = protocol -> new Script().run("protocol", protocol)
+                .failed(1, new HashKv(5), "no-such-path").failed(2, new HashKv(5), "no-such-path")
+                .result(HASH).verdict();
+
+        assertThat(through.apply("JSON gateway")).isEqualTo(Verdict.VALID);
+        assertThat(through.apply("gRPC")).isEqualTo(Verdict.UNKNOWN);
+    }
+
+    @Test
+    void a_revision_is_not_in_the_future_of_a_member_that_has_reported_it() {
+        Script restarted = new Script().write(5).note(Event.RUNNER, F.NODE_STATE, "node", "n1");
+
+        assertThat(new Script().write(5).failed(1, new HashKv(5), "future-revision").anomalies(RESPONSES)).containsExactly("wrong-outcome");
+        assertThat(List.of(new Script().write(5).failed(1, new HashKv(6), "future-revision"),
+                new Script().write(5).failed(2, new HashKv(5), "future-revision"), restarted.failed(1, new HashKv(5), "future-revision")))
+                .allSatisfy(script -> assertThat(script.anomalies(RESPONSES)).isEmpty());
+    }
+
+    @Test
+    void a_status_has_the_version_of_the_program() {
+        Function<String, Script> started = version -> new Script().run("target", "etcd", "targetVersion", version);
+        Script upgraded = started.apply("3.5.9").note(Event.NEMESIS, F.FAULT_INJECT, "kind", "upgrade");
+
+        assertThat(status(started.apply("3.6.0"), 1, "3.6.0", 9).anomalies(RESPONSES)).isEmpty();
+        assertThat(status(upgraded, 1, "3.6.0", 9).anomalies(RESPONSES)).isEmpty();
+        assertThat(status(started.apply("3.5.9"), 1, "3.6.0", 9).anomalies(RESPONSES)).containsExactly("wrong-status");
+    }
+
+    @Test
+    void an_alarm_in_a_status_needs_a_cause_or_a_list_that_shows_it() {
+        Status corrupt = new Status("3.6.0", "1", 2, 9, 9, 9, 9, false, List.of("memberID:1 alarm:CORRUPT "));
+        Script damaged = new Script().note(Event.NEMESIS, F.FAULT_INJECT, "kind", "bit-flip");
+        Script listed = new Script().ok(new Administration.Alarms(List.of(new Action.Alarm("CORRUPT", "1"))), 2);
+
+        assertThat(new Script().ok(corrupt, 2).anomalies(RESPONSES)).containsExactly("wrong-status");
+        assertThat(damaged.ok(corrupt, 2).anomalies(RESPONSES)).isEmpty();
+        assertThat(listed.ok(corrupt, 2).anomalies(RESPONSES)).isEmpty();
+    }
 }

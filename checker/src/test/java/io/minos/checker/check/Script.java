@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.Value;
@@ -45,6 +46,12 @@ final class Script {
         return add(process, "n1", type, request.f(), request, error, null);
     }
 
+    Script failed(int node, Action request, String error) {
+        String process = "" + events.size();
+        add(process, "n" + node, Event.Type.INVOKE, request.f(), request, null, null);
+        return add(process, "n" + node, Event.Type.FAIL, request.f(), request, error, null);
+    }
+
     Script write(long revision) {
         return ok(new Action.Write("m/key", "v" + revision), revision);
     }
@@ -66,6 +73,15 @@ final class Script {
     Script note(String process, String f, String field, String value) {
         JsonNode json = JsonNodeFactory.instance.objectNode().put("id", "f1").put(field, value);
         return add(process, null, Event.Type.INFO, f, new Value.Json(json), null, null);
+    }
+
+    /** Adds the first line of a run, with names and values in turn. */
+    Script run(String... facts) {
+        var json = JsonNodeFactory.instance.objectNode();
+        for (int i = 0; i < facts.length; i += 2) {
+            json.put(facts[i], facts[i + 1]);
+        }
+        return add(Event.RUNNER, null, Event.Type.INFO, F.RUN, new Value.Json(json), null, null);
     }
 
     private Script add(String process, @Nullable String node, Event.Type type, String f, Value value, @Nullable String error,
