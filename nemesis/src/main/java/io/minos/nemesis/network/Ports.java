@@ -28,6 +28,9 @@ public final class Ports {
     private static final int BOUND = 32_768;
     /** The lower half is given, and the upper one has the claims. */
     private static final int COUNT = (BOUND - LOWEST) / 2;
+    /** Nodes on hosts listen here, and a host may be this machine. A claim does not listen, so their search cannot see it. */
+    private static final int OF_HOSTS_FROM = 23_790;
+    private static final int OF_HOSTS_TO = 24_000;
     private static final int ATTEMPTS = 1_000;
     /** Those of many clusters at a time. */
     private static final int CLAIMS_MAX = 256;
@@ -76,7 +79,8 @@ public final class Ports {
     }
 
     private static List<Integer> shuffled() {
-        List<Integer> ports = IntStream.range(LOWEST, LOWEST + COUNT).boxed().collect(Collectors.toList());
+        List<Integer> ports = IntStream.range(LOWEST, LOWEST + COUNT)
+                .filter(port -> port + COUNT < OF_HOSTS_FROM || port + COUNT >= OF_HOSTS_TO).boxed().collect(Collectors.toList());
         Collections.shuffle(ports);
         return ports;
     }

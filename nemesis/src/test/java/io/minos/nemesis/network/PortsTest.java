@@ -51,5 +51,6 @@ class PortsTest {
             ports.add(Ports.free());
         }
         assertThat(ports).doesNotHaveDuplicates();
+        assertThat(ports).as("none is claimed at a port of nodes on hosts").noneMatch(port -> port + 11_384 >= 23_790 && port + 11_384 < 24_000);
     }
 }
