@@ -198,7 +198,7 @@ class AttachTest {
             assertThat(Files.readString(run.resolve("history.jsonl"))).contains("--user root ").doesNotContain("hush");
             assertThat(execute("run", "smoke", "--attach", member.endpoints().get(0), "--insecure-skip-tls-verify", "--user", "root", "--password", "hash",
                     "--out", directory.resolve("wrong").toString())).isEqualTo(Main.HARNESS_FAILED);
-            assertThat(err.toString()).startsWith("minos: the harness failed: the cluster does not let root in: unauthenticated");
+            assertThat(err.toString()).startsWith("minos: the harness failed: the cluster does not let root in: login-failed");
         }
     }
 

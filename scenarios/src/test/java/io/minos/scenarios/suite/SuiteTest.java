@@ -88,7 +88,8 @@ class SuiteTest {
 
     static Stream<Arguments> mistakes() {
         return Stream.of(
-                Arguments.of("scenaros: [smoke]\nseeds: 1", " line 1, column 1: scenaros is not a field; there are scenarios, targets, seeds, duration, rate, avoidKnownBugs (did you mean scenarios?)"),
+                Arguments.of("scenaros: [smoke]\nseeds: 1",
+                        " line 1, column 1: scenaros is not a field; there are scenarios, targets, seeds, duration, rate, avoidKnownBugs (did you mean scenarios?)"),
                 Arguments.of("seeds: 1", ": scenarios must name at least one"),
                 Arguments.of("scenarios: smoke\nseeds: 1", " line 1, column 1: scenarios must be a list"),
                 Arguments.of("scenarios: [smoke]", ": seeds is missing"),

@@ -5,16 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Message;
 import io.minos.checker.check.ApiCheck;
+import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.History;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.Shapes;
 import io.minos.client.operation.ApiJson;
 import io.minos.etcd.api.TxnRequest;
+import io.minos.scenarios.generator.Generator;
 import io.minos.scenarios.sim.SimulatedRun;
 import io.minos.scenarios.sim.SimulatedScenarioFile;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RequestDrawTest {
@@ -43,6 +46,17 @@ class RequestDrawTest {
         for (Message request : drawn(RequestDraw.LAST_SPACE, true)) {
             assertThat(ApiJson.merge(ApiJson.json(request), request.newBuilderForType()).build()).isEqualTo(request);
         }
+    }
+
+    /** Every workload of calls names that lease, and would meet the keys of another on it. */
+    @Test
+    void the_lease_that_stands_for_a_missing_one_is_never_granted() {
+        SplittableRandom random = new SplittableRandom(1);
+        Generator generator = ApiGenerator.of(new ApiGenerator.Options(10, false, true, false));
+
+        assertThat(Stream.generate(() -> (ApiCall) generator.next(random).operation().asked()).limit(2_000))
+                .filteredOn(call -> call.f().equals(ApiCall.LEASE_GRANT)).hasSizeGreaterThan(100)
+                .noneMatch(call -> call.request().path("ID").asLong() == Observations.FIRST_LEASE);
     }
 
     @Test

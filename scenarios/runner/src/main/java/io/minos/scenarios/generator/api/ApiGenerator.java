@@ -71,7 +71,8 @@ public record ApiGenerator(Options options, Observations seen, long serial, @Nul
     /** The id is new, or the server's to choose, or one that was used before. */
     private LeaseGrantRequest grant(RequestDraw draw, RandomGenerator random) {
         int kind = random.nextInt(10);
-        long id = kind < 5 ? Observations.FIRST_LEASE + 1 + serial : kind < 8 ? 0 : draw.lease();
+        long used = draw.lease();
+        long id = kind < 5 || used == Observations.FIRST_LEASE ? Observations.FIRST_LEASE + 1 + serial : kind < 8 ? 0 : used;
         long ttl = random.nextInt(10) > 0 ? TTL_SECONDS + serial : TTL_SECONDS_MAX + random.nextInt(2);
         return LeaseGrantRequest.newBuilder().setID(id).setTTL(ttl).build();
     }

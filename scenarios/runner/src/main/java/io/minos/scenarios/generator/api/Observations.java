@@ -20,7 +20,7 @@ import java.util.List;
  * @param revokedLease the last one; at first a lease that was never granted
  */
 public record Observations(long revision, long compacted, List<KeyValue> keys, List<Long> leases, long revokedLease) {
-    /** Leases of calls have ids from here on, so that they never meet those of other workloads. */
+    /** Leases of calls have ids from here on, so that they never meet those of other workloads. This one is never granted. */
     public static final long FIRST_LEASE = 1L << 40;
     public static final Observations NONE = new Observations(1, 0, List.of(), List.of(), FIRST_LEASE);
 

@@ -34,7 +34,7 @@ public final class KineKind implements StoreKind {
     @Override
     public StoreProgram program(String path) throws IOException {
         Path executable = Executables.find("kine", path,
-                "there is no kine on the PATH; install a release of k3s-io/kine, or give --target kine:PATH");
+                "there is no kine on the PATH; install it from a release of k3s-io/kine, or give --target kine:PATH");
         return new KineProgram(executable, support(executable));
     }
 
