@@ -26,17 +26,18 @@ class SeedsTest {
 
     @Test
     void fixed_seeds_break_no_promise() throws Exception {
-        assertAllValid(1, FIXED);
+        assertAllValid(1, FIXED, FIXED * 2 / 5);
     }
 
     @Test
     void fresh_seeds_break_no_promise() throws Exception {
         long first = new SecureRandom().nextInt(SEED_BOUND);
         System.out.println("fresh seeds: ./minos sim --seconds-simulated " + LOAD.duration().orElseThrow().toSeconds() + " --seeds " + first + ".." + (first + FRESH - 1));
-        assertAllValid(first, FRESH);
+        // At the usual rate, more than this are undecided in two builds of a million.
+        assertAllValid(first, FRESH, FRESH * 3 / 5);
     }
 
-    private void assertAllValid(long first, int count) throws Exception {
+    private void assertAllValid(long first, int count, int undecidedMax) throws Exception {
         SearchResult tally = new SeedSearch(new SeedSearch.Plan(first, first + count - 1, JOBS, false), seed -> Swarm.draw(seed, LOAD), SimulatedRun::play, this::found).run(() -> false);
 
         assertThat(violations).isEmpty();
@@ -44,7 +45,7 @@ class SeedsTest {
         assertThat(tally.seeds()).isEqualTo(count);
         assertThat(tally.doubts().values().stream().mapToLong(SearchResult.Doubt::seeds).sum()).isEqualTo(tally.undecided());
         // One in six, as a rule, mostly of a quota that was hit too late to see it lifted; of a few seeds sometimes more.
-        assertThat(tally.undecided()).as("of " + count + " seeds, those that showed a check too little").isLessThanOrEqualTo(count * 2 / 5);
+        assertThat(tally.undecided()).as("of " + count + " seeds, those that showed a check too little").isLessThanOrEqualTo(undecidedMax);
     }
 
     private void found(Played played) {
