@@ -69,7 +69,8 @@ public final class Members implements Check {
         JsonNode before = null;
         long steps = 0;
         for (JsonNode membership : log.memberships()) {
-            if (before != null) {
+            // The first may be that of an old snapshot, and the entries after it may have been deleted with their changes.
+            if (before != null && before.path("index").asLong() + 1 >= log.first()) {
                 steps++;
                 Set<String> different = difference(before, membership);
                 if (different.size() > 1) {

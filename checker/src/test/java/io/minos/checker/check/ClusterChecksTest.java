@@ -171,6 +171,8 @@ class ClusterChecksTest {
             valid;            9 member-list a b | 8:n2 member-list a b | 9 member-remove b | 9 member-list a | 8:n2 member-list a b | 8:n2 member-list a
             several-at-once;  9 member-add voter c | log n1 commit 3 1a 1b 1c members=1:a,b members=3:a,c
             several-at-once;  9 member-add voter c | log n1 commit 3 1a 1b 1c members=1:a,b members=3:a,b,c,d*
+            several-at-once;  9 member-add voter c | log n1 commit 7 from 5 1a 1b 1c members=4:a,b members=6:a,c
+            valid;            9 member-add voter c | log n1 commit 7 from 5 1a 1b 1c members=3:a,b members=6:a,c members=7:a
             valid;            9 member-add voter c | log n1 commit 3 1a 1b 1c members=1:a,b,c* members=3:a,b,c
             valid;            9 member-list a b | 9 member-remove b | 9 member-list a | node n1 exited | 9 member-list a b | 0 w x 1 | 9 member-list a
             reused;           9 member-list a b | 9 member-remove b | 9 member-list a | node n1 exited | 0 w x 1 | 9 member-list a b
