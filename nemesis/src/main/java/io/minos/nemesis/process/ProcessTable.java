@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * The processes of this machine at one moment, and which of them came of which. A server that a wrapper script starts, or sudo,
@@ -25,6 +26,12 @@ public final class ProcessTable {
      * and is known by it even after leaving parent and session, as a daemon does.
      */
     public static final String MARK = "MINOS_PROCESS";
+
+    private static final long EXEC_WITHIN_NANOS = 500_000_000;
+    /** Fields 9 and 51 of {@code /proc/PID/stat}, and Linux's flag {@code PF_KTHREAD}. */
+    private static final int FLAGS = 6;
+    private static final int ENV_END = 48;
+    private static final long KERNEL_THREAD = 0x200000;
 
     private record Row(long pid, long parent, long session) {}
 
@@ -78,11 +85,32 @@ public final class ProcessTable {
     private Optional<String> mark(long pid) {
         return marks.computeIfAbsent(pid, unknown -> {
             try {
-                String environment = Files.readString(Path.of("/proc/" + pid + "/environ"), StandardCharsets.ISO_8859_1);
+                String environment = environment(pid);
                 return Arrays.stream(environment.split("\0")).filter(variable -> variable.startsWith(MARK + "=")).findFirst();
             } catch (IOException e) {
                 return Optional.empty();
             }
         });
+    }
+
+    /** While a process executes another program, its environment reads as empty or cut short. Its size in stat tells. */
+    private static String environment(long pid) throws IOException {
+        long deadline = System.nanoTime() + EXEC_WITHIN_NANOS;
+        int emptyInARow = 0;
+        while (true) {
+            String environment = Files.readString(Path.of("/proc/" + pid + "/environ"), StandardCharsets.ISO_8859_1);
+            String[] stat = ProcFs.stat(pid).filter(ProcFs::runs).orElse(new String[0]);
+            if (stat.length <= ENV_END || (Long.parseLong(stat[FLAGS]) & KERNEL_THREAD) != 0 || environment.contains(MARK + "=")) {
+                return environment;
+            }
+            long end = Long.parseUnsignedLong(stat[ENV_END]);
+            // Some sandboxes never give the size.
+            boolean whole = end == 0 ? environment.endsWith("\0") : environment.length() == end - Long.parseUnsignedLong(stat[ENV_END - 1]);
+            emptyInARow = whole ? emptyInARow + 1 : 0;
+            if (whole && (!environment.isEmpty() || emptyInARow > 2) || System.nanoTime() > deadline) {
+                return environment;
+            }
+            LockSupport.parkNanos(1_000_000);
+        }
     }
 }

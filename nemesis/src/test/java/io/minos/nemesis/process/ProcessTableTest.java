@@ -59,6 +59,16 @@ final class ProcessTableTest {
     }
 
     @Test
+    void a_daemon_is_found_while_it_executes_another_program() throws Exception {
+        String again = "exec sh -c \"$0\" \"$0\"";
+        Process shell = shell("(setsid sh -c 'echo $$; exec sh -c \"$0\" \"$0\"' '" + again + "' &); exec sleep 60", 1);
+
+        for (int i = 0; i < 100; i++) {
+            assertThat(ProcessTable.now().tree(shell.pid())).contains(startedPids());
+        }
+    }
+
+    @Test
     void a_process_of_another_and_one_that_has_ended_have_no_part_in_it() throws Exception {
         Process one = shell("sleep 60 & echo $!; wait", 1);
         Process other = shell("exec sleep 60", 0);
