@@ -149,7 +149,7 @@ public final class ApiCheck implements Check {
         unread.forEach(node -> ruling.doubt("no final read of " + space.prefix() + "* was answered by " + node));
     }
 
-    /** Before the first fault, an error that nobody knows is more likely a request that the store cannot serve. */
+    /** Before the first fault, an unrecognized error most likely means a request that the store cannot serve. */
     private static void unknownErrors(List<Operation> calls, History history, Ruling ruling) {
         long firstFault = history.notes(F.FAULT_INJECT).stream().mapToLong(Event::timeNanos).min().orElse(Long.MAX_VALUE);
         List<Operation> unexplained = calls.stream()

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Judges the calls of one lock or election. {@link ElectionCheck} lists the anomalies. */
 final class CandidateQueue {
-    /** Whoever is first has acquired lately, unless responses were delayed; so many are looked at on either side. */
+    /** The holder acquired recently unless responses were delayed, so this many are examined on either side. */
     private static final int NEIGHBOURS = 4;
 
     /** A response that shows who is first at a revision. */
@@ -72,7 +72,7 @@ final class CandidateQueue {
             } else if (operation.action() instanceof ElectionAction.Observe observe && operation.ok()) {
                 observed(operation, Objects.requireNonNull(observe.responses()));
             } else if ("election-no-leader".equals(operation.error())) {
-                nobodyElse(operation, null);
+                requireNoOtherHolder(operation, null);
             } else if (operation.action() instanceof ElectionAction.Proclaim proclaim) {
                 proclaimed(operation, proclaim);
             }
@@ -100,7 +100,7 @@ final class CandidateQueue {
         } else if (acquire instanceof ElectionAction.Lock) {
             exists(call, candidacy);
         }
-        nobodyElse(call, candidacy);
+        requireNoOtherHolder(call, candidacy);
     }
 
     /**
@@ -154,7 +154,7 @@ final class CandidateQueue {
         }
         first.create = kv.create();
         exists(read, first);
-        nobodyElse(read, first);
+        requireNoOtherHolder(read, first);
         long renewedNanos = first.lease == null || first.lease.ttlSeconds() == 0 ? Long.MAX_VALUE : first.lease.lastRenewedNanos();
         // The service renews the lease once, when the call begins.
         long overdueNanos = renewedNanos == Long.MAX_VALUE ? -1 : Calm.of(history).overdueNanos(
@@ -214,8 +214,8 @@ final class CandidateQueue {
                 wrong("unreleased", operation, "shows the key " + first.key + " after it was deleted", release));
     }
 
-    /** @param first who the operation says is first; null if it says that nobody is */
-    private void nobodyElse(Operation operation, @Nullable Candidacy first) {
+    /** @param first the holder that the operation reports; null if it reports none */
+    private void requireNoOtherHolder(Operation operation, @Nullable Candidacy first) {
         int at = Sorted.firstNotBelow(operation.completed(), acquired, candidacy -> candidacy.call.completed());
         for (Candidacy other : acquired.subList(Math.max(0, at - NEIGHBOURS), Math.min(acquired.size(), at + NEIGHBOURS))) {
             if (other != first && other.lastsThrough(operation) && precedes(other, first, operation)) {
@@ -234,7 +234,7 @@ final class CandidateQueue {
                 || first.call == operation && other.call.completed() < operation.completed() && first.lastsThrough(operation));
     }
 
-    /** In the order of revisions, whoever has stopped being first never is again, and later holders have younger keys. */
+    /** In the order of revisions, a former holder never holds again, and later holders have younger keys. */
     private void inOrder() {
         sightings.sort(Comparator.comparingLong(sighting -> sighting.operation().revision()));
         Set<Candidacy> past = new HashSet<>();

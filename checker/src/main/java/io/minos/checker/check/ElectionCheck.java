@@ -17,7 +17,7 @@ import java.util.TreeMap;
  *
  * <ul>
  *   <li>two-holders: a key was first while an older one had to exist.
- *   <li>wrong-refusal: nobody led, or a proclamation was refused, while the leader's key had to exist.
+ *   <li>wrong-refusal: no leader was reported, or a proclamation was refused, while the leader's key had to exist.
  *   <li>gone: one of the above, or a renewal, shows that a lease ended while an answered renewal covered it.
  *   <li>unreleased, not-leader: a key was first, or could proclaim, after it was deleted.
  *   <li>out-of-order: the holders do not follow each other in the order of their keys' creation, or an

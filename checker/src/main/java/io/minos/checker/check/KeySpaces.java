@@ -8,9 +8,7 @@ import io.minos.checker.linear.Budget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /** The key spaces of a history's {@link ApiCall}s, each replayed once for all checks that ask. */
 record KeySpaces(List<Space> all) {
@@ -21,13 +19,6 @@ record KeySpaces(List<Space> all) {
 
     static KeySpaces of(History history, Budget budget) {
         return history.derived(KeySpaces.class, whole -> replayed(whole, budget));
-    }
-
-    /** Returns the prefixes of the key spaces. The checks of other kinds of operation leave their keys alone. */
-    static SortedSet<String> prefixes(History history) {
-        SortedSet<String> prefixes = new TreeSet<>();
-        history.operations(ApiCall.class).forEach(operation -> prefixes.add(operation.action().firstKey()));
-        return prefixes;
     }
 
     /** Returns the watches on all other keys. */

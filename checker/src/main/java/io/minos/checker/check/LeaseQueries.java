@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * Checks the responses to {@code LeaseTimeToLive} and {@code LeaseLeases}. Neither goes through the log. The first is
- * answered by whoever believes to lead, and a new leader extends every lease, so it is held to the clock only while one
+ * answered by any member that believes it leads, and a new leader extends every lease, so it is held to the clock only while one
  * leader has led since the grant. The second is answered from the member's own state, so it is held to what that member
  * has acknowledged.
  */
@@ -71,7 +71,7 @@ final class LeaseQueries {
         } else if (!keys.isEmpty() && (!query.withKeys() || query.granted() == 0)) {
             wrong("wrong-keys", operation, "lists keys, although it should list none");
         } else if (Set.copyOf(keys).size() < keys.size() || !attached.containsAll(keys)) {
-            wrong("wrong-keys", operation, "lists a key twice, or one that nobody attached to the lease");
+            wrong("wrong-keys", operation, "lists a key twice, or one that no request attached to the lease");
         } else {
             return true;
         }

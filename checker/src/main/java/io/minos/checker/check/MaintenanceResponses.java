@@ -105,7 +105,7 @@ final class MaintenanceResponses {
             wrong("wrong-outcome", operation, "hashes a revision below its own compact revision");
         } else if (operation.ok() && hash.compactRevision() > 0
                 && !compactions.mayBeAt(hash.compactRevision(), operation.completed())) {
-            wrong("wrong-outcome", operation, "reports a compaction that nobody requested");
+            wrong("wrong-outcome", operation, "reports a compaction that was never requested");
         } else if ("compacted".equals(operation.error()) && !compactions.areUnrecorded()
                 && (revision == 0 || !compactions.removed(revision - 1, operation.completed()))) {
             wrong("wrong-outcome", operation, "was refused as compacted, although no compaction reaches that revision");

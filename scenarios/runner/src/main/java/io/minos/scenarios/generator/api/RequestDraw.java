@@ -23,6 +23,7 @@ public final class RequestDraw {
     /** The default of etcd's {@code --max-txn-ops}. */
     private static final int TXN_OPERATIONS_MAX = 128;
 
+    private final String space;
     private final Operands draw;
 
     /**
@@ -31,6 +32,7 @@ public final class RequestDraw {
      * @param serial a number that no other request of the key space has, which makes values unique
      */
     public RequestDraw(String space, int keys, Observations seen, long serial, RandomGenerator random) {
+        this.space = space;
         draw = new Operands(space, keys, seen, serial, random);
     }
 
@@ -72,7 +74,7 @@ public final class RequestDraw {
 
     /** Returns a read of every key of the space. */
     public RangeRequest everything() {
-        return RangeRequest.newBuilder().setKey(draw.spaceStart()).setRangeEnd(draw.spaceEnd()).build();
+        return everything(space);
     }
 
     RangeRequest range() {
