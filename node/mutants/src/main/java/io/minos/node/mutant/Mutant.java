@@ -23,7 +23,12 @@ public record Mutant(String id, String bug, List<Method> bodies) {
         bodies = List.copyOf(bodies);
     }
 
-    /** By package, then by id. */
+    /** Returns whether this bug belongs to the blind test, see {@link Plants#setAside}. */
+    public boolean setAside() {
+        return bodies.stream().anyMatch(body -> body.getAnnotation(Plants.class).setAside());
+    }
+
+    /** By package, then by id; those that are {@linkplain #setAside set aside} too. */
     public static List<Mutant> all() {
         Map<String, Mutant> mutants = new LinkedHashMap<>();
         ServiceLoader.load(Bugs.class, Mutant.class.getClassLoader()).stream().map(ServiceLoader.Provider::type).flatMap(Mutant::bodies).forEach(body -> {

@@ -20,4 +20,10 @@ public @interface Plants {
 
     /** What goes wrong, and where it is known from. Of several methods of one name one says it. */
     String bug() default "";
+
+    /**
+     * Whether the bug belongs to the blind test: no scenario or check was tuned on it, and tools use it only on
+     * request. It is enough that one of several methods with the same name says so.
+     */
+    boolean setAside() default false;
 }

@@ -13,6 +13,7 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -35,6 +36,9 @@ final class MutantsCommand extends Subcommand {
 
     @Option(names = "--list", description = "Only say which there are.")
     private boolean list;
+
+    @Option(names = "--set-aside", description = "Use the bugs of the blind test instead of the others.")
+    private boolean setAside;
 
     @Option(names = "--seeds", defaultValue = "1..1000", paramLabel = "A..B", description = "For each bug, until it is caught (default: ${DEFAULT-VALUE}).")
     private String seeds;
@@ -72,13 +76,17 @@ final class MutantsCommand extends Subcommand {
     }
 
     private List<KnownBug> knownBugs() {
-        List<KnownBug> catalogue = MutantSearch.catalogue();
+        if (ids.isEmpty()) {
+            return setAside ? MutantSearch.setAside() : MutantSearch.catalogue();
+        }
+        List<KnownBug> catalogue = Stream.concat(MutantSearch.catalogue().stream(), MutantSearch.setAside().stream())
+                .toList();
         for (String id : ids) {
             if (catalogue.stream().noneMatch(knownBug -> knownBug.id().equals(id))) {
                 throw new ScenarioException("there is no mutant \"" + id + "\"; --list names them");
             }
         }
-        return ids.isEmpty() ? catalogue : catalogue.stream().filter(knownBug -> ids.contains(knownBug.id())).toList();
+        return catalogue.stream().filter(knownBug -> ids.contains(knownBug.id())).toList();
     }
 
     private static String line(MutantSearch.Outcome outcome, long nanos) {

@@ -53,8 +53,8 @@ record Installation(Path home) {
     }
 
     static void requireMutant(String id) {
-        List<String> known = Mutant.all().stream().map(Mutant::id).toList();
-        if (!known.contains(id)) {
+        if (Mutant.find(id).isEmpty()) {
+            List<String> known = Mutant.all().stream().filter(mutant -> !mutant.setAside()).map(Mutant::id).toList();
             throw new ScenarioException("there is no mutant \"" + id + "\"; there are " + String.join(", ", known));
         }
     }

@@ -35,9 +35,21 @@ public final class MutantSearch {
         this.player = player;
     }
 
-    /** The whole catalogue, in its order. */
+    /** Returns the bugs that are not set aside, in their order. */
     public static List<KnownBug> catalogue() {
-        return Mutant.all().stream().map(mutant -> new KnownBug(mutant.id(), mutant.bug())).toList();
+        return bugs(false);
+    }
+
+    /** Returns the bugs of the blind test, in their order; see {@link Mutant#setAside}. */
+    public static List<KnownBug> setAside() {
+        return bugs(true);
+    }
+
+    private static List<KnownBug> bugs(boolean setAside) {
+        return Mutant.all().stream()
+                .filter(mutant -> mutant.setAside() == setAside)
+                .map(mutant -> new KnownBug(mutant.id(), mutant.bug()))
+                .toList();
     }
 
     /** @throws IllegalArgumentException the catalogue has no such bug */
