@@ -55,12 +55,15 @@ record FaultsSection(Markup page, List<FaultRecord> faults, boolean isForeign) {
     private void fault(int number, FaultRecord fault) {
         page.open("tr").leaf("td", number, "class", "number");
         page.open("td").leaf("strong", fault.kind());
+        if (fault.when() != null) {
+            page.empty("br").leaf("span", "when: " + fault.when(), "class", "muted");
+        }
         fault.parameters().forEach((name, value) -> page.empty("br").leaf("span", RunFacts.label(name) + ": " + RunFacts.text(value), "class", "muted"));
         page.close();
         page.leaf("td", String.join(", ", fault.target()));
-        page.leaf("td", Units.moment(fault.injectedNanos()), "class", "number");
-        page.leaf("td", fault.healedNanos() == null ? "never healed" : Units.duration(fault.healedNanos() - fault.injectedNanos()), "class", "number");
-        page.open("td").leaf("span", fault.effective() ? "✓ yes" : "✗ not seen", "class", "badge " + (fault.effective() ? "valid" : "unknown")).close();
+        page.leaf("td", fault.neverInjected() ? "never" : Units.moment(fault.injectedNanos()), "class", "number");
+        page.leaf("td", fault.neverInjected() ? "" : fault.healedNanos() == null ? "never healed" : Units.duration(fault.healedNanos() - fault.injectedNanos()), "class", "number");
+        page.open("td").leaf("span", fault.effective() ? "✓ yes" : fault.missed() ? "missed (optional)" : "✗ not seen", "class", "badge " + (fault.effective() ? "valid" : "unknown")).close();
         page.open("td");
         if (fault.evidence().isEmpty()) {
             page.leaf("span", "none", "class", "muted");

@@ -46,7 +46,7 @@ final class Intervals {
         long first = shown.stream().mapToLong(Call::invokedNanos).min().orElse(0);
         this.toNanos = Math.max(first, shown.stream().mapToLong(this::endNanos).max().orElse(0));
         this.faults = report.judgement().faults().stream()
-                .filter(fault -> fault.injectedNanos() <= toNanos && (fault.healedNanos() == null || fault.healedNanos() >= first)).toList();
+                .filter(fault -> !fault.neverInjected() && fault.injectedNanos() <= toNanos && (fault.healedNanos() == null || fault.healedNanos() >= first)).toList();
         this.fromNanos = faults.stream().mapToLong(FaultRecord::injectedNanos).filter(nanos -> nanos > first - BEFORE_NANOS).reduce(first, Math::min);
         this.time = new StretchedTime(moments(), 0, FULL);
     }

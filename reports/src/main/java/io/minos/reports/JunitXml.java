@@ -32,7 +32,7 @@ public final class JunitXml {
     static String of(Judgement judgement) {
         String suite = "minos." + new RunFacts(judgement.run(), "").text("scenario", "run").replaceAll("\\s+", "-");
         List<Case> shown = Stream.of(Stream.ofNullable(judgement.experiment().hypothesis()).map(JunitXml::hypothesis), judgement.checks().stream().map(JunitXml::check),
-                judgement.faults().stream().map(JunitXml::fault)).flatMap(each -> each).toList();
+                judgement.faults().stream().filter(fault -> !fault.missed()).map(JunitXml::fault)).flatMap(each -> each).toList();
         List<Case> cases = Stream.concat(shown.stream(), unshown(judgement, shown).stream()).toList();
         return of(suite, judgement.run(), cases, judgement.skipped());
     }

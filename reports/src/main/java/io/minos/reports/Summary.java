@@ -156,9 +156,9 @@ public final class Summary {
             if (!shown.test(fault)) {
                 continue;
             }
-            row(String.valueOf(i + 1), escaped(fault.kind()), escaped(String.join(", ", fault.target())), Units.moment(fault.injectedNanos()),
-                    fault.healedNanos() == null ? "never healed" : Units.duration(fault.healedNanos() - fault.injectedNanos()),
-                    fault.effective() ? "yes" : "**not seen**", escaped(String.join("; ", fault.evidence())));
+            row(String.valueOf(i + 1), escaped(fault.kind()), escaped(String.join(", ", fault.target())), fault.neverInjected() ? "never" : Units.moment(fault.injectedNanos()),
+                    fault.neverInjected() ? "" : fault.healedNanos() == null ? "never healed" : Units.duration(fault.healedNanos() - fault.injectedNanos()),
+                    fault.effective() ? "yes" : fault.missed() ? "missed (optional)" : "**not seen**", escaped(String.join("; ", fault.evidence())));
         }
     }
 

@@ -23,7 +23,7 @@ final class FaultCoverage {
     FaultCoverage(History history, List<Operation> load, Ruling ruling) {
         this.history = history;
         this.load = load;
-        this.faults = Faults.of(history);
+        this.faults = Faults.of(history).stream().filter(fault -> !fault.missed()).toList();
         this.ruling = ruling;
     }
 

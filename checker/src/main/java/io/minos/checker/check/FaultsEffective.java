@@ -12,7 +12,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Every fault that was injected took effect, by evidence; one that did not makes the run worth less than it claims: UNKNOWN. */
+/**
+ * Every fault that was injected took effect, by evidence; one that did not makes the run worth less than it claims:
+ * UNKNOWN. Optional faults may miss, unless all faults of the run do.
+ */
 public final class FaultsEffective implements Check {
     @Override
     public String name() {
@@ -21,7 +24,7 @@ public final class FaultsEffective implements Check {
 
     @Override
     public boolean concerns(History history) {
-        return !history.notes(F.FAULT_INJECT).isEmpty();
+        return !history.notes(F.FAULT_INJECT).isEmpty() || !history.notes(F.FAULT_MISSED).isEmpty();
     }
 
     @Override
@@ -31,24 +34,31 @@ public final class FaultsEffective implements Check {
         Map<String, String> reasons = firstCounterEvidence(history);
         for (FaultRecord fault : faults) {
             if (fault.healedNanos() == null) ruling.doubt("fault " + fault.describe() + " was never healed, so whether it took effect is not known");
-            else if (!fault.effective()) ruling.doubt("fault " + fault.describe() + " has no evidence that it took effect" + reasons.getOrDefault(fault.id(), ""));
+            else if (!fault.effective() && !fault.missed()) ruling.doubt("fault " + fault.describe() + " has no evidence that it took effect" + reasons.getOrDefault(fault.id(), ""));
         }
         ruling.fact("injected", faults.size());
         ruling.fact("effective", faults.stream().filter(FaultRecord::effective).count());
-        if (faults.isEmpty()) ruling.doubt("no fault was injected");
-        return ruling.result(faults.size() == 1 ? "1 fault, with evidence" : faults.size() + " faults, each with evidence");
+        long met = faults.stream().filter(fault -> !fault.missed()).count();
+        long missed = faults.size() - met + Faults.neverInjected(history).size();
+        if (missed > 0) ruling.fact("missed", missed);
+        if (met == 0) ruling.doubt(missed == 0 ? "no fault was injected" : "every fault was optional and missed, so the store met none");
+        return ruling.result((met == 1 ? "1 fault, with evidence" : met + " faults, each with evidence")
+                + (missed == 0 ? "" : "; " + missed + " optional missed"));
     }
 
-    /** Returns, by the id of a fault, the first observation that speaks against it, as the end of a sentence. */
+    /** Returns, by the id of a fault, the first observation that speaks against it, a malfunction before others. */
     private static Map<String, String> firstCounterEvidence(History history) {
         Map<String, String> reasons = new HashMap<>();
+        Map<String, String> malfunctions = new HashMap<>();
         for (Event note : history.notes()) {
             JsonNode value = note.value();
             if (value == null || !(note.f().equals(F.FAULT_ACTIVE) || note.f().equals(F.FAULT_HEALED))) continue;
             for (JsonNode seen : value.path("evidence")) {
+                if (seen.path("malfunction").asBoolean()) malfunctions.putIfAbsent(value.path("id").asText(), ": " + seen.path("detail").asText());
                 if (seen.path("against").asBoolean()) reasons.putIfAbsent(value.path("id").asText(), ": " + seen.path("detail").asText());
             }
         }
+        reasons.putAll(malfunctions);
         return reasons;
     }
 }

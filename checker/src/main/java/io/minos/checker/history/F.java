@@ -31,6 +31,7 @@ import java.util.stream.Stream;
  * fault-active            {"id","evidence":[{"what","detail"}]}      (as evidence is seen; may repeat)
  * fault-heal              {"id"}
  * fault-healed            {"id","evidence":[…],"effective":bool}
+ * fault-missed            {"id","kind","parameters":{…},"reason"}: an optional fault that was never injected
  *
  * runner (process "runner"): type info
  * run                     {"seed","scenario","target","nodes":[…],"version",…}   first line; HistoryWriter adds "historyVersion"; "limitsMillis": how long the service may be away
@@ -89,6 +90,7 @@ public final class F {
     public static final String FAULT_ACTIVE = "fault-active";
     public static final String FAULT_HEAL = "fault-heal";
     public static final String FAULT_HEALED = "fault-healed";
+    public static final String FAULT_MISSED = "fault-missed";
     /** {@code {"id","node","restored","revision","count","keys":[[key,state]…]}}: some keys of a node that was backed up, or of its restored copy. */
     public static final String BACKUP_CONTENTS = "backup-contents";
     public static final String RUN = "run";

@@ -39,6 +39,7 @@ final class NoteFields {
                     optional("strictLocks", Type.BOOLEAN), optional("sharedWithOthers", Type.BOOLEAN_FACT))),
             Map.entry(F.FAULT_INJECT, List.of(ID, required("kind", Type.STRING), optional("target", Type.LIST),
                     optional("parameters", Type.OBJECT))),
+            Map.entry(F.FAULT_MISSED, List.of(ID, required("kind", Type.STRING), optional("reason", Type.STRING))),
             Map.entry(F.FAULT_ACTIVE, List.of(ID, EVIDENCE)),
             Map.entry(F.FAULT_HEAL, List.of(ID)),
             Map.entry(F.FAULT_HEALED, List.of(ID, EVIDENCE, optional("effective", Type.BOOLEAN))),

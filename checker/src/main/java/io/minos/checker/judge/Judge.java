@@ -3,6 +3,7 @@ package io.minos.checker.judge;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.checker.availability.AvailabilityReckoning;
+import io.minos.checker.availability.Faults;
 import io.minos.checker.check.Check;
 import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.check.Guarantees;
@@ -126,7 +127,8 @@ public final class Judge {
             verdict = verdict.and(Verdict.UNKNOWN);
             reason = verdict == Verdict.INVALID ? reason + " " + abort.sentence() : abort.sentence();
         }
-        return new Judgement(Judgement.FORMAT_VERSION, verdict, reason, run(history, excused), results, reckoning.faults(), reckoning.availability(), counts, Performances.of(history),
+        List<FaultRecord> faults = Stream.concat(reckoning.faults().stream(), Faults.neverInjected(history).stream()).toList();
+        return new Judgement(Judgement.FORMAT_VERSION, verdict, reason, run(history, excused), results, faults, reckoning.availability(), counts, Performances.of(history),
                 experiments.of(verdict, reason, results), skipped, coverage(history));
     }
 
@@ -163,7 +165,7 @@ public final class Judge {
         List<CheckResult> deciding = results.stream().filter(result -> result.verdict() == verdict).toList();
         if (verdict == Verdict.VALID) {
             return Quantity.of(deciding.size(), "check") + " held over " + Quantity.of(counts.operations(), "operation")
-                    + " and " + Quantity.of(faults.size(), "fault") + ".";
+                    + " and " + Quantity.of(faults.stream().filter(fault -> !fault.missed()).count(), "fault") + ".";
         }
         String more = deciding.size() == 1 ? "" : " (and " + (deciding.size() - 1) + " more)";
         return deciding.get(0).check() + ": " + deciding.get(0).reason() + more;

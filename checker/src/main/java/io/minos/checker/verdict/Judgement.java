@@ -59,13 +59,35 @@ public record Judgement(int formatVersion, Verdict verdict, String reason, Map<S
         this(formatVersion, verdict, reason, run, checks, faults, availability, counts, performance, Experiment.NONE);
     }
 
-    /** Times in nanoseconds since the start; {@code healedNanos} null: never healed. */
+    /** Returns the faults with evidence of an effect, each with its {@code kind()} and its {@code when()}. */
+    public List<FaultRecord> effectiveFaults() {
+        return faults.stream().filter(FaultRecord::effective).toList();
+    }
+
+    /**
+     * Times in nanoseconds since the start; {@code healedNanos} null: never healed.
+     *
+     * @param when the name of the moment that it waited for, such as {@code leaderElected}; null if there is none
+     * @param missed whether it is an optional fault that was never injected or showed no effect; it is then not
+     *     effective, and does not make the run UNKNOWN
+     */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record FaultRecord(String id, String kind, List<String> target, Map<String, Object> parameters, long injectedNanos, @Nullable Long healedNanos, boolean effective, List<String> evidence) {
+    public record FaultRecord(String id, String kind, List<String> target, Map<String, Object> parameters, long injectedNanos, @Nullable Long healedNanos, boolean effective, List<String> evidence,
+            @Nullable String when, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean missed) {
         public FaultRecord {
             target = Parts.list(target);
             parameters = Parts.map(parameters);
             evidence = Parts.list(evidence);
+        }
+
+        public FaultRecord(String id, String kind, List<String> target, Map<String, Object> parameters,
+                long injectedNanos, @Nullable Long healedNanos, boolean effective, List<String> evidence) {
+            this(id, kind, target, parameters, injectedNanos, healedNanos, effective, evidence, null, false);
+        }
+
+        /** Returns whether it is an optional fault that reached no node. Its times then mean nothing. */
+        public boolean neverInjected() {
+            return missed && target.isEmpty();
         }
 
         /** {@code f1 (kill of n1)}. */

@@ -105,7 +105,7 @@ final class BadPackets implements Fault {
             });
         }
         attempts.attempt(filter::lift);
-        filter.lapses().forEach(lapse -> seen.accept(Evidence.against("heartbeat", lapse)));
+        filter.lapses().forEach(lapse -> seen.accept(Evidence.malfunction("heartbeat", lapse)));
         attempts.finish();
     }
 }

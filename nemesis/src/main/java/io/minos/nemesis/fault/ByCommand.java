@@ -207,7 +207,7 @@ final class ByCommand implements Fault {
                     mending.remove(node.getKey()).revoke();
                 }
                 node.getValue().lapse().ifPresent(why ->
-                        seen.accept(Evidence.against("heartbeat", "the fault on " + node.getKey() + " " + why)));
+                        seen.accept(Evidence.malfunction("heartbeat", "the fault on " + node.getKey() + " " + why)));
             }
         }
         attempts.finish();

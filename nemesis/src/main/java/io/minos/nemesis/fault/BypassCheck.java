@@ -40,7 +40,7 @@ final class BypassCheck implements Fault {
 
     private void look(Consumer<Evidence> seen) throws IOException {
         if (watch.isPresent()) {
-            watch.get().look().forEach(bypass -> seen.accept(Evidence.against("bypass", bypass)));
+            watch.get().look().forEach(bypass -> seen.accept(Evidence.malfunction("bypass", bypass)));
         }
     }
 
@@ -49,7 +49,7 @@ final class BypassCheck implements Fault {
         try {
             look(seen);
         } catch (IOException | RuntimeException e) {
-            seen.accept(Evidence.against("bypass", "cannot look for direct connections: " + e.getMessage()));
+            seen.accept(Evidence.malfunction("bypass", "cannot look for direct connections: " + e.getMessage()));
         }
         watch.ifPresent(BypassWatch::close);
         watch = Optional.empty();

@@ -156,7 +156,7 @@ final class Cut implements Fault {
 
     private static Evidence judge(Way way, String stream, boolean passedBefore, boolean passes, Duration within) {
         if (passes) {
-            return Evidence.against("probe", way + ": a probe passes " + stream);
+            return Evidence.malfunction("probe", way + ": a probe passes " + stream);
         }
         return passedBefore
                 ? Evidence.proof("probe", way + ": a probe passed " + stream + " before the cut, and none within " + within.toMillis() + " ms now")
@@ -174,7 +174,7 @@ final class Cut implements Fault {
         sinceCut.replaceAll((way, traffic) -> traffic.since(atCut.get(way)));
         sinceCut.forEach((way, traffic) -> {
             if (traffic.delivered() > 0 && leaking.add(way)) {
-                seen.accept(Evidence.against("bytes-delivered", way + ": " + traffic.delivered() + " bytes passed during the cut"));
+                seen.accept(Evidence.malfunction("bytes-delivered", way + ": " + traffic.delivered() + " bytes passed during the cut"));
             } else if (traffic.offered() > 0 && traffic.delivered() == 0 && swallowing.add(way)) {
                 swallowed(way, traffic).ifPresent(seen);
             }
@@ -202,7 +202,7 @@ final class Cut implements Fault {
             attempts.attempt(() -> look(seen).forEach((way, traffic) -> swallowed(way, traffic).ifPresent(seen)));
         }
         attempts.attempt(interference::lift);
-        interference.lapses().forEach(lapse -> seen.accept(Evidence.against("heartbeat", lapse)));
+        interference.lapses().forEach(lapse -> seen.accept(Evidence.malfunction("heartbeat", lapse)));
         attempts.finish();
         healed = true;
         atCut.clear();

@@ -11,13 +11,18 @@ import java.util.stream.Stream;
  * @param what in a word or two: {@code process-state}, {@code bytes-swallowed}, {@code exception} …
  * @param detail what was seen, with figures
  * @param data what the fault has read from the store, for a check to judge
+ * @param malfunction whether it shows that the fault's mechanism does not work, and not only that it hit nothing
  */
-public record Evidence(String what, String detail, Weight weight, List<Data> data) {
+public record Evidence(String what, String detail, Weight weight, List<Data> data, boolean malfunction) {
     /** An event for the history, from which a check makes its verdict. It gets the fault's {@code id}. */
     public record Data(String f, ObjectNode value) {}
 
     public Evidence {
         data = List.copyOf(data);
+    }
+
+    public Evidence(String what, String detail, Weight weight, List<Data> data) {
+        this(what, detail, weight, data, false);
     }
 
     public Evidence(String what, String detail, Weight weight) {
@@ -26,7 +31,7 @@ public record Evidence(String what, String detail, Weight weight, List<Data> dat
 
     /** Returns the same with events of this name, which are recorded before it. */
     public Evidence with(String f, List<ObjectNode> values) {
-        return new Evidence(what, detail, weight, Stream.concat(data.stream(), values.stream().map(value -> new Data(f, value))).toList());
+        return new Evidence(what, detail, weight, Stream.concat(data.stream(), values.stream().map(value -> new Data(f, value))).toList(), malfunction);
     }
 
     /** Leaves out the data, which may be all keys of a store. */
@@ -56,6 +61,11 @@ public record Evidence(String what, String detail, Weight weight, List<Data> dat
 
     public static Evidence against(String what, String detail) {
         return new Evidence(what, detail, Weight.AGAINST);
+    }
+
+    /** Returns counter-evidence that makes a run UNKNOWN even if the fault is optional, such as traffic past a cut. */
+    public static Evidence malfunction(String what, String detail) {
+        return new Evidence(what, detail, Weight.AGAINST, List.of(), true);
     }
 
     public static Evidence note(String what, String detail) {

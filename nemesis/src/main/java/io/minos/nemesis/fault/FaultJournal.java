@@ -12,12 +12,17 @@ import java.util.List;
 /** A fault's events in the history, see {@link F}; the same for every world. */
 public record FaultJournal(Recorder recorder) {
     public void injecting(String id, FaultSpec spec, List<String> targets) {
+        record(F.FAULT_INJECT, described(id, spec, targets));
+    }
+
+    private static ObjectNode described(String id, FaultSpec spec, List<String> targets) {
         ObjectNode value = head(id).put("kind", spec.kind().text());
         ArrayNode nodes = value.putArray("target");
         targets.forEach(nodes::add);
         ObjectNode parameters = value.putObject("parameters");
         spec.parameters().forEach(parameters::put);
-        record(F.FAULT_INJECT, value);
+        spec.trigger().moment().ifPresent(moment -> value.put("when", moment.name()));
+        return spec.optional() ? value.put("optional", true) : value;
     }
 
     public void active(String id, Collection<Evidence> seen) {
@@ -34,13 +39,19 @@ public record FaultJournal(Recorder recorder) {
 
     /**
      * The load ended before it was due. It is recorded as a fault without effect, so that the run does not pass as if it had
-     * been there.
+     * been there. An optional one is recorded as missed, and not as injected, so that it excuses nothing.
      */
     public void missed(FaultSpec spec) {
         String id = "missed-" + spec.kind().text();
-        injecting(id, spec, List.of());
         String why = spec.trigger().moment().map(moment -> "the load ended before " + moment.words() + " and there was somebody whom it could hit")
                 .orElse("the load ended before it was due, or before there was anybody whom it could hit");
+        if (spec.optional()) {
+            boolean waitsForMoment = spec.trigger().moment().isPresent();
+            record(F.FAULT_MISSED, described(id, spec, List.of()).put("reason", waitsForMoment ? why
+                    : "it had no target when it was due, or the load ended before"));
+            return;
+        }
+        injecting(id, spec, List.of());
         healed(id, List.of(Evidence.note("not-injected", why)), false);
     }
 
@@ -56,6 +67,9 @@ public record FaultJournal(Recorder recorder) {
             ObjectNode written = array.addObject().put("what", one.what()).put("detail", one.detail());
             if (one.weight() == Evidence.Weight.AGAINST) {
                 written.put("against", true);
+            }
+            if (one.malfunction()) {
+                written.put("malfunction", true);
             }
         }
         return value;

@@ -13,8 +13,11 @@ import java.util.TreeMap;
  * @param parameters by the names that the {@link FaultKind} says; durations as {@code 200ms} or {@code 2s}, sizes as
  *     {@code 65536}, {@code 64KiB} or {@code 1MiB}
  * @param duration from active to heal; zero means until the end of the load
+ * @param optional whether it may miss without making the run UNKNOWN: its moment does not come, it finds no target, or
+ *     there is no evidence of an effect
  */
-public record FaultSpec(FaultKind kind, Target target, Map<String, String> parameters, Trigger trigger, Duration duration) {
+public record FaultSpec(FaultKind kind, Target target, Map<String, String> parameters, Trigger trigger,
+        Duration duration, boolean optional) {
     /** @throws IllegalArgumentException a parameter is unknown or malformed; the message is for people */
     public FaultSpec {
         parameters = Collections.unmodifiableMap(new TreeMap<>(parameters));
@@ -27,6 +30,12 @@ public record FaultSpec(FaultKind kind, Target target, Map<String, String> param
         }
     }
 
+    /** Creates a fault that must take effect. */
+    public FaultSpec(FaultKind kind, Target target, Map<String, String> parameters, Trigger trigger,
+            Duration duration) {
+        this(kind, target, parameters, trigger, duration, false);
+    }
+
     /** Without parameters, at once, until healed. */
     public static FaultSpec of(FaultKind kind, Target target) {
         return new FaultSpec(kind, target, Map.of(), new Trigger.After(Duration.ZERO), Duration.ZERO);
@@ -35,13 +44,18 @@ public record FaultSpec(FaultKind kind, Target target, Map<String, String> param
     public FaultSpec with(String parameter, String value) {
         Map<String, String> all = new TreeMap<>(parameters);
         all.put(parameter, value);
-        return new FaultSpec(kind, target, all, trigger, duration);
+        return new FaultSpec(kind, target, all, trigger, duration, optional);
+    }
+
+    /** Returns the same fault with another target. */
+    public FaultSpec withTarget(Target other) {
+        return new FaultSpec(kind, other, parameters, trigger, duration, optional);
     }
 
     /** The same at a moment that it has waited for: of the followers it hits the one that the moment is about. */
     public FaultSpec at(Moment.Seen moment) {
         return target instanceof Target.Follower && moment.follower().isPresent()
-                ? new FaultSpec(kind, new Target.Named(List.of(moment.follower().get())), parameters, trigger, duration)
+                ? withTarget(new Target.Named(List.of(moment.follower().get())))
                 : this;
     }
 

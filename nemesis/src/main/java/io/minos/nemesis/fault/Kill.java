@@ -45,7 +45,7 @@ final class Kill implements Fault {
         for (String node : killed) {
             network.ifPresent(proxies -> attempts.attempt(() -> proxies.refuseClients(node)));
             if (cluster.nodes().answers(node, ANSWERS_WITHIN)) {
-                seen.accept(Evidence.against("answer", node + " still answers, so the process that Minos started is not the node; start the store itself, in the foreground"));
+                seen.accept(Evidence.malfunction("answer", node + " still answers, so the process that Minos started is not the node; start the store itself, in the foreground"));
             }
         }
         attempts.finish();

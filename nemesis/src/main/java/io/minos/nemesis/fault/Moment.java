@@ -20,6 +20,12 @@ public sealed interface Moment {
     /** As in "once a leader was elected …". */
     String words();
 
+    /** Returns its name in results and in coverage, such as {@code leaderElected}. */
+    default String name() {
+        String type = getClass().getSimpleName();
+        return Character.toLowerCase(type.charAt(0)) + type.substring(1);
+    }
+
     /** A leader was elected less than so long ago. */
     record LeaderElected(Duration within) implements Moment {
         public LeaderElected {

@@ -82,7 +82,7 @@ final class Pause implements Fault {
 
     private Evidence answerEvidence(String node, Duration within) {
         return cluster.nodes().answers(node, within)
-                ? Evidence.against("answer", node + " still answers")
+                ? Evidence.malfunction("answer", node + " still answers")
                 : Evidence.proof("answer", node + " does not answer within " + within.toMillis() + " ms");
     }
 

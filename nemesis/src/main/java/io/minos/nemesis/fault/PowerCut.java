@@ -104,7 +104,7 @@ final class PowerCut implements Fault {
         boolean lost = Files.notExists(disk.resolve(WRITTEN)) || Files.size(disk.resolve(WRITTEN)) == 0;
         Files.deleteIfExists(disk.resolve(WRITTEN));
         String detail = node + ": what was synced just before is " + (kept ? "there" : "gone") + ", and what was only written is " + (lost ? "gone" : "there");
-        return kept && lost ? Evidence.proof("disk", detail) : Evidence.against("disk", detail);
+        return kept && lost ? Evidence.proof("disk", detail) : Evidence.malfunction("disk", detail);
     }
 
     @Override

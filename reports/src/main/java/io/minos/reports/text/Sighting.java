@@ -73,7 +73,7 @@ public final class Sighting {
     /** The latest fault by then, as "3.2 s after n2, the leader, was killed"; empty: none was in force or had just ended. */
     public static Optional<String> fault(Judgement judgement, long nanos) {
         return judgement.faults().stream()
-                .filter(fault -> fault.injectedNanos() <= nanos && (fault.healedNanos() == null || fault.healedNanos() > nanos - LATELY_NANOS))
+                .filter(fault -> !fault.neverInjected() && fault.injectedNanos() <= nanos && (fault.healedNanos() == null || fault.healedNanos() > nanos - LATELY_NANOS))
                 .max(Comparator.comparingLong(FaultRecord::injectedNanos))
                 .map(fault -> Units.duration(nanos - fault.injectedNanos()) + " after " + hit(fault, judgement.availability().leaderChanges()));
     }
@@ -86,7 +86,7 @@ public final class Sighting {
      * @param nanos when it was seen
      */
     public static String faults(Judgement judgement, long firstNanos, long nanos) {
-        List<FaultRecord> before = judgement.faults().stream().filter(fault -> fault.injectedNanos() <= nanos).sorted(Comparator.comparingLong(FaultRecord::injectedNanos)).toList();
+        List<FaultRecord> before = judgement.faults().stream().filter(fault -> !fault.neverInjected() && fault.injectedNanos() <= nanos).sorted(Comparator.comparingLong(FaultRecord::injectedNanos)).toList();
         if (before.isEmpty()) {
             return "No fault had been injected by then.";
         }

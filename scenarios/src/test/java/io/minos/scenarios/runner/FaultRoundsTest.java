@@ -9,6 +9,7 @@ import io.minos.nemesis.fault.Target;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.ScenarioText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -199,6 +200,41 @@ final class FaultRoundsTest {
 
         assertThat(rounds.neverInjected()).hasSize(1);
         assertThat(millis).isBetween(40_000L, 40_100L);
+    }
+
+    @Test
+    void an_optional_fault_without_a_target_gives_up_after_two_seconds_and_holds_up_nothing() {
+        leaderFromMillis = 6_000;
+        FaultRounds rounds = play(60, scenario("{kind: kill, target: leader, at: 3s, for: 2s, optional: true},"
+                + " {kind: pause, target: b, at: 4s, for: 4s}"));
+
+        assertThat(log).containsExactly("4.0 pause", "8.0 heal pause", "8.0 pause healed");
+        assertThat(rounds.neverInjected()).singleElement().matches(FaultSpec::optional);
+    }
+
+    @Test
+    void an_optional_fault_whose_target_comes_late_puts_off_no_other() {
+        leaderFromMillis = 4_000;
+        play(60, scenario("{kind: kill, target: leader, at: 3s, for: 1s, optional: true},"
+                + " {kind: pause, target: b, at: 6s, for: 1s}"));
+
+        assertThat(log).contains("4.0 kill", "5.0 heal kill", "6.0 pause");
+    }
+
+    @Test
+    void an_optional_fault_that_waits_for_its_moment_makes_no_overtime() {
+        play(60, scenario("{kind: kill, at: 3s, when: {followerLags: 100000}, for: 1s, optional: true}"));
+
+        assertThat(log).isEmpty();
+        assertThat(millis).isLessThan(3_200L);
+    }
+
+    @Test
+    void optional_is_written_only_where_it_is_set() {
+        Scenario optional = scenario("{kind: kill, optional: true}");
+
+        assertThat(ScenarioFile.parse("test", ScenarioText.of(optional).toString()).faults().get(0).optional()).isTrue();
+        assertThat(ScenarioText.of(scenario("{kind: kill, optional: false}")).toString()).doesNotContain("optional");
     }
 
     @Test

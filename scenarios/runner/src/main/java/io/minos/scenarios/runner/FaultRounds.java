@@ -121,7 +121,7 @@ final class FaultRounds {
             return moment.isPresent() && faults.hasTarget(spec.at(moment.get()));
         }
         boolean there = faults.hasTarget(spec);
-        if (!there && repetition.isEmpty()) {
+        if (!there && repetition.isEmpty() && !spec.optional()) {
             withoutTarget = Optional.of(spec);
         }
         return there;
@@ -136,8 +136,11 @@ final class FaultRounds {
         show();
     }
 
-    /** When it should have been injected, which may be a while ago. */
+    /** When it should have been injected, which may be a while ago. An optional fault that came late puts off no other. */
     private FaultClock.Reading due(FaultSpec spec) {
+        if (spec.optional()) {
+            return lookedAt;
+        }
         if (spec.trigger() instanceof Trigger.After after) {
             return new FaultClock.Reading(after.delay().toNanos(), lookedAt.operations());
         }
@@ -155,7 +158,7 @@ final class FaultRounds {
 
     /** Whether every fault has had its turn, or else all the time that the scenario gives it. */
     boolean areThrough() {
-        return clock.read().nanos() >= loadNanos || plan.neverInjected().isEmpty() && inForce.stream().allMatch(InForce::repeats);
+        return clock.read().nanos() >= loadNanos || plan.allHadTheirTurn() && inForce.stream().allMatch(InForce::repeats);
     }
 
     List<FaultSpec> neverInjected() {

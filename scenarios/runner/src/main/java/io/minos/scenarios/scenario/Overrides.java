@@ -45,7 +45,7 @@ public record Overrides(Optional<String> target, Optional<Integer> nodes, Option
 
     private static FaultSpec stretched(FaultSpec fault, double factor) {
         Duration lasts = fault.trigger().repetition().isPresent() ? fault.duration() : stretched(fault.duration(), factor);
-        return new FaultSpec(fault.kind(), fault.target(), fault.parameters(), stretched(fault.trigger(), factor), lasts);
+        return new FaultSpec(fault.kind(), fault.target(), fault.parameters(), stretched(fault.trigger(), factor), lasts, fault.optional());
     }
 
     private static Trigger stretched(Trigger trigger, double factor) {

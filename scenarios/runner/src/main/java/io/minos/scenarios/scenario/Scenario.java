@@ -225,7 +225,7 @@ public record Scenario(
     /** The same with faults for any node in place of those for the leader or a follower: for a store that does not tell who leads. */
     public Scenario withoutLeader() {
         return withFaults(faults.stream()
-                .map(fault -> fault.target().needsLeader() ? new FaultSpec(fault.kind(), new Target.Any(), fault.parameters(), fault.trigger(), fault.duration()) : fault)
+                .map(fault -> fault.target().needsLeader() ? fault.withTarget(new Target.Any()) : fault)
                 .toList());
     }
 

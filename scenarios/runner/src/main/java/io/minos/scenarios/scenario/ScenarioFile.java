@@ -50,7 +50,7 @@ public final class ScenarioFile {
     /** Parameters that may stand beside the kind: a fault of the user's own has nothing else. */
     private static final List<String> COMMANDS = List.of("inject", "heal", "evidence");
     private static final List<String> MOMENTS = List.of("leaderElected", "followerLags", "leaseEnds", "snapshotOnItsWay");
-    private static final List<String> FAULT = Stream.concat(Stream.of("kind", "target", "parameters", "at", "afterOperations", "when", "every", "overlaps", "for"), COMMANDS.stream()).toList();
+    private static final List<String> FAULT = Stream.concat(Stream.of("kind", "target", "parameters", "at", "afterOperations", "when", "every", "overlaps", "optional", "for"), COMMANDS.stream()).toList();
 
     private ScenarioFile() {}
 
@@ -224,7 +224,8 @@ public final class ScenarioFile {
             throw fields.complaint(fields.pathOf("overlaps"), "is for faults with every; those that come once overlap as their times say");
         }
         return fields.made(f -> new FaultSpec(
-                FaultKind.parse(kind), target(f), parameters(f), trigger(f), f.duration("for", Duration.ZERO)));
+                FaultKind.parse(kind), target(f), parameters(f), trigger(f), f.duration("for", Duration.ZERO),
+                f.truth("optional", false)));
     }
 
     private static Map<String, String> parameters(Fields fields) {

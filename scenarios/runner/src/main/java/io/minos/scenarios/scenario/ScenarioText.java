@@ -93,6 +93,9 @@ public final class ScenarioText {
         if (!fault.duration().isZero()) {
             fields.put("for", YamlText.duration(fault.duration()));
         }
+        if (fault.optional()) {
+            fields.put("optional", "true");
+        }
         return fields;
     }
 

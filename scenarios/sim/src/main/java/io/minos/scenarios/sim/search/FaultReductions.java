@@ -50,7 +50,7 @@ final class FaultReductions {
         List<FaultSpec> all = new ArrayList<>(faults);
         FaultSpec fault = faults.get(which);
         Duration half = Duration.ofMillis(Math.max(SHORT.toMillis(), fault.duration().toMillis() / 2));
-        all.set(which, new FaultSpec(fault.kind(), fault.target(), fault.parameters(), fault.trigger(), half));
+        all.set(which, new FaultSpec(fault.kind(), fault.target(), fault.parameters(), fault.trigger(), half, fault.optional()));
         return all;
     }
 }
