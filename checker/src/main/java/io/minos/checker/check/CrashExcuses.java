@@ -89,7 +89,7 @@ final class CrashExcuses {
     }
 
     private List<Candidate> candidates(String line) {
-        return EXCUSES.stream().flatMap(excuse -> faults.stream().filter(fault -> fault.kind().matches(excuse.kinds()))
+        return EXCUSES.stream().flatMap(excuse -> faults.stream().filter(fault -> FaultEffects.excusingKind(fault, node).matches(excuse.kinds()))
                 .map(fault -> new Candidate(fault, excuse))).filter(one -> one.excuse().message().matcher(line).find()).toList();
     }
 

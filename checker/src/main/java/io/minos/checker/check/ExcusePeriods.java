@@ -43,7 +43,8 @@ final class ExcusePeriods {
         long settle = Guarantees.of(history).settle().toNanos();
         Set<String> notInjected = notInjected(history);
         for (FaultRecord fault : Faults.of(history)) {
-            if (!excusing.test(fault.kind()) || notInjected.contains(fault.id())) continue;
+            if (notInjected.contains(fault.id())) continue;
+            if (FaultEffects.kinds(fault.kind(), fault.parameters()).stream().noneMatch(excusing)) continue;
             periods.add(new Period(fault, fault.injectedNanos(),
                     fault.healedNanos() == null ? Long.MAX_VALUE : fault.healedNanos() + settle));
         }

@@ -96,7 +96,8 @@ public record ExcusingCheck(Check check, Scope scope, boolean violatedByLoss) im
     private static String excused(CheckResult whole, ExcusePeriods periods, Guarantees guarantees) {
         Anomaly first = whole.anomalies().get(0);
         String cause = periods.excuse(first).map(fault -> "after fault " + fault.describe()
-                + (guarantees.covers(fault.kind()) ? ", since writes are not promised to be durable"
+                + (FaultEffects.kinds(fault.kind(), fault.parameters()).stream().allMatch(guarantees::covers)
+                        ? ", since writes are not promised to be durable"
                         : ", which the promises do not cover")).orElse("after faults that the promises do not cover");
         return Quantity.of(whole.anomalyCount(), "violation") + " excused; the first came " + cause + ": "
                 + first.summary();

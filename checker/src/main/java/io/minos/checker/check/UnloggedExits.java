@@ -49,7 +49,7 @@ final class UnloggedExits {
     /** A change of members also ends the spare node, which is not the fault's target. */
     private static boolean mayEnd(FaultRecord fault, String node, long nanos) {
         Long healed = fault.healedNanos();
-        return ENDING.matcher(fault.kind()).matches() && (fault.target().contains(node) || fault.target().isEmpty() || fault.kind().equals("member-add-learner"))
+        return ENDING.matcher(FaultEffects.excusingKind(fault, node)).matches() && (fault.target().contains(node) || fault.target().isEmpty() || fault.kind().equals("member-add-learner"))
                 && fault.injectedNanos() <= nanos && (healed == null || nanos <= healed + CrashExcuses.GRACE_NANOS);
     }
 }

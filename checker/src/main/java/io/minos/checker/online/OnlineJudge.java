@@ -2,6 +2,7 @@ package io.minos.checker.online;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.check.Check;
+import io.minos.checker.check.FaultEffects;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
@@ -10,8 +11,10 @@ import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
@@ -35,7 +38,11 @@ public final class OnlineJudge {
     /** The next event of the run. */
     public void accept(Event event) {
         JsonNode fault = event.f().equals(F.FAULT_INJECT) ? event.value() : null;
-        if (fault != null) injected.add(fault.path("kind").asText());
+        if (fault != null) {
+            Map<String, String> parameters = new TreeMap<>();
+            fault.path("parameters").properties().forEach(one -> parameters.put(one.getKey(), one.getValue().asText()));
+            injected.addAll(FaultEffects.kinds(fault.path("kind").asText(), parameters));
+        }
         window.accept(event);
     }
 

@@ -63,6 +63,32 @@ class NodeLogsTest {
         assertThat(verdict(run, ("serving\n" + NO_SPACE).repeat(crashes))).isEqualTo(expected);
     }
 
+    @ParameterizedTest(name = "{0}: {1}, {2}")
+    @CsvSource(delimiter = ';', textBlock = """
+            VALID;   n1: fsync on db failed with EIO (call 1);    input/output error
+            VALID;   n1: write on db failed with ENOSPC (call 1); no space left on device
+            INVALID; n1: write on db failed with ENOSPC (call 1); input/output error
+            INVALID; n1: fsync on db failed with EIO (call 1);    nil pointer dereference
+            INVALID; n2: fsync on db failed with EIO (call 1);    input/output error
+            INVALID; n1 did not reach call 1;                     input/output error
+            INVALID; n1: lost power in write on 1.wal;            walpb: crc mismatch
+            """)
+    void an_io_point_excuses_only_the_error_that_it_has_injected(Verdict expected, String evidence, String message) {
+        List<Event> events = new ArrayList<>(history("20 io-point n1").events());
+        note(events, 21, F.FAULT_ACTIVE).put("id", "f1").putArray("evidence").addObject()
+                .put("what", "system-call").put("detail", evidence);
+        String log = "2026-01-01 10:00:00.500000 I | starting\n2026-01-01 10:00:25.000000 C | " + message;
+
+        assertThat(new NodeLogs(Map.of("n1", log::lines)).check(History.of(events), Budget.unlimited()).verdict())
+                .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"torn-write, load, io-point power-cut", "eio, load, io-point disk-error kill", "delay, start, io-point slow-disk kill"})
+    void an_io_point_amounts_to_the_faults_whose_work_it_does(String action, String during, String kinds) {
+        assertThat(FaultEffects.kinds("io-point", Map.of("action", action, "during", during))).containsExactly(kinds.split(" "));
+    }
+
     @Test
     void a_panic_without_a_timestamp_is_dated_by_the_first_exit_after_the_last_timestamp() {
         String log = "2026/01/01 10:00:01 serving\n" + NO_SPACE + "2026/01/01 10:00:29 serving\n";

@@ -2,7 +2,10 @@ package io.minos.nemesis.fault;
 
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
-import io.minos.nemesis.disk.TracedSyncs;
+import io.minos.nemesis.disk.IoRule;
+import io.minos.nemesis.disk.IoRule.Effect;
+import io.minos.nemesis.disk.IoTrace;
+import io.minos.nemesis.disk.IoTracer;
 import io.minos.nemesis.fault.Particulars.Part;
 import java.io.IOException;
 import java.time.Duration;
@@ -22,10 +25,10 @@ import org.slf4j.LoggerFactory;
 final class BadSyncs implements Fault {
     private static final Parameter<Integer> FACTOR = Parameter.whole("factor", "20", 2, 10_000);
     static final Particulars SLOW = Particulars.breaking(Part.DISK, it -> new BadSyncs(it, FACTOR.in(it.spec().parameters())), FACTOR)
-            .needing(TracedSyncs::missing)
+            .needing(IoTracer::missing)
             .needs(Capability.DISKS).says("Syncs of the targets' disks take many times as long.");
     static final Particulars FAILING = Particulars.breaking(Part.DISK, it -> new BadSyncs(it, 0))
-            .needing(TracedSyncs::missing)
+            .needing(IoTracer::missing)
             .needs(Capability.DISKS).says("Syncs of the targets' disks fail with an input/output error.");
 
     /** Of a good disk. In memory, where the nodes' disks are, a sync takes no time, and many times as long would be none either. */
@@ -41,7 +44,7 @@ final class BadSyncs implements Fault {
     private final List<String> targets;
     private final int factor;
     private final Map<String, Duration> usual = new LinkedHashMap<>();
-    private final Map<String, TracedSyncs> traced = new LinkedHashMap<>();
+    private final Map<String, IoTracer> traced = new LinkedHashMap<>();
     private final Set<String> proved = new LinkedHashSet<>();
 
     /** @param factor how many times as long they take; 0: they fail */
@@ -64,19 +67,19 @@ final class BadSyncs implements Fault {
     private void hit(String node, Consumer<Evidence> seen) throws IOException {
         usual.put(node, factor == 0 ? Duration.ZERO : measure(node));
         harm(node);
-        Deadline.await(FIRST_WITHIN, () -> !traced.get(node).took().isEmpty());
+        Deadline.await(FIRST_WITHIN, () -> !took(traced.get(node)).isEmpty());
         prove(node, seen);
     }
 
     private Duration measure(String node) throws IOException {
-        try (TracedSyncs watched = trace(node, "")) {
-            Deadline.await(USUAL_WITHIN, () -> watched.took().size() >= USUAL_SYNCS);
-            return typical(watched.took());
+        try (IoTracer watched = trace(node, Duration.ZERO, Effect.NONE)) {
+            Deadline.await(USUAL_WITHIN, () -> took(watched).size() >= USUAL_SYNCS);
+            return typical(took(watched));
         }
     }
 
     private void harm(String node) throws IOException {
-        traced.put(node, trace(node, factor == 0 ? "error=EIO" : "delay_enter=" + delay(node).toNanos() / 1000));
+        traced.put(node, factor == 0 ? trace(node, Duration.ZERO, Effect.EIO) : trace(node, delay(node), Effect.NONE));
     }
 
     private Duration delay(String node) {
@@ -84,13 +87,17 @@ final class BadSyncs implements Fault {
         return good.multipliedBy(factor - 1);
     }
 
-    private TracedSyncs trace(String node, String tampering) throws IOException {
+    private IoTracer trace(String node, Duration delay, Effect effect) throws IOException {
         long pid = cluster.pid(node).orElseThrow(() -> new IOException(node + " does not run"));
-        return TracedSyncs.of(pid, tampering, cluster.nodes().commandOutputs().resolve(id + "-" + node + "-" + pid + ".txt"));
+        return IoTracer.of(pid, IoRule.everySync(delay, effect), cluster.nodes().commandOutputs().resolve(id + "-" + node + "-" + pid + ".txt"));
+    }
+
+    private static List<Duration> took(IoTracer tracer) {
+        return tracer.trace().calls().stream().map(IoTrace.Call::took).toList();
     }
 
     private void prove(String node, Consumer<Evidence> seen) {
-        List<Duration> took = traced.get(node).took();
+        List<Duration> took = took(traced.get(node));
         if (!took.isEmpty()) {
             proved.add(node);
             String how = factor == 0 ? " failed with an input/output error" : " took " + millis(typical(took)) + ", the typical one; " + millis(usual.get(node)) + " before";

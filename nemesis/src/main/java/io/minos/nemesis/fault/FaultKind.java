@@ -99,7 +99,9 @@ public enum FaultKind {
     /** The targets' hosts reach no name server. */
     DNS_FAILURE(BadPackets.DNS_FAILURE),
     /** A snapshot of the targets is restored into a new node beside the cluster, and compared. */
-    RESTORE(Restore.PARTICULARS);
+    RESTORE(Restore.PARTICULARS),
+    /** At one system call the node is killed or loses power, or the call is torn, fails or is delayed. */
+    IO_POINT(IoPointFault.PARTICULARS);
 
     /** By kind; found out once, since many runs may ask. */
     private static final Map<FaultKind, Optional<String>> MISSING = new ConcurrentHashMap<>();
@@ -122,7 +124,7 @@ public enum FaultKind {
     /** What it breaks, as a heading for this kind and its like. */
     public String heading() {
         Part listed = switch (this) { // these end processes, and people look for them elsewhere
-            case POWER_CUT, BIT_FLIP, WIPE, TORN_END, ROLL_BACK -> Part.DISK;
+            case POWER_CUT, IO_POINT, BIT_FLIP, WIPE, TORN_END, ROLL_BACK -> Part.DISK;
             case MEMBER_REPLACE, MEMBER_REMOVE, ROLLING_RESTART, UPGRADE -> Part.MEMBERSHIP;
             default -> particulars.part();
         };

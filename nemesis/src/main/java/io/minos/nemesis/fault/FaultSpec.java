@@ -72,6 +72,11 @@ public record FaultSpec(FaultKind kind, Target target, Map<String, String> param
         return type.cast(owner.parameter(parameter).in(parameters));
     }
 
+    /** Returns the other kinds whose work it does and whose needs it has, as a torn write has those of a power cut. */
+    public List<FaultKind> includedKinds() {
+        return kind == FaultKind.IO_POINT ? IoPointSpec.of(parameters).includedKinds() : List.of();
+    }
+
     /** Returns whether it fills the store's quota, where the store has one. */
     public boolean fillsQuota() {
         return kind == FaultKind.DISK_FULL && DiskFull.QUOTA.in(parameters);

@@ -36,11 +36,16 @@ final class PowerCut implements Fault {
     private final List<String> targets;
     private final Kill kill;
     private final Set<String> dark = new LinkedHashSet<>();
+    private boolean prepared;
 
     PowerCut(Injection it) {
+        this(it, it.targets());
+    }
+
+    PowerCut(Injection it, List<String> nodes) {
         disks = it.disks();
         cluster = it.cluster();
-        targets = leaderLast(it.targets(), it.cluster().leader());
+        targets = leaderLast(nodes, it.cluster().leader());
         kill = new Kill(it.cluster(), targets);
     }
 
@@ -49,12 +54,21 @@ final class PowerCut implements Fault {
         return targets.stream().sorted(Comparator.comparing(node -> leader.equals(Optional.of(node)))).toList();
     }
 
+    /** Syncs the file that proves the cut. At the time of the cut, that would also commit the node's renames. */
+    void prepare() throws IOException {
+        disks.failing();
+        for (String node : targets) {
+            sync(node);
+        }
+        prepared = true;
+    }
+
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {
         Devices devices = disks.failing();
         Attempts attempts = new Attempts();
-        for (String node : targets) {
-            attempts.attempt(() -> sync(node));
+        if (!prepared) {
+            attempts.attempt(this::prepare);
         }
         for (String node : targets) {
             attempts.attempt(() -> stop(node));

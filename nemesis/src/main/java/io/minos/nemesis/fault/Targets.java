@@ -18,6 +18,8 @@ import java.util.random.RandomGenerator;
  * @param allowed whether these nodes may all be under faults, besides those that are
  */
 record Targets(Capabilities cluster, BiPredicate<FaultKind, String> inForce, Predicate<Collection<String>> allowed) {
+    private static final List<FaultKind> TRACING = List.of(FaultKind.SLOW_DISK, FaultKind.DISK_ERROR, FaultKind.IO_POINT);
+
     Targets(Capabilities cluster, BiPredicate<FaultKind, String> inForce) {
         this(cluster, inForce, nodes -> true);
     }
@@ -55,9 +57,14 @@ record Targets(Capabilities cluster, BiPredicate<FaultKind, String> inForce, Pre
         return chosen;
     }
 
+    /** A process can have only one tracer. */
+    private static boolean shareTracer(FaultKind kind, FaultKind other) {
+        return TRACING.contains(kind) && TRACING.contains(other);
+    }
+
     private List<String> free(FaultKind kind) {
         Part part = kind.particulars().part();
-        List<FaultKind> inTheWay = Arrays.stream(FaultKind.values()).filter(other -> other.particulars().breaks(part)).toList();
+        List<FaultKind> inTheWay = Arrays.stream(FaultKind.values()).filter(other -> other.particulars().breaks(part) || shareTracer(kind, other)).toList();
         return cluster.names().stream()
                 .filter(node -> inTheWay.stream().noneMatch(other -> inForce.test(other, node)))
                 .filter(node -> allowed.test(List.of(node)))

@@ -3,7 +3,7 @@ package io.minos.nemesis.process;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Whether a command may read and change other processes of its user, as debuggers and strace do (ptrace(2)). */
+/** Whether a command may read and change other processes of its user, as debuggers and tracers do (ptrace(2)). */
 public final class Debugging {
     /**
      * Opens the memory of a process that is not its child, which takes the same right. A trial covers Yama, a

@@ -10,7 +10,7 @@ public interface HostNeed {
     HostNeed NONE = host -> Optional.empty();
 
     /**
-     * Returns what the host lacks and what to do, such as {@code needs strace: apt install strace}; empty: nothing.
+     * Returns what the host lacks and what to do, such as {@code needs perl: apt install perl-base}; empty: nothing.
      *
      * @throws IOException the host cannot be asked
      */

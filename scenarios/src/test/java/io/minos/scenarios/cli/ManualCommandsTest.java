@@ -48,6 +48,7 @@ class ManualCommandsTest {
             "./minos node backup ", "needs a member's files; BackupTest",
             "./minos node", "starts a server at a fixed port; NodeTest, TlsClusterTest, MembersTest",
             "./minos --mutant ", "the launcher plants the bug before Java begins; PlantedTest, MutantSearchTest",
+            "./minos faults io-point --learn ", "runs a cluster; IoPointLearningTest",
             "./minos campaign ", "runs clusters, one after the other; CampaignCommandTest",
             "./minos merge ", "needs the shards of a campaign; CampaignCommandTest",
             "./minos (maelstrom |run .*--target maelstrom:)", "needs programs of yours; MaelstromCommandTest",

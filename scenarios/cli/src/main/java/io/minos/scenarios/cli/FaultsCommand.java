@@ -2,12 +2,18 @@ package io.minos.scenarios.cli;
 
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Parameter;
+import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.plan.Lack;
 import io.minos.scenarios.plan.MachineOffer;
 import io.minos.scenarios.plan.Place;
+import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.scenario.Spelling;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,11 +26,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Help.Column;
 import picocli.CommandLine.Help.TextTable;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "faults",
         description = "Lists what can be broken, with the defaults of parameters and what is missing here for it, or shows one kind with an example.",
-        footer = {"  minos faults", "  minos faults clock-jump"})
+        footer = {"  minos faults", "  minos faults clock-jump", "  minos faults io-point --learn --target etcd"})
 final class FaultsCommand extends Subcommand {
     private static final int NAME_WIDTH = 22;
     private static final int WIDTH = 120;
@@ -32,11 +39,42 @@ final class FaultsCommand extends Subcommand {
     @Parameters(index = "0", arity = "0..1", paramLabel = "KIND", description = "The kind to show.")
     private @Nullable String name;
 
+    @Parameters(index = "1", arity = "0..1", paramLabel = "FILE", description = "With --learn: the scenario file that describes the store.")
+    private @Nullable String file;
+
+    @Option(names = "--learn", description = "For io-point: runs the store briefly, and lists the calls by which it changes its files.")
+    private boolean learn;
+
+    @Option(names = "--target", paramLabel = "T", description = "With --learn: the store, as for 'minos run'.")
+    private @Nullable String target;
+
+    @Option(names = "--classpath", paramLabel = "JAR[:JAR...]", description = "With --learn: jars with stores of your own.")
+    private String classpath = "";
+
+    @Option(names = "--out", paramLabel = "DIR", description = "With --learn: a new or empty directory (default: runs/<time>-io-points).")
+    private @Nullable Path out;
+
     @Override
-    public Integer call() {
-        terminal().print(Optional.ofNullable(name).map(FaultsCommand::one).orElseGet(FaultsCommand::all));
+    public Integer call() throws IOException {
+        if (learn ? !FaultKind.IO_POINT.text().equals(name) : file != null || target != null || out != null || !classpath.isEmpty()) {
+            throw new ScenarioException("a file, --learn, --target, --classpath and --out are only for 'minos faults io-point --learn'");
+        }
+        terminal().print(learn ? learned() : Optional.ofNullable(name).map(FaultsCommand::one).orElseGet(FaultsCommand::all));
         terminal().flush();
         return 0;
+    }
+
+    private String learned() throws IOException {
+        try (var stores = new ClassPath(classpath)) {
+            Scenario subject = Catalogue.find(file == null ? "smoke" : file, new Overrides(Optional.ofNullable(target),
+                    Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()));
+            Path directory = out != null ? Destination.empty(out)
+                    : Destination.fresh(Path.of("runs"), LocalDateTime.now().format(RunCommand.STAMP) + "-io-points");
+            terminal().println("Recording the calls of one node, which takes about 15 s.");
+            terminal().flush();
+            return IoPointLearning.table(IoPointLearning.cached(subject, directory))
+                    + "\nThey are in " + directory.resolve(IoPointLearning.FILE) + ".\n";
+        }
     }
 
     private static String all() {

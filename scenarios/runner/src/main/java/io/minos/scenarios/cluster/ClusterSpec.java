@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
 /**
@@ -39,9 +40,15 @@ public record ClusterSpec(StoreProgram program, Scenario.Cluster cluster, Path d
     /** Describes the cluster that a scenario and its faults need. */
     public ClusterSpec(StoreProgram program, Scenario scenario, Path directory, Optional<URI> toxiproxy,
             RandomGenerator random) {
-        this(program, scenario.cluster(), directory, toxiproxy, random, scenario.faultKinds(),
+        this(program, scenario.cluster(), directory, toxiproxy, random, kinds(scenario),
                 scenario.faults().stream().anyMatch(FaultSpec::fillsQuota), Optional.empty(),
                 imposedFlags(program, scenario));
+    }
+
+    private static Set<FaultKind> kinds(Scenario scenario) {
+        Set<FaultKind> kinds = new TreeSet<>(scenario.faultKinds());
+        scenario.faults().forEach(fault -> kinds.addAll(fault.includedKinds()));
+        return kinds;
     }
 
     private static Map<String, String> imposedFlags(StoreProgram program, Scenario scenario) {

@@ -5,7 +5,7 @@ import java.util.Optional;
 /**
  * Why a cluster cannot have a fault.
  *
- * @param reason continues a sentence that begins with the fault's name: {@code needs strace: apt install strace}
+ * @param reason continues a sentence that begins with the fault's name: {@code needs perl: apt install perl-base}
  * @param remediable whether another option, privilege or program would remove it. The plan then refuses the run, so
  *     that a badly equipped machine never passes with fewer faults. Otherwise it skips the fault.
  */

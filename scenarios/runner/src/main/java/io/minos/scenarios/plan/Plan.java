@@ -1,6 +1,7 @@
 package io.minos.scenarios.plan;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.check.FaultEffects;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.client.operation.WatchOptions;
 import io.minos.nemesis.cluster.Capability;
@@ -22,6 +23,7 @@ import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.store.StoreProgram;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -283,7 +285,8 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         if (!skippedChecks.isEmpty()) {
             sentences.add("Skipped checks: " + grouped(skippedChecks) + ".");
         }
-        List<String> uncovered = scenario.faultKinds().stream().map(FaultKind::text)
+        List<String> uncovered = scenario.faults().stream().sorted(Comparator.comparing(FaultSpec::kind))
+                .flatMap(fault -> FaultEffects.kinds(fault.kind().text(), fault.parameters()).stream()).distinct()
                 .filter(kind -> !scenario.promises().covers(kind)).toList();
         if (!uncovered.isEmpty()) {
             sentences.add("The store's promises do not cover " + String.join(", ", uncovered) + ".");
@@ -293,6 +296,12 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
 
     /** Refuses a fault whose trigger or commands need what this cluster cannot tell. */
     private static void requireInputs(String scenario, FaultSpec fault, Offer offer) {
+        for (FaultKind included : fault.includedKinds()) {
+            offer.lacks(included).ifPresent(lack -> {
+                throw new ScenarioException(scenario + ": this " + fault.kind().text() + " includes " + included.text()
+                        + ", which " + lack.reason() + "; give it another action or activity");
+            });
+        }
         fault.trigger().moment().filter(trigger -> !offer.reveals(trigger)).ifPresent(trigger -> {
             throw new ScenarioException(scenario + ": " + fault.kind().text() + " waits until " + trigger.words()
                     + ", and the store does not report that; give the fault a time");

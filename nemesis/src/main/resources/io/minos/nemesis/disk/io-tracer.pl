@@ -1,0 +1,299 @@
+# Traces the file system calls of a process with ptrace(2), and tampers with some. IoTracer.java starts it.
+# Unlike strace, it counts calls across threads and selects files by pattern. It needs only Perl's core and Linux 5.3.
+#
+# Arguments are NAME=VALUE, as IoRule.java describes them. The line after this script lists the pids to trace.
+# Output lines, with tabs between the fields:
+#   attached
+#   call NAME FILE MICROSECONDS   a selected call has returned
+#   hit NAME FILE DETAIL          the Nth selected call is reached, and the effect is in force
+#   error MESSAGE
+use strict;
+$| = 1;
+$SIG{__DIE__} = sub { print "error\t$_[0]"; exit 1 };
+
+my %rule = map { split /=/, $_, 2 } @ARGV;
+my $intel = $rule{architecture} eq 'amd64';
+
+# For each system call: its name in scenarios, where its file is, and its numbers on x86-64 and AArch64. The file is
+# given by a descriptor (fd), a path, a directory's descriptor and a path (at), or a mapped address.
+my @CALLS = (
+    [write => 'fd', 1, 64], [write => 'fd', 20, 66],
+    [pwrite => 'fd', 18, 68], [pwrite => 'fd', 296, 70], [pwrite => 'fd', 328, 287],
+    [fsync => 'fd', 74, 82], [fdatasync => 'fd', 75, 83], [syncfs => 'fd', 306, 267], [msync => 'address', 26, 227],
+    [ftruncate => 'fd', 77, 46], [ftruncate => 'path', 76, 45], [fallocate => 'fd', 285, 47],
+    [create => 'path', 2, -1], [create => 'at', 257, 56], [mkdir => 'path', 83, -1], [mkdir => 'at', 258, 34],
+    [rename => 'path', 82, -1], [rename => 'at', 264, 38], [rename => 'at', 316, 276],
+    [unlink => 'path', 87, -1], [unlink => 'path', 84, -1], [unlink => 'at', 263, 35]);
+my ($PTRACE, $WAIT4, $SETITIMER, $CLOCK_GETTIME, $FDATASYNC, $WRITE, $PWRITE, $MSYNC)
+    = $intel ? (101, 61, 38, 228, 75, 1, 18, 26) : (117, 260, 103, 113, 83, 64, 68, 227);
+# Indexes of registers in NT_PRSTATUS.
+my ($RESULT, $SECOND_ARGUMENT, $THIRD_ARGUMENT, $INTEL_CALL_NUMBER) = $intel ? (10, 13, 12, 15) : (0, 1, 2);
+my ($SYSCALL, $GETREGSET, $SETREGSET, $SEIZE, $INTERRUPT, $LISTEN, $GET_SYSCALL_INFO)
+    = (24, 0x4204, 0x4205, 0x4206, 0x4207, 0x4208, 0x420e);
+my $OPTIONS = 0x1f;    # TRACESYSGOOD, TRACEFORK, TRACEVFORK, TRACECLONE, TRACEEXEC
+my ($NT_PRSTATUS, $NT_ARM_SYSTEM_CALL, $EVENT_STOP, $SIGTRAP, $WALL, $EINTR) = (1, 0x404, 128, 5, 0x40000000, 4);
+my ($AT_FDCWD, $O_CREAT, $O_APPEND, $MS_SYNC, $SECTOR, $PAGE, $PATH_MAX) = (-100, 0100, 02000, 4, 512, 4096, 4096);
+my %ERRNO = (EIO => 5, ENOSPC => 28);
+my $TICK = 0.02;
+
+my %wanted = map { $_ => 1 } split /,/, $rule{calls};
+my %selected = map { $_->[$intel ? 2 : 3] => $_ } grep { $wanted{$_->[0]} && $_->[$intel ? 2 : 3] >= 0 } @CALLS;
+my $pattern = join '.*', map { quotemeta } split /\*/, $rule{file}, -1;
+my @directories = split /\n/, $rule{directories};
+
+my %threads;    # all that are traced
+my %inside;     # by thread, the selected call that it is in
+my %held;       # by thread, [until when, what to do then]
+my ($count, $frozen, $done, $ticked) = (0, 0, 0, 0);
+my $parent = getppid;
+
+sub now {
+    my $time = "\0" x 16;
+    syscall $CLOCK_GETTIME, 1, $time;
+    my ($seconds, $nanos) = unpack 'q2', $time;
+    return $seconds + $nanos / 1e9;
+}
+
+# The timer repeats, because its signal may come just before the wait that it should interrupt.
+sub wake_in {
+    my $micros = int($_[0] * 1e6);
+    my $timer = pack 'q4', 0, $TICK * 1e6, 0, $micros < 1 ? 1 : $micros;
+    syscall $SETITIMER, 0, $timer, 0;
+}
+
+sub resume { syscall $PTRACE, $SYSCALL, 0 + $_[0], 0, 0 + ($_[1] // 0) unless $frozen }
+
+sub transfer_registers {
+    my ($request, $thread, $set, $bytes) = @_;
+    my $vector = pack 'P Q', $$bytes, length $$bytes;
+    syscall $PTRACE, $request, 0 + $thread, $set, $vector;
+}
+
+sub set_register {
+    my ($thread, $index, $value) = @_;
+    my $registers = pack 'x' . 8 * ($intel ? 27 : 34);
+    transfer_registers($GETREGSET, $thread, $NT_PRSTATUS, \$registers);
+    substr($registers, 8 * $index, 8) = pack 'q', $value;
+    transfer_registers($SETREGSET, $thread, $NT_PRSTATUS, \$registers);
+}
+
+sub skip_call {
+    my ($thread) = @_;
+    return set_register($thread, $INTEL_CALL_NUMBER, -1) if $intel;
+    my $none = pack 'l', -1;
+    transfer_registers($SETREGSET, $thread, $NT_ARM_SYSTEM_CALL, \$none);
+}
+
+sub path_at {
+    my ($thread, $directory, $address) = @_;
+    open my $memory, '<', "/proc/$thread/mem" or return '';
+    sysseek $memory, $address, 0;
+    sysread $memory, my $bytes, $PATH_MAX or return '';
+    my $path = unpack 'Z*', $bytes;
+    my $base = $directory == $AT_FDCWD ? 'cwd' : "fd/$directory";
+    $path = readlink("/proc/$thread/$base") . "/$path" if $path !~ m{^/};
+    1 while $path =~ s{/\.?/}{/} || $path =~ s{/[^/]+/\.\./}{/};
+    return $path;
+}
+
+sub mapped_file {
+    my ($thread, $address) = @_;
+    open my $maps, '<', "/proc/$thread/maps" or return '';
+    while (<$maps>) {
+        return $3 if m{^(\w+)-(\w+) [^/]*(/.*)} && hex $1 <= $address && $address < hex $2;
+    }
+    return '';
+}
+
+sub descriptor { unpack 'l', pack 'L', $_[0] & 0xffffffff }
+
+# Returns the call's file relative to the data directory, or nothing if the rule does not select it.
+sub selected_file {
+    my ($thread, $name, $form, @arguments) = @_;
+    return if $name eq 'create' && !($arguments[$form eq 'at' ? 2 : 1] & $O_CREAT);
+    return '' unless @directories;
+    my $path = $form eq 'fd' ? readlink "/proc/$thread/fd/" . descriptor($arguments[0])
+        : $form eq 'at' ? path_at($thread, descriptor($arguments[0]), $arguments[1])
+        : $form eq 'path' ? path_at($thread, $AT_FDCWD, $arguments[0])
+        : mapped_file($thread, $arguments[0]);
+    $path =~ s/ \(deleted\)$//;
+    for my $directory (@directories) {
+        next unless $path =~ m{^\Q$directory\E(?:/(.*?))?/?$}s;
+        my $file = length $1 ? $1 : '.';
+        $file =~ tr/\x00-\x1f/?/;
+        return $file =~ m{(?:^|/)$pattern$} ? $file : ();
+    }
+    return;
+}
+
+sub write_offset {
+    my ($thread, $fd, $offset) = @_;
+    open my $info, '<', "/proc/$thread/fdinfo/$fd" or return 0;
+    my %field = map { /^(\w+):\s*(\d+)/ } <$info>;
+    return oct($field{flags}) & $O_APPEND ? -s "/proc/$thread/fd/$fd" : $offset // $field{pos};
+}
+
+# Returns how many of the call's bytes reach the disk, and of how many; nothing if it cannot be torn. A disk writes a
+# sector wholly or not at all, so the tear is at a boundary between two.
+sub tear {
+    my ($thread, $number, @arguments) = @_;
+    my ($unit, $offset, $length);
+    if ($number == $MSYNC && $arguments[2] & $MS_SYNC) {
+        ($unit, $offset, $length) = ($PAGE, 0, $arguments[1]);
+    } elsif ($number == $WRITE || $number == $PWRITE) {
+        $offset = write_offset($thread, descriptor($arguments[0]), $number == $PWRITE ? $arguments[3] : undef);
+        ($unit, $length) = ($SECTOR, $arguments[2]);
+    }
+    return unless $length;
+    my $first = $unit - $offset % $unit;
+    return if $first >= $length;
+    my $boundaries = 1 + int(($length - $first - 1) / $unit);
+    return [$first + $unit * int($boundaries * $rule{share}), $length];
+}
+
+sub report_hit { print "hit\t$_[0]{name}\t$_[0]{file}\t$_[1]\n" if $rule{count} }
+
+# No thread runs again: whoever reads the hit kills the process.
+sub freeze {
+    $frozen = 1;
+    syscall $PTRACE, $INTERRUPT, 0 + $_, 0, 0 for keys %threads;
+}
+
+sub take_effect {
+    my ($thread, $call) = @_;
+    if ($rule{effect} eq 'freeze') {
+        freeze();
+        return report_hit($call, '');
+    } elsif ($rule{effect} eq 'tear') {
+        set_register($thread, $call->{name} eq 'msync' ? $SECOND_ARGUMENT : $THIRD_ARGUMENT, $call->{tear}[0]);
+    } elsif (my $errno = $ERRNO{$rule{effect}}) {
+        # The result is set at the entry too, so that it holds if this tracer ends before the call returns.
+        skip_call($thread) if $rule{position} eq 'before';
+        set_register($thread, $RESULT, -$errno);
+        report_hit($call, '');
+    }
+    $rule{position} eq 'before' ? resume($thread) : finish($thread, $call);
+}
+
+sub reach {
+    my ($thread, $call) = @_;
+    return take_effect($thread, $call) unless $rule{delay} > 0;
+    report_hit($call, '') if $rule{effect} eq 'none';
+    $held{$thread} = [now() + $rule{delay}, $call];
+    $ticked = 1;
+}
+
+# The shortened call has returned. Its bytes go to the disk, and with them what was written to the file before.
+sub complete_tear {
+    my ($thread, $call) = @_;
+    freeze();
+    if ($call->{name} ne 'msync') {
+        open my $file, '<', "/proc/$thread/fd/$call->{fd}" or die "cannot open $call->{file}: $!\n";
+        syscall($FDATASYNC, fileno $file) == 0 or die "cannot sync $call->{file}: $!\n";
+    }
+    report_hit($call, "$call->{tear}[0] of its $call->{tear}[1] bytes");
+}
+
+sub finish {
+    my ($thread, $call) = @_;
+    printf "call\t%s\t%s\t%d\n", $call->{name}, $call->{file}, 1e6 * (now() - $call->{began});
+    $done = 1 if $call->{hit} && $rule{count};
+    resume($thread);
+}
+
+sub enter {
+    my ($thread, $number, @arguments) = @_;
+    my ($name, $form) = @{$selected{$number}};
+    my ($file) = selected_file($thread, $name, $form, @arguments) or return resume($thread);
+    my $call = {name => $name, file => $file, fd => descriptor($arguments[0]), began => now()};
+    if ($rule{effect} eq 'tear') {
+        $call->{tear} = tear($thread, $number, @arguments) or return resume($thread);
+    }
+    $call->{hit} = ++$count == $rule{count} || !$rule{count};
+    $inside{$thread} = $call;
+    $call->{hit} && $rule{position} eq 'before' ? reach($thread, $call) : resume($thread);
+}
+
+sub leave {
+    my ($thread, $call) = @_;
+    return finish($thread, $call) unless $call->{hit};
+    return complete_tear($thread, $call) if $call->{tear};
+    $rule{position} eq 'after' ? reach($thread, $call) : finish($thread, $call);
+}
+
+sub release_due {
+    my $next = $TICK;
+    for my $thread (keys %held) {
+        my $left = $held{$thread}[0] - now();
+        if ($left <= 0) {
+            take_effect($thread, delete($held{$thread})->[1]);
+        } elsif ($left < $next) {
+            $next = $left;
+        }
+    }
+    wake_in($next);
+}
+
+# A thread that is not traced yet may start another, so the list is read until it has no new one.
+sub attach {
+    my ($pid, $required) = @_;
+    my ($more, %tried) = (1);
+    while ($more) {
+        $more = 0;
+        opendir my $tasks, "/proc/$pid/task" or last;
+        for my $thread (grep { /^\d+$/ && !$tried{$_}++ } readdir $tasks) {
+            $more = 1;
+            if (syscall($PTRACE, $SEIZE, 0 + $thread, 0, $OPTIONS) == 0) {
+                $threads{$thread} = 1;
+                syscall $PTRACE, $INTERRUPT, 0 + $thread, 0, 0;
+            } elsif ($required && $thread == $pid) {
+                die "cannot trace pid $pid: $!\n";
+            }
+        }
+    }
+    die "cannot trace pid $pid: it has ended\n" if $required && !%threads;
+}
+
+my ($root, @descendants) = split ' ', <DATA> // exit;
+$SIG{TERM} = sub { $done = 1 };
+$SIG{INT} = $SIG{HUP} = 'IGNORE';
+$SIG{ALRM} = sub { $ticked = 1 };
+attach($root, 1);
+attach($_, 0) for @descendants;
+print "attached\n";
+wake_in($TICK);
+
+# When this process ends, the kernel detaches it from all threads and lets them run.
+my ($status, $info) = ("\0" x 4, "\0" x 88);
+while ($frozen || !$done) {
+    if ($ticked) {
+        $ticked = 0;
+        last if getppid != $parent;
+        release_due();
+    }
+    my $thread = syscall $WAIT4, -1, $status, $WALL, 0;
+    if ($thread < 0) {
+        $! == $EINTR ? next : last;
+    }
+    my ($state, $signal, $event) = unpack 'C3', $status;
+    if ($state != 0x7f) {
+        delete $_->{$thread} for \%threads, \%inside, \%held;
+    } elsif ($frozen) {
+        next;
+    } elsif ($signal == ($SIGTRAP | 0x80)) {
+        syscall($PTRACE, $GET_SYSCALL_INFO, $thread, 88, $info) > 0 or next;    # it was killed meanwhile
+        my ($stop, $number) = unpack 'C x23 Q', $info;
+        if ($stop == 1 && $selected{$number}) {
+            enter($thread, unpack 'x24 Q7', $info);
+        } elsif ($stop == 2 && $inside{$thread}) {
+            leave($thread, delete $inside{$thread});
+        } else {
+            syscall $PTRACE, $SYSCALL, $thread, 0, 0;
+        }
+    } elsif ($event == $EVENT_STOP && $signal != $SIGTRAP) {
+        syscall $PTRACE, $LISTEN, $thread, 0, 0;    # a paused process stays paused
+    } else {
+        $threads{$thread} = 1;
+        resume($thread, $event ? 0 : $signal);
+    }
+}

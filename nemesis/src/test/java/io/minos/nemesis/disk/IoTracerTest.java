@@ -1,0 +1,214 @@
+package io.minos.nemesis.disk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.minos.nemesis.disk.IoRule.Effect;
+import io.minos.nemesis.process.HostNeed;
+import io.minos.nemesis.process.ProcFs;
+import io.minos.nemesis.process.Signal;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The tracer on a real process, which makes each call in a new thread. */
+@Timeout(120)
+final class IoTracerTest {
+    /** Carries out each line of its input, such as {@code append FILE BYTES}, and prints how that ended. */
+    static final class Writer {
+        private Writer() {}
+
+        public static void main(String[] arguments) throws IOException {
+            var input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+            System.out.println("ready");
+            for (String line = input.readLine(); line != null; line = input.readLine()) {
+                String[] words = line.split(" ", -1);
+                new Thread(() -> System.out.println(outcome(words))).start();
+            }
+        }
+
+        private static String outcome(String[] words) {
+            Path file = Path.of(words[1]);
+            try {
+                switch (words[0]) {
+                    case "rename" -> Files.move(file, Path.of(words[2]));
+                    case "append" -> {
+                        try (var channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+                            channel.write(ByteBuffer.allocate(Integer.parseInt(words[2])));
+                        }
+                    }
+                    default -> {
+                        try (var channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+                            channel.map(FileChannel.MapMode.READ_WRITE, 0, channel.size()).force();
+                        }
+                    }
+                }
+                return "done " + file;
+            } catch (IOException e) {
+                return "failed " + file;
+            }
+        }
+    }
+
+    @TempDir
+    Path directory;
+    private Path data;
+    private Process writer;
+    private IoTracer tracer;
+
+    @BeforeEach
+    void start() throws IOException {
+        Optional<String> missing = HostNeed.missingHere(IoTracer::missing);
+        assumeTrue(missing.isEmpty(), () -> "skipped: tracing " + missing.orElseThrow());
+        data = Files.createDirectory(directory.toRealPath().resolve("data"));
+        writer = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xint",
+                "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"), Writer.class.getName())
+                .directory(data.toFile()).start();
+        assertThat(writer.inputReader().readLine()).isEqualTo("ready");
+    }
+
+    @AfterEach
+    void stop() throws InterruptedException {
+        if (writer != null) {
+            writer.destroyForcibly();
+            if (tracer != null) {
+                tracer.close();
+            }
+            writer.waitFor();
+        }
+    }
+
+    private void trace(String call, String file, int count, boolean after, Duration delay, Effect effect) throws IOException {
+        var rule = new IoRule(List.of(call), List.of(data), file, count, after, delay, effect, 0.5);
+        tracer = IoTracer.of(writer.pid(), rule, directory.resolve("trace"));
+    }
+
+    private void send(String line) throws IOException {
+        writer.outputWriter().append(line).append('\n').flush();
+    }
+
+    private String ask(String line) throws IOException {
+        send(line);
+        return writer.inputReader().readLine();
+    }
+
+    private static void await(BooleanSupplier condition) throws InterruptedException {
+        while (!condition.getAsBoolean()) {
+            Thread.sleep(5); // the test's time limit is the deadline
+        }
+    }
+
+    private IoTrace.Hit hit() throws InterruptedException {
+        await(() -> tracer.trace().hit().isPresent());
+        return tracer.trace().hit().orElseThrow();
+    }
+
+    private void kill() throws InterruptedException {
+        assertThat(writer.destroyForcibly().waitFor()).isEqualTo(137);
+    }
+
+    @Test
+    void calls_on_matching_files_are_counted_across_threads_and_only_the_nth_fails() throws Exception {
+        trace("write", "*.wal", 3, false, Duration.ZERO, Effect.ENOSPC);
+
+        assertThat(List.of(ask("append 1.wal 1"), ask("append 1.wal.tmp 1"), ask("append ../outside.wal 1"),
+                ask("append 2.wal 1"), ask("append 3.wal 1"), ask("append 4.wal 1"))).containsExactly("done 1.wal",
+                "done 1.wal.tmp", "done ../outside.wal", "done 2.wal", "failed 3.wal", "done 4.wal");
+        assertThat(hit()).isEqualTo(new IoTrace.Hit("write", "3.wal", ""));
+        assertThat(data.resolve("3.wal")).isEmptyFile();
+        await(() -> ProcFs.tracer(writer.pid()) == 0);
+    }
+
+    @Test
+    void a_call_that_fails_afterwards_has_taken_effect() throws Exception {
+        trace("write", "log", 1, true, Duration.ZERO, Effect.EIO);
+
+        assertThat(ask("append log 7")).isEqualTo("failed log");
+        assertThat(data.resolve("log")).hasSize(7);
+    }
+
+    @Test
+    void a_process_that_is_frozen_before_a_call_never_makes_it_even_if_the_tracer_is_disarmed() throws Exception {
+        Files.createFile(data.resolve("db.tmp.42"));
+        trace("rename", "db.tmp.*", 1, false, Duration.ZERO, Effect.FREEZE);
+        send("rename db.tmp.42 db");
+
+        assertThat(hit().file()).isEqualTo("db.tmp.42");
+        tracer.disarm();
+        send("append other 1");
+        kill();
+        assertThat(data.toFile().list()).containsExactly("db.tmp.42");
+    }
+
+    @Test
+    void a_process_that_is_frozen_after_a_call_makes_no_other() throws Exception {
+        trace("create", "*", 1, true, Duration.ZERO, Effect.FREEZE);
+        send("append log 7");
+
+        hit();
+        kill();
+        assertThat(data.resolve("log")).isEmptyFile();
+    }
+
+    @Test
+    void a_delay_holds_only_the_calling_thread_and_ends_with_the_tracer() throws Exception {
+        trace("write", "slow", 1, false, Duration.ofHours(1), Effect.NONE);
+        send("append slow 1");
+
+        hit();
+        assertThat(ask("append fast 1")).isEqualTo("done fast");
+        tracer.close();
+        assertThat(writer.inputReader().readLine()).isEqualTo("done slow");
+    }
+
+    @Test
+    void a_write_is_torn_between_sectors_and_one_within_a_sector_is_not() throws Exception {
+        trace("write", "log", 1, false, Duration.ZERO, Effect.TEAR);
+        assertThat(ask("append log 500")).isEqualTo("done log");
+        send("append log 1500");
+
+        assertThat(hit().torn()).isEqualTo("524 of its 1500 bytes");
+        kill();
+        assertThat(data.resolve("log")).hasSize(1024);
+    }
+
+    @Test
+    void msync_is_selected_by_the_mapped_file_and_torn_between_pages() throws Exception {
+        Files.write(data.resolve("other"), new byte[8192]);
+        Files.write(data.resolve("queue"), new byte[8192]);
+        trace("msync", "queue", 1, false, Duration.ZERO, Effect.TEAR);
+        assertThat(ask("msync other")).isEqualTo("done other");
+        send("msync queue");
+
+        assertThat(hit()).isEqualTo(new IoTrace.Hit("msync", "queue", "4096 of its 8192 bytes"));
+    }
+
+    @Test
+    void a_traced_process_can_be_paused_and_resumed_and_takes_no_second_tracer() throws Exception {
+        trace("write", "*", 0, false, Duration.ZERO, Effect.NONE);
+        assertThatThrownBy(() -> IoTracer.of(writer.pid(), IoRule.everySync(Duration.ZERO, Effect.NONE), directory.resolve("second")))
+                .hasMessageStartingWith("cannot trace pid " + writer.pid());
+        Signal.STOP.send(writer.pid());
+        await(() -> ProcFs.state(writer.pid()).equals(Optional.of('t')));
+        Signal.CONT.send(writer.pid());
+
+        assertThat(ask("append log 1")).isEqualTo("done log");
+        assertThat(tracer.trace().calls()).extracting(IoTrace.Call::file).containsExactly("log");
+    }
+}

@@ -1,0 +1,70 @@
+package io.minos.nemesis.fault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.minos.nemesis.fault.IoPoints.Point;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** How points are named in scenarios, and learned from traces. */
+final class IoPointsTest {
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest
+    @CsvSource({"member/wal/000000000000000a-00000000000003ef.wal, member/wal/*-*.wal",
+        "member/snap/db.tmp.1247456023, member/snap/db.tmp.*", "member/snap/tmp8812, member/snap/tmp*",
+        "member/snap/db, member/snap/db", "log/metadata.cq4t, log/metadata.cq4t", "tmp.Xk3fQ9, tmp.*", "., ."})
+    void numbers_and_random_words_in_a_path_are_generalised(String file, String pattern) {
+        assertThat(IoPoints.pattern(file)).isEqualTo(pattern);
+    }
+
+    @Test
+    void points_are_counted_by_activity_call_and_pattern_and_read_back() throws IOException {
+        Files.writeString(directory.resolve(IoPoints.traceName("f1", "n1", IoActivity.LOAD)),
+                "attached\ncall\twrite\t1.wal\t5\ncall\twrite\t2.wal\t5\ncall\tfsync\t2.wal\t5\ncall\twrite\tunfinis");
+        Files.writeString(directory.resolve(IoPoints.traceName("f2", "n1", IoActivity.START)), "call\twrite\t3.wal\t5\n");
+
+        IoPoints learned = IoPoints.ofTraces(directory);
+        learned.write(directory.resolve("points.json"));
+
+        assertThat(learned.points()).containsExactly(new Point(IoActivity.LOAD, "fsync", "*.wal", 1),
+                new Point(IoActivity.LOAD, "write", "*.wal", 2), new Point(IoActivity.START, "write", "*.wal", 1));
+        assertThat(IoPoints.read(directory.resolve("points.json"))).isEqualTo(learned);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "{", "[]", "{\"points\": [{\"during\": \"load\", \"call\": \"read\", \"file\": \"a\", \"count\": 1}]}"})
+    void a_damaged_file_is_refused(String text) throws IOException {
+        Path file = Files.writeString(directory.resolve("points.json"), text);
+
+        assertThatThrownBy(() -> IoPoints.read(file)).hasMessageContaining("is not a list of I/O points; delete it");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"kill, call, read, call must be any", "torn-write, call, fsync, for a torn write",
+        "torn-write, position, after, inside the call", "kill, file, /etc/passwd, below the data directory",
+        "kill, count, 0, count must be", "delay, delay, 0s, more than nothing", "kill, down, 61s, at most 60s",
+        "kill, during, lunch, during must be one of load"})
+    void a_malformed_point_is_refused(String action, String parameter, String value, String message) {
+        FaultSpec spec = FaultSpec.of(FaultKind.IO_POINT, new Target.Any()).with("action", action);
+
+        assertThatThrownBy(() -> spec.with(parameter, value)).hasMessageContaining(message);
+    }
+
+    @Test
+    void a_point_has_the_needs_of_its_action_and_its_activity() {
+        FaultSpec spec = FaultSpec.of(FaultKind.IO_POINT, new Target.Any());
+
+        assertThat(spec.includedKinds()).isEmpty();
+        assertThat(spec.with("action", "torn-write").with("during", "defragmentation").includedKinds())
+                .containsExactly(FaultKind.POWER_CUT, FaultKind.DEFRAGMENT);
+    }
+}

@@ -1,0 +1,64 @@
+package io.minos.scenarios.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.fault.IoActivity;
+import io.minos.nemesis.fault.IoPoints;
+import io.minos.scenarios.plan.Lack;
+import io.minos.scenarios.plan.Offer;
+import io.minos.scenarios.plan.Plan;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.ScenarioFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+final class IoPointLearningTest {
+    private static final Scenario ETCD = ScenarioFile.parse("etcd.yaml",
+            "name: etcd\ncluster: {target: etcd, nodes: 1}\nworkloads: [{kind: register}]\nduration: 10s\n");
+    private static final Offer WITHOUT_OPERATORS = new Offer() {
+        @Override
+        public Optional<Lack> lacks(FaultKind kind) {
+            return kind == FaultKind.IO_POINT ? Optional.empty() : Lack.byNature("needs etcd's maintenance API");
+        }
+    };
+
+    @Test
+    @Timeout(300)
+    void the_points_of_etcd_are_learned_once(@TempDir Path directory) throws IOException {
+        assumeTrue(RunCommand.program("etcd").missingExecutable().isEmpty() && FaultKind.IO_POINT.missing().isEmpty(),
+                "skipped: needs etcd, and the right to trace it");
+
+        IoPoints learned = IoPointLearning.cached(ETCD, directory);
+
+        assertThat(learned.points()).contains(new IoPoints.Point(IoActivity.DEFRAGMENTATION, "rename", "member/snap/db.tmp.*", 1));
+        assertThat(IoPointLearning.table(learned)).containsPattern("start +fdatasync +\\d+ +member/wal/\\*-\\*.wal");
+        Path result = directory.resolve(IoPointLearning.RUN).resolve("result.json");
+        Files.delete(result);
+        assertThat(IoPointLearning.cached(ETCD, directory)).isEqualTo(learned);
+        assertThat(result).doesNotExist();
+    }
+
+    @Test
+    void only_the_activities_that_a_store_has_are_recorded() {
+        assertThat(IoPointLearning.scenario(ETCD, WITHOUT_OPERATORS).faults())
+                .extracting(fault -> fault.parameters().get("during")).containsExactly("load", "start");
+    }
+
+    @Test
+    void a_point_in_an_activity_that_the_store_lacks_is_refused() {
+        Scenario scenario = ETCD.withFaults(IoPointLearning.scenario(ETCD, WITHOUT_OPERATORS).faults().stream()
+                .map(fault -> fault.with("during", "compaction")).toList());
+
+        assertThatThrownBy(() -> Plan.of(scenario, WITHOUT_OPERATORS)).isInstanceOf(ScenarioException.class)
+                .hasMessageContaining("this io-point includes compact, which needs etcd's maintenance API");
+    }
+}
