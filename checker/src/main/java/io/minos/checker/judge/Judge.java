@@ -13,6 +13,7 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.known.Circumstances;
 import io.minos.checker.known.KnownBugs;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.registry.CheckContext;
@@ -114,7 +115,7 @@ public final class Judge {
         }
         // Reports begin with the first violation, which is to be the cause and not what a probe saw of it afterwards.
         counted.sort(Comparator.comparing(result -> !result.anomalies().isEmpty() && result.anomalies().get(0).onProbeKey()));
-        List<CheckResult> results = Preludes.addedTo(counted, history, logs);
+        List<CheckResult> results = known(history).namedIn(Preludes.addedTo(counted, history, logs), new Circumstances(() -> history, logs));
         Verdict verdict = results.stream().map(CheckResult::verdict).reduce(Verdict.VALID, Verdict::and);
         boolean nothing = results.isEmpty() || history.operations().isEmpty();
         if (nothing) verdict = verdict.and(Verdict.UNKNOWN);
@@ -142,7 +143,7 @@ public final class Judge {
         long start = System.nanoTime();
         try {
             Budget budget = new Budget(System::nanoTime, timePerCheck.toNanos(), wordsMax);
-            return known(history).namedIn(Calls.of(check.check(history, budget), history)).in((System.nanoTime() - start) / 1_000_000);
+            return Calls.of(check.check(history, budget), history).in((System.nanoTime() - start) / 1_000_000);
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
             String reason = "the check itself failed: " + e.getClass().getSimpleName() + (e.getMessage() == null ? "" : ": " + e.getMessage()) + at(e);
             return new CheckResult(check.name(), "", Verdict.UNKNOWN, reason, List.of(), 0, Map.of(), (System.nanoTime() - start) / 1_000_000);

@@ -8,8 +8,10 @@ import java.lang.module.ModuleDescriptor.Version;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Documented bugs of real stores, as data. A judgement names the one that an anomaly looks like, so that nobody takes a fault of
@@ -25,8 +27,15 @@ public final class KnownBugs {
      * @param affected the versions that have it
      * @param checks whose anomalies look like it
      * @param looks the shapes of these anomalies, or their kinds, where kinds have no shapes
+     * @param corruption how it shows if no single anomaly tells; {@code checks} and {@code looks} are empty then
      */
-    private record Row(String store, KnownBug bug, List<Span> affected, Set<String> checks, Set<String> looks) {}
+    private record Row(String store, KnownBug bug, List<Span> affected, Set<String> checks, Set<String> looks,
+            @Nullable Corruption corruption) {
+        boolean showsLike(Row other) {
+            return store.equals(other.store) && checks.equals(other.checks) && looks.equals(other.looks)
+                    && Objects.equals(corruption, other.corruption);
+        }
+    }
 
     /**
      * Versions from one, up to the first without the bug: "3.5 until 3.5.22"; or up to the last that is known to have it: "3.5 to 3.5.36".
@@ -45,8 +54,26 @@ public final class KnownBugs {
         }
     }
 
-    /** The first that fits is named. */
+    /** The first that fits is named, so the narrower of two comes first. */
     private static final List<Row> ROWS = List.of(
+            corruption(17780, "the revision goes back after a crash during a compaction, if the last revisions were deletions",
+                    Circumstance.INTERRUPTED_COMPACTION,
+                    Set.of("convergence/diverged", "convergence/behind", "revision/went-back", "revision/shared", "revision/not-new"),
+                    "3.4 until 3.4.32", "3.5 until 3.5.14"),
+            corruption(14685, "a member applies entries twice after a crash during a defragmentation",
+                    Circumstance.CRASH_IN_DEFRAGMENTATION,
+                    Set.of("convergence/diverged", "convergence/behind", "hash/diverged", "revision"), "3.5 until 3.5.6"),
+            corruption(14571, "a member that installs a snapshot does not load the permissions in it, and refuses what the others apply",
+                    Circumstance.SNAPSHOT_WITH_AUTH,
+                    Set.of("auth/wrongly-denied", "auth/unauthorized", "convergence/diverged", "convergence/behind"),
+                    "3.4.20 until 3.4.22", "3.5.5 until 3.5.6"),
+            corruption(14370, "a single member acknowledges a write before it is in the WAL, and loses it in a crash",
+                    Circumstance.CRASH_ALONE,
+                    Set.of("durability/lost", "set/lost", "revision/went-back", "revision/shared", "revision/not-new"),
+                    "3.4 until 3.4.21", "3.5 until 3.5.5"),
+            corruption(13766, "a member saves its consistent index ahead of its data, and skips a write after a crash",
+                    Circumstance.CRASH_AMONG_PEERS,
+                    Set.of("convergence/diverged", "convergence/behind", "hash/diverged", "revision/shared"), "3.5 until 3.5.3"),
             etcd(18667, "a transaction that writes, and reads a compacted or future revision or a key without permission, is refused by one member and applied by the others",
                     Set.of("api", "held-back-requests", "hash"), Set.of(Shapes.REFUSED_TXN_APPLIED), "3.4 until 3.7.0"),
             etcd(22445, "a transaction that puts and deletes one key is accepted if the delete is open-ended or nested (also issue 16380)",
@@ -122,14 +149,64 @@ public final class KnownBugs {
         return ROWS.stream().map(row -> row.bug).toList();
     }
 
-    /** The same result, each anomaly with the bug that it looks like, if there is one. */
+    /**
+     * Returns those of these bugs that a report can name. Of two bugs that show in the same way, it always names the
+     * first.
+     */
+    public List<KnownBug> distinguishable() {
+        return rows.stream().filter(row -> rows.stream().filter(row::showsLike).findFirst().orElseThrow().equals(row))
+                .map(row -> row.bug).toList();
+    }
+
+    /** Returns whether none of these bugs is the one of this name, or shows in the same way. */
+    public boolean isFreeOf(String name) {
+        return ROWS.stream().filter(row -> row.bug.name().equals(name))
+                .noneMatch(row -> rows.stream().anyMatch(row::showsLike));
+    }
+
+    /**
+     * Returns these bugs and the one of this name, whichever versions have it. This looks for a bug's symptom in a
+     * release that should not have it.
+     */
+    public KnownBugs suspecting(String name) {
+        return new KnownBugs(ROWS.stream().filter(row -> rows.contains(row) || row.bug.name().equals(name)).toList());
+    }
+
+    /** Returns the names of a store's bugs, in whichever version. */
+    public static List<String> namesOf(String store) {
+        return new KnownBugs(ROWS.stream().filter(row -> row.store.equals(store)).toList()).names();
+    }
+
+    /** The same result, each anomaly with the bug that it looks like by itself, if there is one. */
     public CheckResult namedIn(CheckResult result) {
-        return result.anomalies().isEmpty() ? result : result.with(result.anomalies().stream().map(anomaly -> named(result.check(), anomaly)).toList());
+        return result.anomalies().isEmpty() ? result
+                : result.with(result.anomalies().stream().map(anomaly -> named(result.check(), anomaly)).toList());
+    }
+
+    /**
+     * Returns the results of all checks of a run, each anomaly with the bug that it looks like in that run, or with
+     * none. A bug that has damaged a member explains that member's anomalies before any other bug does.
+     */
+    public List<CheckResult> namedIn(List<CheckResult> results, Circumstances run) {
+        List<Row> damaging = rows.stream().filter(row -> row.corruption != null && row.corruption.showsIn(results, run)).toList();
+        return results.stream().map(result -> result.with(result.anomalies().stream().map(anomaly -> damaging.stream()
+                .filter(row -> Objects.requireNonNull(row.corruption).explains(result.check(), anomaly, run)).findFirst()
+                .map(row -> anomaly.like(row.bug)).orElseGet(() -> named(result.check(), anomaly))).toList())).toList();
     }
 
     private Anomaly named(String check, Anomaly anomaly) {
-        String looks = anomaly.shape() == null ? anomaly.kind() : anomaly.shape();
-        return rows.stream().filter(row -> row.checks.contains(check) && row.looks.contains(looks)).findFirst().map(row -> anomaly.like(row.bug)).orElse(anomaly);
+        return anomaly.like(rows.stream().filter(row -> row.checks.contains(check) && row.looks.contains(looks(anomaly)))
+                .findFirst().map(row -> row.bug).orElse(null));
+    }
+
+    /** Returns the anomaly's shape, or its kind if it has none. */
+    static String looks(Anomaly anomaly) {
+        return anomaly.shape() == null ? anomaly.kind() : anomaly.shape();
+    }
+
+    private static Row corruption(int issue, String what, Circumstance circumstance, Set<String> symptoms, String... affected) {
+        Row row = etcd(issue, what, Set.of(), Set.of(), affected);
+        return new Row(row.store, row.bug, row.affected, row.checks, row.looks, new Corruption(circumstance, symptoms));
     }
 
     private static Row etcd(int issue, String what, Set<String> checks, Set<String> looks, String... affected) {
@@ -149,6 +226,6 @@ public final class KnownBugs {
     private static Row row(String store, String name, String link, String what, Set<String> checks, Set<String> looks, String... affected) {
         List<Span> spans = Arrays.stream(affected).map(Span::of).toList();
         List<String> mendedIn = spans.stream().filter(Span::isMended).map(span -> span.end.toString()).toList();
-        return new Row(store, new KnownBug(name, what, mendedIn, link), spans, checks, looks);
+        return new Row(store, new KnownBug(name, what, mendedIn, link), spans, checks, looks, null);
     }
 }

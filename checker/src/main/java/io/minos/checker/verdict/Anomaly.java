@@ -75,8 +75,8 @@ public record Anomaly(String kind, String summary, @Nullable String key, List<Lo
         return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude, linearization);
     }
 
-    /** The same, with what it looks like. */
-    public Anomaly like(KnownBug bug) {
+    /** The same, with what it looks like; null: no known bug. */
+    public Anomaly like(@Nullable KnownBug bug) {
         return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, bug, impossible, cycle, prelude, linearization);
     }
 

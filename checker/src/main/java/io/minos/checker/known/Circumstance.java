@@ -1,0 +1,15 @@
+package io.minos.checker.known;
+
+/** Something that happened to one member, and without which a known bug cannot have damaged that member's data. */
+enum Circumstance {
+    /** Its process ended without an orderly shutdown, and it has peers. */
+    CRASH_AMONG_PEERS,
+    /** It crashed, and is the cluster's only member. */
+    CRASH_ALONE,
+    /** It crashed during a defragmentation, or before the next commit of its database. */
+    CRASH_IN_DEFRAGMENTATION,
+    /** It found a compaction in its database that had begun and not finished. */
+    INTERRUPTED_COMPACTION,
+    /** It installed a leader's snapshot in a run with users and roles. */
+    SNAPSHOT_WITH_AUTH
+}

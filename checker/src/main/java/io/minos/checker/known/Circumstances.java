@@ -1,0 +1,146 @@
+package io.minos.checker.known;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.checker.history.AuthCall;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
+import io.minos.checker.history.History;
+import io.minos.checker.logs.LogClock;
+import io.minos.checker.verdict.Anomaly;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What happened to each member of a run, as far as {@link KnownBugs} needs it to tell bugs with similar symptoms apart.
+ * The history and the logs are read at the first question. Not thread-safe.
+ */
+public final class Circumstances {
+    /** Java reports a process that etcd's handler of SIGTERM ended as 143. */
+    private static final Pattern ORDERLY_EXIT = Pattern.compile("exit status (0|143)$");
+    private static final String DEFRAGMENTATION_BEGINS = "\"starting defragment\"";
+    private static final Pattern DEFRAGMENTATION_ENDS = Pattern.compile("\"(finished|failed to) defragment\"");
+    /** Covers the next commit of the database, which etcd makes every 100 ms, and the delay until an exit is noted. */
+    private static final long NEXT_COMMIT_NANOS = Duration.ofSeconds(1).toNanos();
+    /** 3.5 says that the compaction is ahead of the revisions that are left; 3.4 only says that it goes on. */
+    private static final Pattern INTERRUPTED_COMPACTION =
+            Pattern.compile("compaction encountered error.*future revision|resume scheduled compaction at ");
+    /** The cache of permissions is stale from this line on, which comes before the snapshot is reported as applied. */
+    private static final Pattern AUTH_RESTORED = Pattern.compile("\"restoring auth store\"|recovering auth store");
+
+    private final Supplier<History> history;
+    private final Map<String, Supplier<Stream<String>>> logs;
+    /** For each circumstance, the members that met it, and when they first did. */
+    private @Nullable Map<Circumstance, Map<String, Long>> firstNanos;
+
+    /** @param logs each node's log, line by line */
+    public Circumstances(Supplier<History> history, Map<String, Supplier<Stream<String>>> logs) {
+        this.history = history;
+        this.logs = logs;
+    }
+
+    /** Returns whether one of the members whose responses make up the anomaly had met the circumstance by then. */
+    boolean precedes(Circumstance circumstance, Anomaly anomaly) {
+        if (firstNanos == null) {
+            firstNanos = read(history.get());
+        }
+        Map<String, Long> members = firstNanos.getOrDefault(circumstance, Map.of());
+        long seenNanos = anomaly.prelude() != null ? anomaly.prelude().seenNanos() : anomaly.calls().stream()
+                .mapToLong(call -> Objects.requireNonNullElse(call.completedNanos(), call.invokedNanos())).max().orElse(0);
+        return anomaly.calls().stream()
+                .anyMatch(call -> members.getOrDefault(call.node(), Long.MAX_VALUE) < seenNanos);
+    }
+
+    private Map<Circumstance, Map<String, Long>> read(History run) {
+        Map<Circumstance, Map<String, Long>> found = new EnumMap<>(Circumstance.class);
+        Circumstance crash = run.run().path("nodes").size() == 1 ? Circumstance.CRASH_ALONE : Circumstance.CRASH_AMONG_PEERS;
+        boolean hasAuth = run.operations().stream().anyMatch(operation -> operation.f().equals(AuthCall.CHANGE));
+        Map<String, List<Long>> crashes = crashes(run);
+        crashes.forEach((node, times) -> add(found, crash, node, times.get(0)));
+        new TreeMap<>(logs).forEach((node, log) -> {
+            MemberLog read = new MemberLog(LogClock.of(run, node));
+            try (Stream<String> lines = log.get()) {
+                lines.forEach(read::take);
+            } catch (UncheckedIOException e) {
+                // The check node-logs reports a log that cannot be read. What was read so far stands.
+            }
+            read.interruptedCompactions.forEach(nanos -> add(found, Circumstance.INTERRUPTED_COMPACTION, node, nanos));
+            if (hasAuth) {
+                read.snapshots.forEach(nanos -> add(found, Circumstance.SNAPSHOT_WITH_AUTH, node, nanos));
+            }
+            long previous = Long.MIN_VALUE;
+            for (long nanos : crashes.getOrDefault(node, List.of())) {
+                if (read.defragments(previous, nanos)) {
+                    add(found, Circumstance.CRASH_IN_DEFRAGMENTATION, node, nanos);
+                }
+                previous = nanos;
+            }
+        });
+        return found;
+    }
+
+    private static void add(Map<Circumstance, Map<String, Long>> found, Circumstance what, String node, long nanos) {
+        found.computeIfAbsent(what, absent -> new TreeMap<>()).merge(node, nanos, Math::min);
+    }
+
+    private static Map<String, List<Long>> crashes(History run) {
+        Map<String, List<Long>> crashes = new TreeMap<>();
+        for (Event note : run.notes(F.NODE_STATE)) {
+            JsonNode value = note.value();
+            if (value != null && value.path("state").asText().equals("exited")
+                    && !ORDERLY_EXIT.matcher(value.path("detail").asText()).find()) {
+                crashes.computeIfAbsent(value.path("node").asText(), absent -> new ArrayList<>()).add(note.timeNanos());
+            }
+        }
+        return crashes;
+    }
+
+    /** The times of the lines that matter in one etcd member's log. */
+    private static final class MemberLog {
+        private final LogClock clock;
+        private final List<Long> interruptedCompactions = new ArrayList<>();
+        private final List<Long> snapshots = new ArrayList<>();
+        /** For each time at which a defragmentation began or ended, whether it began. */
+        private final TreeMap<Long, Boolean> defragmentations = new TreeMap<>();
+        private boolean knowsZone;
+
+        MemberLog(LogClock clock) {
+            this.clock = clock;
+        }
+
+        void take(String line) {
+            // The clock learns the time zone from the first timestamp; after that, few lines need one.
+            if (knowsZone && !line.contains("defragment") && !line.contains("compaction") && !line.contains("auth store")) {
+                return;
+            }
+            clock.nanos(line).ifPresent(nanos -> {
+                knowsZone = true;
+                if (line.contains(DEFRAGMENTATION_BEGINS)) {
+                    defragmentations.put(nanos, true);
+                } else if (DEFRAGMENTATION_ENDS.matcher(line).find()) {
+                    defragmentations.put(nanos, false);
+                } else if (INTERRUPTED_COMPACTION.matcher(line).find()) {
+                    interruptedCompactions.add(nanos);
+                } else if (AUTH_RESTORED.matcher(line).find()) {
+                    snapshots.add(nanos);
+                }
+            });
+        }
+
+        /** Returns whether the process that lived between two crashes ended in or just after a defragmentation. */
+        boolean defragments(long previousCrashNanos, long crashNanos) {
+            Map.Entry<Long, Boolean> last = defragmentations.floorEntry(crashNanos);
+            return last != null && last.getKey() > previousCrashNanos
+                    && (last.getValue() || crashNanos - last.getKey() <= NEXT_COMMIT_NANOS);
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package io.minos.checker.known;
+
+import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.CheckResult;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * How a bug shows that damages one member's data. Such damage violates many checks, in ways that say nothing about its
+ * cause. So the bug is recognised only by a telling symptom at a member that has met the circumstance, and only then
+ * are the other wrong responses of that member taken for its consequences.
+ *
+ * @param symptoms names of checks, or {@code check/what} for the anomalies of one shape or kind
+ */
+record Corruption(Circumstance circumstance, Set<String> symptoms) {
+    /** The checks that judge keys, values and revisions. */
+    private static final Set<String> CONSEQUENCES = Set.of("api", "linearizable-register", "linearizable-txn",
+            "serializable-txn", "bank", "list-append", "counter", "long-fork", "set", "durable-writes", "watch", "lease",
+            "lock", "lock-service", "election", "durability", "convergence", "hash", "revision", "serializable-reads",
+            "session", "compaction", "versions", "responses", "backup");
+
+    /** Returns whether the run has a symptom. */
+    boolean showsIn(List<CheckResult> results, Circumstances run) {
+        return results.stream().anyMatch(result -> result.anomalies().stream()
+                .anyMatch(anomaly -> isSymptom(result.check(), anomaly) && run.precedes(circumstance, anomaly)));
+    }
+
+    /** Returns whether the anomaly is a symptom or a consequence, given that the bug {@linkplain #showsIn shows}. */
+    boolean explains(String check, Anomaly anomaly, Circumstances run) {
+        return (isSymptom(check, anomaly) || CONSEQUENCES.contains(check)) && run.precedes(circumstance, anomaly);
+    }
+
+    private boolean isSymptom(String check, Anomaly anomaly) {
+        return symptoms.contains(check) || symptoms.contains(check + "/" + KnownBugs.looks(anomaly));
+    }
+}

@@ -1,0 +1,139 @@
+package io.minos.checker.known;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.check.Convergence;
+import io.minos.checker.check.Durability;
+import io.minos.checker.check.LinearizableRegister;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
+import io.minos.checker.history.History;
+import io.minos.checker.history.Notation;
+import io.minos.checker.judge.Judge;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.KnownBug;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Bugs that damage a member's data are told apart by what happened to that member. */
+class CorruptionTest {
+    private static final Instant STARTED = Instant.parse("2026-01-01T00:00:00Z");
+    private static final String DIVERGED = "0:n1 sfinal * x=2~3 @3 | 0:n2 sfinal * x=1~2 @3";
+    private static final String N2_CRASHES = "nodes n1 n2 n3 | +5000 | node n2 exited | +5000 | ";
+    private static final String STALE_READ = "0 w y 1 @2 | 0 w y 2 @3 | 1:n2 r y 1~2 @2";
+    private static final Map<String, String> LINES = Map.of(
+            "defrag", "\"msg\":\"starting defragment\"",
+            "done", "\"msg\":\"finished defragment\"",
+            "ahead", "\"msg\":\"compaction encountered error\",\"error\":\"mvcc: required revision is a future revision\"",
+            "resumed", "\"msg\":\"resume scheduled compaction\",\"scheduled-compact-revision\":7",
+            "snapshot", "\"msg\":\"restoring auth store\"");
+
+    /** n2 crashes after 5 s, and differs from n1 after 10 s. Its log has these lines at these milliseconds. */
+    @ParameterizedTest(name = "{0} with {2}: {1}")
+    @CsvSource(delimiter = ';', textBlock = """
+            3.5.5;  14685; defrag@4990
+            3.5.5;  14685; defrag@2000
+            3.5.5;  14685; defrag@4900 done@4950
+            3.5.5;  -;     defrag@2000 done@2050
+            3.5.5;  -;     defrag@7000
+            3.5.6;  -;     defrag@4990
+            3.4.23; -;     defrag@4990
+            3.5.2;  14685; defrag@4990
+            3.5.2;  13766; defrag@2000 done@2050
+            3.5.3;  -;     defrag@2000 done@2050
+            3.5.13; 17780; ahead@6000 resumed@6001
+            3.5.13; -;     resumed@6001
+            3.5.13; -;     ahead@60000
+            3.5.14; -;     ahead@6000 resumed@6001
+            3.5.5;  -;     snapshot@7000
+            """)
+    void a_member_that_differs_is_explained_by_what_happened_to_it_before(String version, String issues, String log) {
+        assertThat(issues(new Run(version, N2_CRASHES + DIVERGED, 137, log).judged())).isEqualTo(issues);
+    }
+
+    @Test
+    void an_orderly_shutdown_or_the_crash_of_another_member_explains_nothing() {
+        assertThat(issues(new Run("3.5.0", N2_CRASHES + DIVERGED, 143, "defrag@4990").judged())).isEqualTo("-");
+        String other = "nodes n1 n2 n3 | +5000 | node n3 exited | +5000 | " + DIVERGED;
+        assertThat(issues(new Run("3.5.0", other, 137, "defrag@4990").judged())).isEqualTo("-");
+    }
+
+    @Test
+    void a_stale_read_is_a_consequence_only_if_the_member_is_seen_to_be_damaged() {
+        assertThat(issues(new Run("3.5.5", N2_CRASHES + STALE_READ, 137, "defrag@4990").judged())).isEqualTo("20418");
+        assertThat(issues(new Run("3.5.5", N2_CRASHES + STALE_READ + " | " + DIVERGED, 137, "defrag@4990").judged()))
+                .isEqualTo("14685");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.5.4, n1, 14370", "3.4.20, n1, 14370", "3.5.5, n1, -", "3.5.4, n1 n2 n3, -"})
+    void a_write_that_is_lost_in_a_crash_is_known_only_of_a_single_member(String version, String nodes, String issues) {
+        String line = "nodes " + nodes + " | 0 add s/a @2 | node n1 exited | 0 final s/ @1";
+
+        assertThat(issues(new Run(version, line, 137, "").judged())).isEqualTo(issues);
+    }
+
+    @Test
+    void a_symptom_is_recognised_in_a_fixed_release_if_its_bug_is_suspected() {
+        Run run = new Run("3.5.36", N2_CRASHES + DIVERGED, 137, "defrag@4990");
+        Circumstances circumstances = new Circumstances(run::history, run.logs());
+        KnownBugs fixed = KnownBugs.of("etcd", "3.5.36");
+
+        assertThat(issues(run.judged())).isEqualTo("-");
+        assertThat(issues(fixed.suspecting("etcd issue 14685").namedIn(run.judged(), circumstances))).isEqualTo("14685");
+        assertThat(issues(fixed.suspecting("etcd issue 17780").namedIn(run.judged(), circumstances))).isEqualTo("-");
+    }
+
+    @Test
+    void of_two_bugs_with_one_symptom_a_release_shows_the_first_and_is_no_control_for_either() {
+        assertThat(KnownBugs.of("etcd", "3.5.5").distinguishable()).extracting(KnownBug::name)
+                .contains("etcd issue 18089", "etcd issue 14685", "etcd issue 17780").doesNotContain("etcd issue 19179");
+        assertThat(KnownBugs.of("etcd", "3.5.16").distinguishable()).extracting(KnownBug::name).contains("etcd issue 19179");
+        assertThat(KnownBugs.of("etcd", "3.5.16").isFreeOf("etcd issue 18089")).isFalse();
+        assertThat(KnownBugs.of("etcd", "3.5.18").isFreeOf("etcd issue 18089")).isTrue();
+    }
+
+    /** @param log of n2 */
+    private record Run(String version, String line, int exitStatus, String log) {
+        History history() {
+            List<Event> events = Notation.events(line);
+            for (Event event : events) {
+                if (event.f().equals(F.RUN) && event.value() instanceof ObjectNode run) {
+                    run.put("target", "etcd").put("targetVersion", version).put("started", STARTED.toString());
+                } else if (event.f().equals(F.NODE_STATE) && event.value() instanceof ObjectNode state) {
+                    state.put("detail", "wanted, exit status " + exitStatus);
+                }
+            }
+            return History.of(events);
+        }
+
+        Map<String, Supplier<Stream<String>>> logs() {
+            return Map.of("n2", () -> Arrays.stream(log.split(" ")).filter(word -> !word.isEmpty())
+                    .map(word -> word.split("@")).map(parts -> "{\"level\":\"info\",\"ts\":\""
+                            + STARTED.plusMillis(Long.parseLong(parts[1])) + "\"," + LINES.get(parts[0]) + "}"));
+        }
+
+        List<CheckResult> judged() {
+            return new Judge(Runnable::run, Duration.ofMinutes(1)).judge(history(),
+                    List.of(new LinearizableRegister(), new Durability(), new Convergence()), logs(), List.of()).checks();
+        }
+    }
+
+    private static String issues(List<CheckResult> results) {
+        assertThat(results).as("the history violates a check").anyMatch(result -> !result.anomalies().isEmpty());
+        String issues = results.stream().flatMap(result -> result.anomalies().stream()).map(anomaly -> anomaly.looksLike())
+                .filter(Objects::nonNull).map(bug -> bug.name().replaceAll("\\D", "")).distinct().collect(Collectors.joining(" "));
+        return issues.isEmpty() ? "-" : issues;
+    }
+}
