@@ -8,6 +8,7 @@
     <dependency><groupId>io.minos</groupId><artifactId>node-core</artifactId></dependency>
     <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId></dependency>
     <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy-agent</artifactId></dependency>
+    <dependency><groupId>io.minos</groupId><artifactId>node-sim</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build><plugins>
     <plugin><artifactId>maven-jar-plugin</artifactId>

@@ -68,6 +68,8 @@ class ReadmeTest {
         assertThat(Catalogue.names()).isNotEmpty().allSatisfy(name -> assertThat(Manual.text(DOCS.resolve("scenarios.md"))).contains("\n| `" + name + "` |"));
         assertThat(CheckRegistry.names()).isNotEmpty().allSatisfy(name -> assertThat(Manual.text(DOCS.resolve("verdicts.md"))).contains("\n| `" + name + "` |"));
         assertThat(MutantSearch.catalogue()).isNotEmpty().allSatisfy(bug -> assertThat(Manual.text(DOCS.resolve("planted-bugs.md"))).contains("\n| `" + bug.id() + "` |"));
+        assertThat(MutantSearch.setAside()).isNotEmpty().doesNotContainAnyElementsOf(MutantSearch.catalogue())
+                .allMatch(bug -> Manual.text(DOCS.resolve("planted-bugs.md")).contains("\n| `" + bug.id() + "` |"));
     }
 
     @Test

@@ -31,9 +31,7 @@ final class Ranges {
         boolean truncatesLater = request.getSortOrder() != SortOrder.NONE || hasFilter(request);
         // one more than asked for tells whether there are more
         long fetched = truncatesLater || request.getLimit() <= 0 || request.getLimit() == Long.MAX_VALUE ? 0 : request.getLimit() + 1;
-        KeyRange range = KeyRange.of(request.getKey(), request.getRangeEnd());
-        long revision = request.getRevision() > 0 ? request.getRevision() : view.revision();
-        View.Found found = view.range(range, revision, fetched, request.getCountOnly());
+        View.Found found = fetch(view, request, fetched);
 
         List<KeyValue> kvs = hasFilter(request) ? filtered(found.kvs(), request) : found.kvs();
         Optional<Comparator<KeyValue>> order = order(request);
@@ -51,6 +49,13 @@ final class Ranges {
             return response;
         }
         return response.addAllKvs(kvs);
+    }
+
+    /** Returns up to {@code limit} keys (all for 0), and the count of all keys in the range. */
+    private static View.Found fetch(View view, RangeRequest request, long limit) {
+        KeyRange range = KeyRange.of(request.getKey(), request.getRangeEnd());
+        long revision = request.getRevision() > 0 ? request.getRevision() : view.revision();
+        return view.range(range, revision, limit, request.getCountOnly());
     }
 
     private static boolean hasFilter(RangeRequest request) {

@@ -73,13 +73,17 @@ final class SnapshotReader {
     }
 
     private static StateMachine stateMachine(SnapshotHead head, List<Revision> changes, List<SnapshotLease> leases, Tree v2) {
-        Store store = Store.restore(head.getRevision(), head.getCompactRevision(), head.getSizeBytes(), changes);
+        Store store = store(head, changes);
         List<LeaseTerms> terms = leases.stream()
                 .map(lease -> new LeaseTerms(lease.getId(), lease.getGrantedTtlSeconds(), lease.getRemainingTtlSeconds())).toList();
         StateMachine machine = StateMachine.of(store, terms, head.getAlarmsList(), auth(head), v2, head.getAppliedIndex(), head.getAppliedTerm());
         machine.restoredMembers().restore(head.getMembersList(), head.getRemovedMembersList());
         machine.restoreV2Auth(V2Auth.restore(head.getV2Auth()));
         return machine;
+    }
+
+    private static Store store(SnapshotHead head, List<Revision> changes) {
+        return Store.restore(head.getRevision(), head.getCompactRevision(), head.getSizeBytes(), changes);
     }
 
     private static AuthState auth(SnapshotHead head) {

@@ -113,12 +113,16 @@ public final class StateMachine {
         alarms.forEach(state.alarms::raise);
         state.users.restore(auth);
         leases.forEach(state.lessor::grant);
+        state.attachKeysToLeases();
+        return state;
+    }
+
+    private void attachKeysToLeases() {
         store.view().forEachLive(kv -> {
-            if (state.lessor.exists(kv.getLease())) {
-                state.lessor.attach(kv.getLease(), kv.getKey());
+            if (lessor.exists(kv.getLease())) {
+                lessor.attach(kv.getLease(), kv.getKey());
             }
         });
-        return state;
     }
 
     /** For a state from the time when a cluster's members were not part of it: those it was founded with. */

@@ -6,6 +6,8 @@ import io.minos.etcd.api.DeleteRangeResponse;
 import io.minos.etcd.api.KeyValue;
 import io.minos.etcd.api.PutRequest;
 import io.minos.etcd.api.PutResponse;
+import io.minos.etcd.api.RangeRequest;
+import io.minos.etcd.api.RangeResponse;
 import io.minos.etcd.api.RequestOp;
 import io.minos.etcd.api.ResponseHeader;
 import io.minos.etcd.api.ResponseOp;
@@ -60,10 +62,15 @@ final class Writer {
         if (replaced != 0) {
             lessor.detach(replaced, put.getKey());
         }
-        if (leaseId != 0) {
-            lessor.attach(leaseId, put.getKey());
-        }
+        attach(lessor, leaseId, put.getKey());
         return response;
+    }
+
+    /** The lease id 0 stands for no lease. */
+    private static void attach(Lessor lessor, long leaseId, ByteString key) {
+        if (leaseId != 0) {
+            lessor.attach(leaseId, key);
+        }
     }
 
     DeleteRangeResponse.Builder delete(DeleteRangeRequest delete) {
@@ -99,10 +106,7 @@ final class Writer {
         for (RequestOp operation : branch.operations()) {
             ResponseOp.Builder answer = response.addResponsesBuilder();
             switch (operation.getRequestCase()) {
-                case REQUEST_RANGE -> {
-                    View seen = write.glance();
-                    answer.setResponseRange(Ranges.evaluate(seen, operation.getRequestRange()).setHeader(revision(seen.revision())));
-                }
+                case REQUEST_RANGE -> answer.setResponseRange(range(write, operation.getRequestRange()));
                 case REQUEST_PUT -> answer.setResponsePut(put(operation.getRequestPut()));
                 case REQUEST_DELETE_RANGE -> answer.setResponseDeleteRange(delete(operation.getRequestDeleteRange()));
                 case REQUEST_TXN -> answer.setResponseTxn(txn(branch.nested().get(txns++)).setHeader(ResponseHeader.getDefaultInstance()));
@@ -110,6 +114,12 @@ final class Writer {
             }
         }
         return response;
+    }
+
+    /** A range inside a transaction sees the writes that precede it there. */
+    private static RangeResponse.Builder range(Store.Write write, RangeRequest request) {
+        View seen = write.glance();
+        return Ranges.evaluate(seen, request).setHeader(revision(seen.revision()));
     }
 
     private static ResponseHeader revision(long revision) {

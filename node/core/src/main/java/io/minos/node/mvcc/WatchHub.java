@@ -205,13 +205,18 @@ public final class WatchHub {
         List<Watcher> current = new ArrayList<>();
         upToDate.all().forEach(current::add);
         for (Watcher watcher : current) {
-            long due = Math.max(watcher.next, told + 1);
-            if (due <= next.revision()) {
-                fallBehind(watcher, due);
-            }
+            catchUpLater(watcher, next.revision());
         }
         store = next;
         toldUpTo(next.revision());
+    }
+
+    /** A watcher that was up to date reads the revisions that a snapshot skipped from the history. */
+    private void catchUpLater(Watcher watcher, long snapshotRevision) {
+        long due = Math.max(watcher.next, told + 1);
+        if (due <= snapshotRevision) {
+            fallBehind(watcher, due);
+        }
     }
 
     private void toldUpTo(long revision) {

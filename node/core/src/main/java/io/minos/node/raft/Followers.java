@@ -12,7 +12,7 @@ import java.util.function.ToLongFunction;
 final class Followers {
     private final RaftConfig config;
     private final long term;
-    private final RaftLog log;
+    final RaftLog log;
     private final Outbox outbox;
     /** In order of id. They are few and walked through at every step, which a tree makes slow. */
     private Progress[] all = {};

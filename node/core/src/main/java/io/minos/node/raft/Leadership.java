@@ -52,7 +52,7 @@ final class Leadership implements Standing {
             heartbeatElapsed = 0;
             followers.heartbeatDue();
         }
-        if (isTransferring() && ++transferElapsed >= config.electionTicks()) {
+        if (isTransferring() && isTransferOverdue(++transferElapsed)) {
             transferTo = 0;
         }
         if (++electionElapsed < config.electionTicks()) {
@@ -60,6 +60,11 @@ final class Leadership implements Standing {
         }
         electionElapsed = 0;
         return followers.wasMajorityActive() || !config.checkQuorum();
+    }
+
+    /** A transfer is given up after an election timeout, so that proposals are taken again (Raft thesis §3.10). */
+    private boolean isTransferOverdue(int ticks) {
+        return ticks >= config.electionTicks();
     }
 
     Optional<Raft.Refusal> propose(ByteString data) {

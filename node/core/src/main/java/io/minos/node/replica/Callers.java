@@ -127,10 +127,15 @@ final class Callers {
         switch (command.getRequestCase()) {
             case AUTHENTICATE -> tokens.assign(((AuthenticateResponse) done.response()).getToken(), command.getAuthenticate().getName(), index, nowNanos);
             case USER_DELETE -> tokens.invalidate(command.getUserDelete().getName());
-            case USER_CHANGE_PASSWORD -> tokens.invalidate(command.getUserChangePassword().getName());
+            case USER_CHANGE_PASSWORD -> passwordChanged(command.getUserChangePassword().getName());
             case AUTH_DISABLE -> tokens.clear();
             default -> { }
         }
+    }
+
+    /** Tokens that were issued for the old password are no longer valid. */
+    private void passwordChanged(String user) {
+        tokens.invalidate(user);
     }
 
     /** The state jumped forward: whose password or name has changed meanwhile is not known, so all have to show themselves anew. */

@@ -59,10 +59,15 @@ final class LinearizableReads {
     }
 
     void confirm(ReadState state) {
-        if (state.context() == context && !round.isEmpty()) {
+        if (answersNewestRequest(state) && !round.isEmpty()) {
             confirmed.add(new Confirmed(state.index(), round));
             round = new ArrayList<>();
         }
+    }
+
+    /** A late response to an earlier request may carry an index from before the waiting reads arrived. */
+    private boolean answersNewestRequest(ReadState state) {
+        return state.context() == context;
     }
 
     /** The reads that may be answered from a state machine that has applied up to {@code appliedIndex}. */

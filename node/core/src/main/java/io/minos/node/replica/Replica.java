@@ -48,19 +48,19 @@ public final class Replica {
     private static final int TRIM_BUDGET = 1_000;
 
     private final ReplicaConfig config;
-    private final Raft raft;
-    private StateMachine state;
+    final Raft raft;
+    StateMachine state;
     private final WatchHub watches;
-    private final ProposalsInFlight proposals;
+    final ProposalsInFlight proposals;
     private final LinearizableReads reads;
     private final EagerStart eagerStart;
-    private final LeaseKeeper leases;
-    private final SnapshotPolicy snapshots;
+    final LeaseKeeper leases;
+    final SnapshotPolicy snapshots;
     private final LongPredicate canSpare;
     private final AutoCompactor compactor;
     private final NoSpace noSpace;
     private final MemberChanges memberChanges;
-    private final Callers callers;
+    final Callers callers;
     private final LeaderMoves leaderMoves = new LeaderMoves();
     private final Watchers v2Watchers;
     private Role role = Role.FOLLOWER;
@@ -68,8 +68,8 @@ public final class Replica {
     private Stamp stamp;
     private long now;
     private long progressNanos;
-    private final Collecting effects = new Collecting();
-    private final Replies replies = new Replies(effects.replies());
+    final Collecting effects = new Collecting();
+    final Replies replies = new Replies(effects.replies());
     private final WatchFlow watchFlow = new WatchFlow(effects.watches());
 
     /**
@@ -231,8 +231,8 @@ public final class Replica {
     private void handleSnapshot(Event.OfSnapshot event) {
         if (event instanceof Event.SnapshotSaved saved) {
             snapshotSaved(saved.mark());
-        } else if (event instanceof Event.SnapshotFailed) {
-            snapshots.failed(now);
+        } else if (event instanceof Event.SnapshotFailed failed) {
+            snapshotFailed(failed);
         } else if (event instanceof Event.SnapshotReceived received) {
             install(received);
         } else if (event instanceof Event.SnapshotPartStored stored) {
@@ -450,9 +450,14 @@ public final class Replica {
         if (transition.to() == Role.LEADER && role != Role.LEADER) {
             leases.promoted(state.lessor(), transition.term(), now);
         } else if (transition.to() != Role.LEADER && role == Role.LEADER) {
-            leases.demoted(state.lessor());
+            stoppedLeading();
         }
         role = transition.to();
+    }
+
+    /** Writes in flight keep waiting, because the next leader may still commit them. */
+    private void stoppedLeading() {
+        leases.demoted(state.lessor());
     }
 
     private void apply(Entry entry) {
@@ -547,21 +552,34 @@ public final class Replica {
 
     private void snapshotIfDue() {
         if (snapshots.isDue(state.appliedIndex(), now, canSpare)) {
-            snapshots.begun();
-            effects.snapshots().add(new Effects.SaveSnapshot(raft.markAt(state.appliedIndex()), state.capture()));
+            beginSnapshot();
         }
     }
 
-    private void snapshotSaved(SnapshotMark mark) {
+    private void beginSnapshot() {
+        snapshots.begun();
+        effects.snapshots().add(new Effects.SaveSnapshot(raft.markAt(state.appliedIndex()), state.capture()));
+    }
+
+    void snapshotSaved(SnapshotMark mark) {
         snapshots.taken(mark.index());
         raft.snapshotTaken(mark, snapshots.forgetTo(mark.index()));
         effects.releases().add(mark);
     }
 
+    /** The log stays as it is, and the snapshot is tried again later. */
+    private void snapshotFailed(Event.SnapshotFailed failed) {
+        snapshots.failed(now);
+    }
+
+    private void replaceState(StateMachine next) {
+        callers.installed(state.auth(), next.auth());
+        state = next;
+    }
+
     private void install(Event.SnapshotReceived received) {
         if (raft.snapshotInstalled(received.mark())) {
-            callers.installed(state.auth(), received.state().auth());
-            state = received.state();
+            replaceState(received.state());
             snapshots.taken(received.mark().index());
             watches.install(state.store());
             v2Watchers.install(state.v2());

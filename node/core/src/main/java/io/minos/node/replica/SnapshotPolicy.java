@@ -13,11 +13,11 @@ final class SnapshotPolicy {
     private final long bytesMax;
     private final int[] recentBytes;
     private long recentBytesSum;
-    private long takenIndex;
+    long takenIndex;
     private long bytesSince;
-    private boolean wanted;
+    boolean wanted;
     private boolean saving;
-    private boolean failedBefore;
+    boolean failedBefore;
     private long failedNanos;
     private Optional<Installing> installing = Optional.empty();
 

@@ -46,9 +46,13 @@ public final class LogFold {
         if (entry.index() < first) {
             first = entry.index();
             entries.clear();
-        } else {
-            entries.subList((int) (entry.index() - first), entries.size()).clear();
         }
+        replaceFrom(entries, (int) (entry.index() - first), entry);
+    }
+
+    /** An entry replaces the one at its position and all after it. */
+    private static void replaceFrom(List<Entry> entries, int position, Entry entry) {
+        entries.subList(position, entries.size()).clear();
         entries.add(entry);
     }
 

@@ -35,6 +35,13 @@ public record WalContents(
         return segments.isEmpty() ? Optional.empty() : segments.get(segments.lastKey()).damage();
     }
 
+    /** Returns whether records that had been synced are missing from a segment, which a torn tail cannot explain. */
+    private static boolean lacksDurableRecords(SegmentScan.Contents contents, boolean newest) {
+        boolean wasDurable = contents.damage().map(SegmentScan.Damage::wasDurable).orElse(false);
+        boolean lacksAll = contents.records().isEmpty() && !newest;
+        return wasDurable || lacksAll;
+    }
+
     private static final class Reading {
         private final StoredSegments stored;
         private final SortedMap<Long, SegmentScan.Contents> segments = new TreeMap<>();
@@ -78,9 +85,7 @@ public record WalContents(
          * something after their records: what Chronicle writes when it leaves a file is not synced.
          */
         private void checkIntact(long segment, SegmentScan.Contents contents, boolean newest) throws WalOpenException {
-            boolean wasDurable = contents.damage().map(SegmentScan.Damage::wasDurable).orElse(false);
-            boolean lacksAll = contents.records().isEmpty() && !newest;
-            if (wasDurable || lacksAll) {
+            if (lacksDurableRecords(contents, newest)) {
                 Blamed blamed = doubtful.orElse(new Blamed(segment, contents));
                 Optional<SegmentScan.Damage> damage = blamed.contents().damage();
                 throw damaged(blamed.segment(), damage.map(SegmentScan.Damage::offset).orElse(0),

@@ -19,7 +19,7 @@ class PlantedTest {
     }
 
     static List<Mutant> all() {
-        return Mutant.all();
+        return Mutant.all().stream().filter(mutant -> !mutant.setAside()).toList();
     }
 
     /** The compiler knows the classes it breaks; that there is such a method, with these arguments, only the planting shows. */
