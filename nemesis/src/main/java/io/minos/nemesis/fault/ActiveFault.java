@@ -2,6 +2,7 @@ package io.minos.nemesis.fault;
 
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.ReentrantLock;
 
 /** A fault that was injected, until it is healed and after. Read from any thread; changed by the {@link Nemesis} alone. */
 public final class ActiveFault {
@@ -10,6 +11,7 @@ public final class ActiveFault {
     private final List<String> targets;
     private final Fault fault;
     private final List<Evidence> evidence = new CopyOnWriteArrayList<>();
+    private final ReentrantLock lock = new ReentrantLock();
     private volatile boolean healed;
 
     ActiveFault(String id, FaultSpec spec, List<String> targets, Fault fault) {
@@ -50,6 +52,11 @@ public final class ActiveFault {
     /** A few words for people: {@code pause of n2}. */
     public String describe() {
         return spec.kind().text() + (targets.isEmpty() ? "" : " of " + String.join(", ", targets));
+    }
+
+    /** Returns the lock that a thread holds while it injects, observes or heals this fault. */
+    ReentrantLock lock() {
+        return lock;
     }
 
     Fault fault() {

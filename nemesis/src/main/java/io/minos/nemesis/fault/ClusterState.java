@@ -27,6 +27,11 @@ public interface ClusterState {
         return List.of();
     }
 
+    /** Waits briefly for the event that begins this moment. */
+    default Optional<Moment.Seen> await(Moment.OnEvent moment) {
+        return Optional.empty();
+    }
+
     /** When the first of the leases that clients hold runs out, unless it is renewed. */
     default Optional<Duration> leaseEnds() {
         return Optional.empty();

@@ -52,8 +52,11 @@ public record FaultSpec(FaultKind kind, Target target, Map<String, String> param
         return new FaultSpec(kind, other, parameters, trigger, duration, optional);
     }
 
-    /** The same at a moment that it has waited for: of the followers it hits the one that the moment is about. */
+    /** The same at a moment that it has waited for: where it has the choice, it hits the node that the moment is about. */
     public FaultSpec at(Moment.Seen moment) {
+        if (target instanceof Target.Any && moment.node().isPresent()) {
+            return withTarget(new Target.Named(List.of(moment.node().get())));
+        }
         return target instanceof Target.Follower && moment.follower().isPresent()
                 ? withTarget(new Target.Named(List.of(moment.follower().get())))
                 : this;

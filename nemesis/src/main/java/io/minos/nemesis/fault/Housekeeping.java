@@ -5,6 +5,7 @@ import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Particulars.Part;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -16,7 +17,7 @@ final class Housekeeping implements Fault {
             .needs(Capability.OPERATORS).says("The store forgets its old revisions, but for the last ones.");
     static final Particulars DEFRAGMENT = of(it -> Operators::defragment)
             .needs(Capability.OPERATORS).says("The targets' databases give back their free space, while etcd does not serve.");
-    static final Particulars SNAPSHOT = of(it -> Operators::snapshot)
+    static final Particulars SNAPSHOT = of(it -> (operators, node) -> snapshot(it, operators, node))
             .needs(Capability.OPERATORS).says("A snapshot of the targets' databases is taken, and checked by its hash.");
 
     interface Request {
@@ -36,6 +37,22 @@ final class Housekeeping implements Fault {
 
     private static Particulars of(Function<Injection, Request> request, Parameter<?>... parameters) {
         return Particulars.straining(Part.MEMBERSHIP, it -> new Housekeeping(it.cluster(), it.targets(), request.apply(it)), parameters);
+    }
+
+    /** A snapshot is not in the history, where the moments find the other requests. */
+    private static String snapshot(Injection it, Operators operators, String node) throws IOException {
+        Optional<MomentSources.Request> request = it.cluster().find(MomentSources.class)
+                .map(sources -> sources.begin(Moment.Work.SNAPSHOT, "snapshot", node));
+        boolean succeeded = false;
+        try {
+            String result = operators.snapshot(node);
+            succeeded = true;
+            return result;
+        } finally {
+            if (request.isPresent()) {
+                request.get().end(succeeded);
+            }
+        }
     }
 
     @Override

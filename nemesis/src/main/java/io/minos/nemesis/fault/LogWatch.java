@@ -10,7 +10,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Looks for a line that a node logs from now on. */
@@ -24,12 +24,17 @@ final class LogWatch {
     LogWatch(Capabilities cluster, String node, Pattern sign) {
         this.log = cluster.find(LogFiles.class).flatMap(logs -> logs.logFile(node));
         this.sign = sign;
+        skipToEnd();
+    }
+
+    /** Passes over all that has been logged so far. */
+    void skipToEnd() {
         bytesRead = log.map(file -> file.toFile().length()).orElse(0L);
     }
 
     /** Returns the sign with the text around it, if a line has it that was logged since the last call. */
     Optional<String> look() {
-        if (log.isEmpty()) {
+        if (log.isEmpty() || log.get().toFile().length() == bytesRead) {
             return Optional.empty();
         }
         // A stream, unlike a channel, can be read by a thread that is interrupted, as it is when a run is aborted.
@@ -39,10 +44,12 @@ final class LogWatch {
             // Latin-1 has a character for each byte, whatever the node prints.
             var lines = new BufferedReader(new InputStreamReader(file, StandardCharsets.ISO_8859_1));
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                Matcher found = sign.matcher(line);
-                if (found.find()) {
-                    int from = Math.max(0, found.start() - CHARS_SHOWN);
-                    return Optional.of(line.substring(from, Math.min(line.length(), found.end() + CHARS_SHOWN)).strip());
+                String text = new String(line.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+                Optional<MatchResult> found = BoundedText.find(sign, text);
+                if (found.isPresent()) {
+                    int start = found.get().start();
+                    int to = Math.min(found.get().end(), start + CHARS_SHOWN) + CHARS_SHOWN;
+                    return Optional.of(text.substring(Math.max(0, start - CHARS_SHOWN), Math.min(text.length(), to)).strip());
                 }
                 if (bytesRead + line.length() >= end) {
                     break; // the rest of this line may be yet to come

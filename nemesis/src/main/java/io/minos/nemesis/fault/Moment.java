@@ -1,8 +1,11 @@
 package io.minos.nemesis.fault;
 
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 
 /** A narrow moment in the life of a cluster, for which a fault can wait. */
 public sealed interface Moment {
@@ -11,8 +14,13 @@ public sealed interface Moment {
      *
      * @param follower whom it is about, if it is about one
      * @param detail how it is, for people
+     * @param node where the event happened, if the moment is one
      */
-    record Seen(Optional<String> follower, String detail) {}
+    record Seen(Optional<String> follower, String detail, Optional<String> node) {
+        public Seen(Optional<String> follower, String detail) {
+            this(follower, detail, Optional.empty());
+        }
+    }
 
     /** Empty: not now, or nobody can tell. */
     Optional<Seen> in(ClusterState now);
@@ -91,6 +99,89 @@ public sealed interface Moment {
         @Override
         public Optional<Seen> in(ClusterState now) {
             return now.leaseEnds().filter(left -> left.compareTo(within) < 0).map(left -> new Seen(Optional.empty(), "a lease runs out in " + left.toMillis() + " ms"));
+        }
+    }
+
+    /** What Minos's own requests make a node do. */
+    enum Work {
+        COMPACTION, DEFRAGMENTATION, SNAPSHOT, MEMBERSHIP_CHANGE;
+
+        /** Returns its name in scenario files. */
+        public String text() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    /** A moment that an event on one node begins. It is too short to be polled for. */
+    sealed interface OnEvent extends Moment {
+        /** Returns how long after the event the fault comes. */
+        Duration delay();
+
+        @Override
+        default Optional<Seen> in(ClusterState now) {
+            return now.await(this);
+        }
+    }
+
+    /** A request for this work was sent {@code delay} ago, and has no response yet. */
+    record During(Work work, Duration delay) implements OnEvent {
+        public During {
+            requireShort(delay);
+        }
+
+        @Override
+        public String name() {
+            return "during " + work.text();
+        }
+
+        @Override
+        public String words() {
+            return "a " + work.text() + " was in flight" + (delay.isZero() ? "" : " for " + delay.toMillis() + " ms");
+        }
+    }
+
+    /** A request for this work succeeded {@code delay} ago. */
+    record After(Work work, Duration delay) implements OnEvent {
+        public After {
+            requireShort(delay);
+        }
+
+        @Override
+        public String name() {
+            return "after " + work.text();
+        }
+
+        @Override
+        public String words() {
+            return "a " + work.text() + " had just succeeded";
+        }
+    }
+
+    /** A node logged a line {@code delay} ago in which the regular expression is found. */
+    record LogLine(String regex, Duration delay) implements OnEvent {
+        private static final int CHARACTERS_MAX = 1000;
+
+        public LogLine {
+            requireShort(delay);
+            if (regex.isEmpty() || regex.length() > CHARACTERS_MAX) {
+                throw new IllegalArgumentException("logLine must have 1 to " + CHARACTERS_MAX + " characters");
+            }
+            try {
+                Pattern.compile(regex);
+            } catch (PatternSyntaxException e) {
+                throw new IllegalArgumentException("logLine is not a regular expression: " + e.getDescription(), e);
+            }
+        }
+
+        @Override
+        public String words() {
+            return "a node had logged a line that matches " + regex;
+        }
+    }
+
+    private static void requireShort(Duration delay) {
+        if (delay.isNegative() || delay.compareTo(Duration.ofSeconds(2)) > 0) {
+            throw new IllegalArgumentException("delay must be from 0ms to 2s, not " + delay.toMillis() + "ms");
         }
     }
 

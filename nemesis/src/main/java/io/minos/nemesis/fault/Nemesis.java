@@ -1,15 +1,22 @@
 package io.minos.nemesis.fault;
 
+import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.history.Recorder;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.disk.NodeDisks;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.Network;
+import io.minos.nemesis.process.Host;
+import io.minos.nemesis.process.HostProcess;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -19,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Injects and heals faults and records them. For one thread (the nemesis thread); {@link #faults} for any. No call throws for
+ * Injects and heals faults and records them. Several threads may do so, each with faults of its own. No call throws for
  * what goes wrong with a fault: that is recorded, and the fault is not effective.
  */
 public final class Nemesis {
@@ -31,8 +38,10 @@ public final class Nemesis {
     private final RandomGenerator random;
     private final Targets targets;
     private final List<ActiveFault> faults = new CopyOnWriteArrayList<>();
-    private Optional<String> leaderSeen = Optional.empty();
-    private Optional<String> leaderToHit = Optional.empty();
+    private final MomentSources moments;
+    /** The leader that {@link #hasTarget} has found for each thread's next injection. */
+    private final Map<Thread, String> leadersToHit = new ConcurrentHashMap<>();
+    private volatile Optional<String> leaderSeen = Optional.empty();
     private int nodesMax = Integer.MAX_VALUE;
     private boolean commandsOnly;
 
@@ -61,7 +70,11 @@ public final class Nemesis {
 
     /** @param random chooses targets */
     public Nemesis(Capabilities cluster, Recorder recorder, RandomGenerator random) {
-        this.cluster = cluster;
+        moments = new MomentSources(cluster);
+        if (recorder instanceof HistoryWriter history) {
+            history.tell(moments::observe);
+        }
+        this.cluster = cluster.with(MomentSources.class, moments);
         journal = new FaultJournal(recorder);
         this.random = random;
         targets = new Targets(cluster, (kind, node) -> unhealed().stream().anyMatch(active -> active.spec().kind() == kind && active.targets().contains(node)), this::allowed);
@@ -78,8 +91,31 @@ public final class Nemesis {
 
     /** Whether there is somebody now whom it would hit. One that is injected all the same may have no target, and then no effect. */
     public boolean hasTarget(FaultSpec spec) {
-        leaderToHit = spec.target().needsLeader() ? cluster.leader() : Optional.empty();
-        return targets.any(spec, leaderToHit);
+        Optional<String> leader = spec.target().needsLeader() ? cluster.leader() : Optional.empty();
+        leadersToHit.compute(Thread.currentThread(), (thread, earlier) -> leader.orElse(null));
+        return targets.any(spec, leader);
+    }
+
+    /** Returns a sensor for the events that begin this moment. The caller closes it. */
+    public MomentSensor sensor(Moment.OnEvent moment) {
+        rehearse(moment);
+        return moments.sensor(moment);
+    }
+
+    /** Runs the harmless part of an injection. The first one in a JVM takes longer than most moments last. */
+    private void rehearse(Moment.OnEvent moment) {
+        Trigger trigger = new Trigger.When(moment, new Trigger.After(Duration.ZERO));
+        FaultSpec kill = new FaultSpec(FaultKind.KILL, new Target.Any(), Map.of(), trigger, Duration.ZERO)
+                .at(new Moment.Seen(Optional.empty(), "", cluster.names().stream().findFirst()));
+        try {
+            targets.any(kill, leaderFor(kill));
+            List<String> hit = targets.choose(kill, Optional.empty(), new SplittableRandom(0));
+            new ActiveFault("", kill, hit, new Injection("", kill, hit, cluster, random, overlapOfNext()).fault())
+                    .describe();
+            HostProcess.of(Host.HERE, ProcessHandle.current().pid());
+        } catch (IOException | RuntimeException e) {
+            log.debug("the rehearsal of an injection failed", e);
+        }
     }
 
     /** Injects and looks for evidence; a few seconds at most. */
@@ -89,30 +125,57 @@ public final class Nemesis {
 
     /** @param known what was seen before, and is to be written down with it */
     public ActiveFault inject(FaultSpec spec, List<Evidence> known) {
+        List<Evidence> seen = new ArrayList<>(known);
+        ActiveFault active = register(spec, leaderFor(spec), seen);
+        try {
+            journal.injecting(active.id(), spec, active.targets());
+            log.info("{} injecting {}", active.id(), active.describe());
+            long injectedNanos = System.nanoTime();
+            guarded("inject", active.fault()::inject, seen);
+            moments.evidence(injectedNanos).ifPresent(exact ->
+                    seen.replaceAll(one -> one.what().equals(exact.what()) ? exact : one));
+            active.add(seen);
+            journal.active(active.id(), seen);
+        } finally {
+            active.lock().unlock();
+        }
+        log.info("{} {}: {}", active.id(), active.effective() ? "active" : "without effect", seen);
+        return active;
+    }
+
+    /** The leader may have stepped down since {@link #hasTarget} found it: then that one is hit. */
+    private Optional<String> leaderFor(FaultSpec spec) {
+        Optional<String> found = Optional.ofNullable(leadersToHit.remove(Thread.currentThread()));
+        // Asking the nodes takes longer than the moment of an event lasts.
+        if (spec.trigger().event().isPresent() && (found.isPresent() || !spec.target().needsLeader())) {
+            return found;
+        }
+        try {
+            leaderSeen = cluster.leader().or(() -> found);
+            return leaderSeen;
+        } catch (RuntimeException e) {
+            log.warn("the leader cannot be found: {}", e.getMessage());
+            return found;
+        }
+    }
+
+    /** Chooses the targets and lists the fault in one step, so that no other thread takes them. Returns it locked. */
+    private synchronized ActiveFault register(FaultSpec spec, Optional<String> leader, List<Evidence> seen) {
         String id = "f" + (faults.size() + 1);
         ActiveFault active;
-        List<Evidence> seen = new ArrayList<>(known);
         try {
-            // It may have stepped down since hasTarget() found it: then that one is hit.
-            leaderSeen = cluster.leader().or(() -> leaderToHit);
             if (commandsOnly && spec.kind() != FaultKind.COMMAND) {
                 throw new IllegalStateException(spec.kind().text() + " needs nodes that Minos has started");
             }
-            List<String> hit = targets.choose(spec, leaderSeen, random);
+            List<String> hit = targets.choose(spec, leader, random);
             Fault fault = new Injection(id, spec, hit, cluster, random, overlapOfNext()).fault();
             active = new ActiveFault(id, spec, hit, fault);
         } catch (RuntimeException e) {
             active = new ActiveFault(id, spec, List.of(), new NoFault());
             seen.add(exception("no target", e));
         }
-        leaderToHit = Optional.empty();
+        active.lock().lock();
         faults.add(active);
-        journal.injecting(id, spec, active.targets());
-        log.info("{} injecting {}", id, active.describe());
-        guarded("inject", active.fault()::inject, seen);
-        active.add(seen);
-        journal.active(id, seen);
-        log.info("{} {}: {}", id, active.effective() ? "active" : "without effect", seen);
         return active;
     }
 
@@ -127,12 +190,12 @@ public final class Nemesis {
     public void observe() {
         Optional<String> leader = cluster.leader();
         for (ActiveFault active : unhealed()) {
-            List<Evidence> seen = new ArrayList<>();
-            leaderChange(active, leader).ifPresent(seen::add);
-            guarded("observe", active.fault()::observe, seen);
-            if (!seen.isEmpty()) {
-                active.add(seen);
-                journal.active(active.id(), seen);
+            if (active.lock().tryLock()) { // otherwise another thread is injecting or healing it
+                try {
+                    observe(active, leader);
+                } finally {
+                    active.lock().unlock();
+                }
             }
         }
         if (leader.isPresent()) {
@@ -140,10 +203,24 @@ public final class Nemesis {
         }
     }
 
+    private void observe(ActiveFault active, Optional<String> leader) {
+        if (active.healed()) {
+            return;
+        }
+        List<Evidence> seen = new ArrayList<>();
+        leaderChange(active, leader).ifPresent(seen::add);
+        guarded("observe", active.fault()::observe, seen);
+        if (!seen.isEmpty()) {
+            active.add(seen);
+            journal.active(active.id(), seen);
+        }
+    }
+
     private Optional<Evidence> leaderChange(ActiveFault active, Optional<String> leader) {
-        boolean lost = leaderSeen.isPresent() && active.targets().contains(leaderSeen.get());
-        return lost && leader.isPresent() && !leader.equals(leaderSeen)
-                ? Optional.of(Evidence.note("leader-change", leaderSeen.get() + " → " + leader.get()))
+        Optional<String> before = leaderSeen;
+        boolean lost = before.isPresent() && active.targets().contains(before.get());
+        return lost && leader.isPresent() && !leader.equals(before)
+                ? Optional.of(Evidence.note("leader-change", before.get() + " → " + leader.get()))
                 : Optional.empty();
     }
 
@@ -152,10 +229,15 @@ public final class Nemesis {
      * noted, and it can be tried again.
      */
     public void heal(ActiveFault active) {
-        if (!active.healed()) {
-            journal.healing(active.id());
-            log.info("{} healing {}", active.id(), active.describe());
-            heal(active, false);
+        active.lock().lock();
+        try {
+            if (!active.healed()) {
+                journal.healing(active.id());
+                log.info("{} healing {}", active.id(), active.describe());
+                heal(active, false);
+            }
+        } finally {
+            active.lock().unlock();
         }
     }
 

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 
 /** SIGSTOP, and SIGCONT to heal. */
 final class Pause implements Fault {
-    static final Particulars PARTICULARS = Particulars.breaking(Part.PROCESS, it -> new Pause(it.cluster(), it.targets()))
+    static final Particulars PARTICULARS = Particulars.breaking(Part.PROCESS, it -> new Pause(it.cluster(), it.targets(), it.spec().trigger().event().isPresent()))
             .needs(Capability.PROCESSES).says("The targets stand still, by SIGSTOP, and go on.");
 
     /** A thread that waits for a slow disk stops when that has answered. */
@@ -28,10 +28,13 @@ final class Pause implements Fault {
 
     private final Capabilities cluster;
     private final List<String> targets;
+    private final boolean urgent;
     private final Map<String, HostProcess> stopped = new LinkedHashMap<>();
     private final Set<String> reported = new LinkedHashSet<>();
 
-    Pause(Capabilities cluster, List<String> targets) {
+    /** @param urgent whether there is no time to measure how fast a node answers before it is stopped */
+    Pause(Capabilities cluster, List<String> targets, boolean urgent) {
+        this.urgent = urgent;
         this.cluster = cluster;
         this.targets = List.copyOf(targets);
     }
@@ -51,7 +54,7 @@ final class Pause implements Fault {
             seen.accept(Evidence.against("process-state", node + " was not running"));
             return;
         }
-        Duration within = answerWithin(node);
+        Duration within = urgent ? ANSWER_WITHIN_MIN : answerWithin(node);
         HostProcess process = HostProcess.of(cluster.nodes().machine(node), pid);
         stopped.put(node, process);
         Signal.STOP.send(process.host(), pid);

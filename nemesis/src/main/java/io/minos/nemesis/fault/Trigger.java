@@ -20,6 +20,11 @@ public sealed interface Trigger {
         return Optional.empty();
     }
 
+    /** Returns the moment if an event begins it. */
+    default Optional<Moment.OnEvent> event() {
+        return moment().filter(Moment.OnEvent.class::isInstance).map(Moment.OnEvent.class::cast);
+    }
+
     /** This long after the load began. */
     record After(Duration delay) implements Trigger {
         public After {

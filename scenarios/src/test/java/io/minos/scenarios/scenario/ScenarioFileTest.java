@@ -117,7 +117,7 @@ class ScenarioFileTest {
                 Arguments.of(SMALL + "faults: [{target: leader}]\n", "f.yaml: faults[0].kind is missing"),
                 Arguments.of(SMALL + "faults: [{kind: kill, at: 1s, afterOperations: 5}]\n", "f.yaml: faults[0].at and afterOperations exclude each other"),
                 fault("{kind: kill, when: {leaderElected: 1s}, afterOperations: 5}", ".when and afterOperations exclude each other"),
-                fault("{kind: kill, when: {leaderElected: 1s, leaseEnds: 1s}}", ".when must name one of leaderElected, followerLags, leaseEnds, snapshotOnItsWay"),
+                fault("{kind: kill, when: {leaderElected: 1s, leaseEnds: 1s}}", ".when must name one of leaderElected, followerLags, leaseEnds, snapshotOnItsWay, during, after, logLine"),
                 fault("{kind: kill, when: {snapshotOnItsWay: false}}", ".when.snapshotOnItsWay can only be true; a fault without when does not wait"),
                 fault("{kind: kill, when: {followerLags: 0}}", ".when a follower that lags is at least 1 entry behind, not 0"),
                 fault("{kind: kill, overlaps: true}", ".overlaps is for faults with every; those that come once overlap as their times say"),

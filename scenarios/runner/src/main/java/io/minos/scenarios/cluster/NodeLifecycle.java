@@ -198,9 +198,10 @@ final class NodeLifecycle implements Processes {
             return;
         }
         // etcd answers only after it has reached a majority, and the fault that prevents it is healed by this thread.
-        boolean isolated = mayBeIsolated.getAsBoolean();
+        // A fault that waits for an event may also begin meanwhile.
         long startNanos = System.nanoTime();
-        BooleanSupplier givenUp = () -> isolated && System.nanoTime() - startNanos > READY_UNDER_FAULT_WITHIN.toNanos();
+        BooleanSupplier givenUp = () -> (mayBeIsolated.getAsBoolean() || !roster.majorityRuns())
+                && System.nanoTime() - startNanos > READY_UNDER_FAULT_WITHIN.toNanos();
         awaitAnswer(member, List.of(member), startNanos + READY_WITHIN.toNanos(),
                 one -> givenUp.getAsBoolean() || store.answers(one, ANSWER_WITHIN));
         if (!givenUp.getAsBoolean()) {

@@ -2,6 +2,7 @@ package io.minos.scenarios.plan;
 
 import io.minos.checker.history.F;
 import io.minos.nemesis.cluster.Capability;
+import io.minos.nemesis.fault.Moment;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Scenario;
 import java.util.EnumSet;
@@ -87,6 +88,12 @@ public enum Place implements Offer {
     @Override
     public boolean supports(String operation) {
         return !isAttached() || !(BEYOND_OWN_KEYS.contains(operation) || F.ONLY_ETCD.contains(operation));
+    }
+
+    /** Minos has no logs of an existing cluster, and sends it no operator's requests. */
+    @Override
+    public boolean reveals(Moment trigger) {
+        return !(isAttached() && trigger instanceof Moment.OnEvent);
     }
 
     @Override

@@ -2,23 +2,72 @@ package io.minos.scenarios.runner;
 
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.fault.Moment;
+import io.minos.nemesis.fault.MomentSensor;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The nemesis thread: carries out the scenario's faults while the load goes on, and heals all at its end. */
+/**
+ * Carries out the scenario's faults while the load goes on, and heals all at its end. The faults share the nemesis
+ * thread, except those that wait for an event: each of these has its own, since it must come within milliseconds, also
+ * while the fault that causes the event is still being injected.
+ */
 final class FaultSchedule {
-    private static final long POLL_MILLIS = 50;
+    private static final Duration POLL = Duration.ofMillis(50);
+    /** A thread with a sensor spends its time waiting for that, and rests only while its fault is not due. */
+    private static final Duration POLL_WITH_SENSOR = Duration.ofMillis(10);
     private static final long OBSERVE_NANOS = Duration.ofSeconds(1).toNanos();
     /** A heal may restart every node and free a disk, and is tried three times; each step has a deadline of its own. */
     private static final Duration END_WITHIN = Duration.ofMinutes(10);
 
-    private final StoppableFaults faults;
+    /** The faults of one thread. */
+    private final class Lane {
+        private final StoppableFaults faults;
+        private final FaultRounds rounds;
+        private volatile boolean through;
+        private volatile boolean inForce;
+        private volatile String shown = "";
+
+        Lane(List<FaultSpec> specs, Faults all, ClusterState state, Duration load) {
+            faults = new StoppableFaults(all);
+            rounds = new FaultRounds(specs, faults, state, load, System::nanoTime, progress::invocations, this::show);
+            through = specs.isEmpty();
+        }
+
+        private void show(String text) {
+            shown = text;
+            progress.faults(lanes.stream().map(lane -> lane.shown).filter(one -> !one.isEmpty())
+                    .collect(Collectors.joining(", ")));
+        }
+
+        void work(Duration period, Runnable afterRound) {
+            try {
+                while (!ended && failure == null) {
+                    long startNanos = System.nanoTime();
+                    rounds.next(() -> ended);
+                    inForce = rounds.anyInForce();
+                    afterRound.run();
+                    through = rounds.areThrough();
+                    TimeUnit.NANOSECONDS.sleep(startNanos + period.toNanos() - System.nanoTime());
+                }
+            } catch (InterruptedException e) {
+                // aborted; healing is all that is left to do
+            } catch (RuntimeException | Error e) {
+                failure = e;
+            }
+        }
+    }
+
     private final Progress progress;
-    private final FaultRounds rounds;
+    private final Lane timed;
+    private final List<Lane> lanes = new ArrayList<>();
+    private final List<Thread> eventThreads = new ArrayList<>();
     private final Thread thread = new Thread(this::work, "nemesis");
-    private volatile boolean through;
-    private volatile boolean inForce;
     private volatile boolean ended;
     private volatile @Nullable Throwable failure;
     private long observedNanos = System.nanoTime();
@@ -30,28 +79,50 @@ final class FaultSchedule {
      * @param load how long it is, as the scenario says
      */
     FaultSchedule(List<FaultSpec> specs, Faults faults, ClusterState state, Duration load, Progress progress) {
-        this.faults = new StoppableFaults(faults);
         this.progress = progress;
-        this.rounds = new FaultRounds(specs, this.faults, state, load, System::nanoTime, progress::invocations, progress::faults);
-        this.through = specs.isEmpty();
+        List<FaultSpec> others = new ArrayList<>();
+        for (FaultSpec spec : specs) {
+            spec.trigger().event().flatMap(faults::sensor)
+                    .ifPresentOrElse(sensor -> addLane(spec, sensor, faults, load), () -> others.add(spec));
+        }
+        timed = new Lane(others, faults, state, load);
+        lanes.add(timed);
+        eventThreads.forEach(Thread::start);
         thread.setDaemon(true);
         thread.start();
     }
 
+    private void addLane(FaultSpec spec, MomentSensor sensor, Faults faults, Duration load) {
+        Lane lane = new Lane(List.of(spec), faults, new ClusterState() {
+            @Override
+            public Optional<Moment.Seen> await(Moment.OnEvent moment) {
+                return sensor.await(POLL);
+            }
+        }, load);
+        Thread own = new Thread(() -> {
+            try (sensor) {
+                lane.work(POLL_WITH_SENSOR, () -> {});
+            }
+        }, "nemesis-" + spec.kind().text());
+        own.setDaemon(true);
+        lanes.add(lane);
+        eventThreads.add(own);
+    }
+
     /** Whether the load may end without cutting a fault short: each has had its turn, or will not have one. */
     boolean isThrough() {
-        return through || !thread.isAlive();
+        return lanes.stream().allMatch(lane -> lane.through) || !thread.isAlive();
     }
 
     /** Returns whether a fault is being injected, is in force or is being healed. */
     boolean hasFault() {
-        return inForce || faults.isInjecting();
+        return lanes.stream().anyMatch(lane -> lane.inForce || lane.faults.isInjecting());
     }
 
     /** Heals everything now, whatever is under way, and injects nothing more. */
     void abort() {
         ended = true;
-        faults.stop();
+        lanes.forEach(lane -> lane.faults.stop());
     }
 
     /** The load is over: heals everything, and returns, when that is done, the faults that were never injected. */
@@ -64,32 +135,28 @@ final class FaultSchedule {
         if (failure != null) {
             throw new IllegalStateException("the nemesis failed: " + failure.getMessage(), failure);
         }
-        return rounds.neverInjected();
+        return lanes.stream().flatMap(lane -> lane.rounds.neverInjected().stream()).toList();
     }
 
     private void work() {
+        timed.work(POLL, this::observe);
+        Thread.interrupted(); // an abort interrupts an injection, and must not cut the wait below short
         try {
-            while (!ended) {
-                rounds.next(() -> ended);
-                inForce = rounds.anyInForce();
-                observe();
-                through = rounds.areThrough();
-                Thread.sleep(POLL_MILLIS);
+            for (Thread other : eventThreads) {
+                other.join(END_WITHIN.toMillis());
             }
         } catch (InterruptedException e) {
-            // aborted; healing is all that is left to do
-        } catch (RuntimeException | Error e) {
-            failure = e;
+            Thread.currentThread().interrupt();
         }
         progress.faults("healing");
-        faults.healAll();
+        timed.faults.healAll();
         progress.faults("");
     }
 
     private void observe() {
-        if (rounds.anyInForce() && System.nanoTime() - observedNanos >= OBSERVE_NANOS) {
+        if (lanes.stream().anyMatch(lane -> lane.inForce) && System.nanoTime() - observedNanos >= OBSERVE_NANOS) {
             observedNanos = System.nanoTime();
-            faults.observe();
+            timed.faults.observe();
         }
     }
 }

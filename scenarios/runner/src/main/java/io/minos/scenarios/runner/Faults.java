@@ -4,10 +4,13 @@ import io.minos.nemesis.fault.ActiveFault;
 import io.minos.nemesis.fault.ClusterControl;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.fault.Moment;
+import io.minos.nemesis.fault.MomentSensor;
 import io.minos.nemesis.fault.Nemesis;
 import java.util.List;
+import java.util.Optional;
 
-/** What injects and heals; called from one thread. No call throws for what goes wrong with a fault. */
+/** What injects and heals; called from one thread, and from one more for each {@link #sensor}. No call throws for what goes wrong with a fault. */
 public interface Faults {
     /** A fault in force. */
     interface Injected {
@@ -29,6 +32,11 @@ public interface Faults {
     /** @param known what was seen before, and is to be written down with it */
     default Injected inject(FaultSpec spec, List<Evidence> known) {
         return inject(spec);
+    }
+
+    /** Returns a sensor for the events that begin this moment; empty if they cannot be seen. */
+    default Optional<MomentSensor> sensor(Moment.OnEvent moment) {
+        return Optional.empty();
     }
 
     /** Returns, of the faults that never had their turn, those that count against the run. */
@@ -79,6 +87,11 @@ public interface Faults {
                         nemesis.heal(fault);
                     }
                 };
+            }
+
+            @Override
+            public Optional<MomentSensor> sensor(Moment.OnEvent moment) {
+                return Optional.of(nemesis.sensor(moment));
             }
 
             @Override

@@ -6,7 +6,6 @@ import io.minos.checker.history.SavedText;
 import io.minos.checker.verdict.Measure;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
-import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
 import io.minos.reports.FileProblem;
@@ -49,7 +48,6 @@ public final class ScenarioFile {
             Programs.FIELDS, List.of(ATTACH, MAELSTROM)).flatMap(List::stream).toList();
     /** Parameters that may stand beside the kind: a fault of the user's own has nothing else. */
     private static final List<String> COMMANDS = List.of("inject", "heal", "evidence");
-    private static final List<String> MOMENTS = List.of("leaderElected", "followerLags", "leaseEnds", "snapshotOnItsWay");
     private static final List<String> FAULT = Stream.concat(Stream.of("kind", "target", "parameters", "at", "afterOperations", "when", "every", "overlaps", "optional", "for"), COMMANDS.stream()).toList();
 
     private ScenarioFile() {}
@@ -249,23 +247,6 @@ public final class ScenarioFile {
         }
         Duration first = fields.duration("at", Duration.ZERO);
         Trigger due = fields.has("every") ? new Trigger.Every(first, fields.duration("every", Duration.ZERO), fields.truth("overlaps", false)) : new Trigger.After(first);
-        return fields.has("when") ? new Trigger.When(moment(fields), due) : due;
-    }
-
-    /** Written by {@link ScenarioText#moment}. */
-    private static Moment moment(Fields fault) {
-        Fields when = fault.mapping("when", MOMENTS);
-        if (MOMENTS.stream().filter(when::has).count() != 1) {
-            throw fault.complaint(fault.pathOf("when"), "must name one of " + String.join(", ", MOMENTS));
-        }
-        if (when.has("snapshotOnItsWay")) {
-            if (!when.truth("snapshotOnItsWay", true)) {
-                throw when.complaint(when.pathOf("snapshotOnItsWay"), "can only be true; a fault without when does not wait");
-            }
-            return new Moment.SnapshotOnItsWay();
-        }
-        return when.made(one -> one.has("followerLags") ? new Moment.FollowerLags(one.whole("followerLags").orElse(0L))
-                : one.has("leaseEnds") ? new Moment.LeaseEnds(one.duration("leaseEnds", Duration.ZERO))
-                : new Moment.LeaderElected(one.duration("leaderElected", Duration.ZERO)));
+        return fields.has("when") ? new Trigger.When(MomentForm.read(fields), due) : due;
     }
 }

@@ -1,7 +1,6 @@
 package io.minos.scenarios.scenario;
 
 import io.minos.nemesis.fault.FaultSpec;
-import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
 import java.util.LinkedHashMap;
@@ -83,7 +82,7 @@ public final class ScenarioText {
         } else {
             fields.put("at", YamlText.duration(fault.trigger().first()));
         }
-        fault.trigger().moment().ifPresent(moment -> fields.put("when", moment(moment)));
+        fault.trigger().moment().ifPresent(moment -> fields.put("when", MomentForm.written(moment)));
         fault.trigger().repetition().ifPresent(every -> {
             fields.put("every", YamlText.duration(every.period()));
             if (every.overlaps()) {
@@ -97,17 +96,6 @@ public final class ScenarioText {
             fields.put("optional", "true");
         }
         return fields;
-    }
-
-    private static Map<String, String> moment(Moment moment) {
-        if (moment instanceof Moment.LeaderElected elected) {
-            return Map.of("leaderElected", YamlText.duration(elected.within()));
-        } else if (moment instanceof Moment.FollowerLags lags) {
-            return Map.of("followerLags", Long.toString(lags.entries()));
-        } else if (moment instanceof Moment.SnapshotOnItsWay) {
-            return Map.of("snapshotOnItsWay", "true");
-        }
-        return Map.of("leaseEnds", YamlText.duration(((Moment.LeaseEnds) moment).within()));
     }
 
     /** As a file has it. */

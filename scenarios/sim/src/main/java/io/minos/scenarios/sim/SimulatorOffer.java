@@ -3,6 +3,7 @@ package io.minos.scenarios.sim;
 import io.minos.checker.history.ElectionAction;
 import io.minos.checker.history.MaintenanceAction;
 import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.fault.Moment;
 import io.minos.scenarios.plan.Lack;
 import io.minos.scenarios.plan.Offer;
 import java.util.Optional;
@@ -22,6 +23,12 @@ public record SimulatorOffer(String source) implements Offer {
     @Override
     public boolean supports(String operation) {
         return simulates(operation);
+    }
+
+    /** Simulated nodes write no log, and the simulated nemesis does not follow requests. */
+    @Override
+    public boolean reveals(Moment trigger) {
+        return !(trigger instanceof Moment.OnEvent);
     }
 
     @Override

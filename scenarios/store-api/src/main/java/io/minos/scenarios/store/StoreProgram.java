@@ -198,7 +198,19 @@ public interface StoreProgram {
 
     /** Whether it can be seen that this moment has come, for which a fault waits. */
     default boolean tells(Moment moment) {
+        if (moment instanceof Moment.OnEvent) {
+            return moment instanceof Moment.During during ? does(during.work())
+                    : !(moment instanceof Moment.After after) || does(after.work());
+        }
         return moment instanceof Moment.LeaderElected ? tellsLeader() : moment instanceof Moment.LeaseEnds && answers(F.LEASE_GRANT);
+    }
+
+    private boolean does(Moment.Work work) {
+        return switch (work) {
+            case COMPACTION -> answers(F.COMPACT);
+            case DEFRAGMENTATION, SNAPSHOT -> capabilities().contains(Capability.OPERATORS);
+            case MEMBERSHIP_CHANGE -> capabilities().contains(Capability.MEMBERS);
+        };
     }
 
     /** Of these variables of Minos's own environment, those that a node must not get. */

@@ -1,0 +1,118 @@
+package io.minos.nemesis.fault;
+
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
+import io.minos.nemesis.cluster.Capabilities;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
+
+/** Feeds {@link MomentSensor}s with Minos's own requests and with the lines that nodes log. Thread-safe. */
+final class MomentSources {
+    private static final long LOG_POLL_MILLIS = 2;
+    private static final Map<String, Moment.Work> WORK_OF_OPERATIONS = Map.of(
+            F.COMPACT, Moment.Work.COMPACTION,
+            F.DEFRAGMENT, Moment.Work.DEFRAGMENTATION,
+            F.MEMBER_ADD, Moment.Work.MEMBERSHIP_CHANGE,
+            F.MEMBER_REMOVE, Moment.Work.MEMBERSHIP_CHANGE,
+            F.MEMBER_PROMOTE, Moment.Work.MEMBERSHIP_CHANGE);
+
+    /** A request that has been sent. */
+    final class Request {
+        private final Moment.Work work;
+        private final String name;
+        private final String node;
+        private final long sentNanos = System.nanoTime();
+        private volatile String outcome = "had no response when the fault was in force";
+        private volatile boolean inFlight = true;
+
+        private Request(Moment.Work work, String name, String node) {
+            this.work = work;
+            this.name = name;
+            this.node = node;
+        }
+
+        void end(boolean succeeded) {
+            outcome = (succeeded ? "succeeded after " : "failed after ") + (System.nanoTime() - sentNanos) / 1_000_000
+                    + " ms";
+            inFlight = false;
+            for (MomentSensor sensor : sensors) {
+                if (succeeded && sensor.moment() instanceof Moment.After after && after.work() == work) {
+                    sensor.report(node, node + " responded to the request " + name, () -> true, () -> "");
+                }
+            }
+        }
+    }
+
+    private final Capabilities cluster;
+    private final List<MomentSensor> sensors = new CopyOnWriteArrayList<>();
+    private final Map<String, Request> requestsByProcess = new ConcurrentHashMap<>();
+
+    MomentSources(Capabilities cluster) {
+        this.cluster = cluster;
+    }
+
+    MomentSensor sensor(Moment.OnEvent moment) {
+        MomentSensor sensor = new MomentSensor(moment);
+        if (moment instanceof Moment.LogLine line) {
+            followLogs(Pattern.compile(line.regex()), sensor);
+        }
+        sensors.add(sensor);
+        return sensor;
+    }
+
+    /** Describes the event that has woken this thread, for a fault whose injection began at this time. */
+    Optional<Evidence> evidence(long injectedNanos) {
+        return sensors.stream().filter(sensor -> sensor.isAwaitedBy(Thread.currentThread())).findFirst()
+                .flatMap(sensor -> sensor.evidence(injectedNanos));
+    }
+
+    /** Takes each event of the history as it is recorded. */
+    void observe(Event event) {
+        Moment.Work work = WORK_OF_OPERATIONS.get(event.f());
+        String node = event.node();
+        if (work == null || node == null) {
+            return;
+        }
+        if (event.type() == Event.Type.INVOKE) {
+            requestsByProcess.put(event.process(), begin(work, event.f(), node));
+            return;
+        }
+        Request request = requestsByProcess.remove(event.process());
+        if (request != null) {
+            request.end(event.type() == Event.Type.OK);
+        }
+    }
+
+    /** Reports a request that is about to be sent. */
+    Request begin(Moment.Work work, String name, String node) {
+        Request request = new Request(work, name, node);
+        for (MomentSensor sensor : sensors) {
+            if (sensor.moment() instanceof Moment.During during && during.work() == work) {
+                sensor.report(node, "the request " + name + " was sent to " + node,
+                        () -> request.inFlight, () -> "; it " + request.outcome);
+            }
+        }
+        return request;
+    }
+
+    /** The user's regular expression runs on a thread for which nobody waits. */
+    private void followLogs(Pattern pattern, MomentSensor sensor) {
+        Map<String, LogWatch> logs = new LinkedHashMap<>();
+        cluster.names().forEach(node -> logs.put(node, new LogWatch(cluster, node, pattern)));
+        Thread thread = new Thread(() -> {
+            while (!sensor.isClosed() && Deadline.pause(LOG_POLL_MILLIS)) {
+                logs.forEach((node, log) -> log.look().ifPresent(line -> {
+                    log.skipToEnd(); // lines that were logged meanwhile would be reported as newer than they are
+                    sensor.report(node, node + " logged: " + line, () -> true, () -> "");
+                }));
+            }
+        }, "log-moment");
+        thread.setDaemon(true);
+        thread.start();
+    }
+}
