@@ -19,10 +19,10 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "bench",
         subcommands = {BenchGrpcCommand.class, BenchSimCommand.class, BenchTxnCommand.class, BenchWitnessCommand.class, BenchCheckerCommand.class, BenchMutationsCommand.class,
-            BenchTimelineCommand.class, BenchDriverCommand.class},
+            BenchTimelineCommand.class, BenchDriverCommand.class, BenchDetectionCommand.class},
         description = "Measures throughput and latency of puts and ranges, several stores side by side: the same client, 256-byte values, alternating rounds.",
         footer = {"  minos bench node etcd", "  minos bench node --nodes 3 --clients 64 --round 5s", "  minos bench grpc", "  minos bench sim", "  minos bench txn", "  minos bench witness", "  minos bench checker",
-            "  minos bench mutations", "  minos bench timeline", "  minos bench driver"})
+            "  minos bench mutations", "  minos bench timeline", "  minos bench driver", "  minos bench detection"})
 final class BenchCommand extends Subcommand {
     private static final Set<String> SPEAK_ETCD = Set.of("reference", "etcd");
 

@@ -1,0 +1,129 @@
+package io.minos.scenarios.cli;
+
+import io.minos.checker.known.KnownBugs;
+import io.minos.node.mutant.Mutant;
+import io.minos.scenarios.bench.detection.DetectionBench;
+import io.minos.scenarios.bench.detection.DetectionPlan;
+import io.minos.scenarios.bench.detection.DetectionSubject;
+import io.minos.scenarios.bench.detection.SearchMethod;
+import io.minos.scenarios.installation.Launcher;
+import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.ScenarioException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "detection",
+        description = "Measures how soon the hunt finds planted bugs, and published bugs in released binaries. Each finding is "
+                + "compared with a control: the node without the bug, or the nearest release with the fix. "
+                + "The same command goes on where it stopped, also with a larger time limit.",
+        footer = {"  minos bench detection", "  minos bench detection quorum-is-half --time-limit 2m",
+            "  minos bench detection --releases /opt/releases",
+            "  minos bench detection 18667 --release etcd:/opt/3.6/etcd --release etcd:/opt/3.7/etcd",
+            "  minos bench detection --fixed", "  minos bench detection --releases /opt/releases --pass=--avoid-known-bugs"})
+final class BenchDetectionCommand extends Subcommand {
+    private static final Set<String> OWN_OPTIONS = Set.of("--target", "--out", "--seed", "--shrink", "--time-limit");
+    private static final int JOBS_MAX = 64;
+    /** Longer than a hunt may take to write a report and to end. */
+    private static final long STOP_SECONDS_MAX = 90;
+
+    @Parameters(arity = "0..*", paramLabel = "BUG",
+            description = "Planted bugs by name, or published bugs by number (default: all of the given releases, or else --planted).")
+    private List<String> bugs = List.of();
+
+    @Option(names = "--planted", description = "All planted bugs that are not set aside.")
+    private boolean planted;
+
+    @Option(names = "--set-aside", description = "The planted bugs that are set aside for a blind test.")
+    private boolean setAside;
+
+    @Option(names = "--release", paramLabel = "TARGET", description = "A faulty or fixed release, such as etcd:PATH; may be repeated.")
+    private List<String> targets = List.of();
+
+    @Option(names = "--releases", paramLabel = "DIR", description = "A directory with one release of etcd or ZooKeeper in each subdirectory.")
+    private Optional<Path> releases = Optional.empty();
+
+    @Option(names = "--time-limit", defaultValue = "10m", paramLabel = "TIME",
+            description = "How long each bug is hunted, over all invocations (default: ${DEFAULT-VALUE}).")
+    private String timeLimit;
+
+    @Option(names = "--fixed", description = "Play the built-in scenarios in turn, in place of the hunt.")
+    private boolean fixed;
+
+    @Option(names = "--pass", paramLabel = "ARGUMENT",
+            description = "A further argument for the hunt, as in --pass=--avoid-known-bugs; may be repeated. The results get rows of their own.")
+    private List<String> passed = List.of();
+
+    @Option(names = "--jobs", defaultValue = "1", paramLabel = "N", description = "Hunts at a time (default: ${DEFAULT-VALUE}).")
+    private int jobs;
+
+    @Option(names = "--seed", defaultValue = "1", paramLabel = "N", description = "The first seed of each hunt (default: ${DEFAULT-VALUE}).")
+    private long seed;
+
+    @Option(names = "--out", defaultValue = "runs/detection", paramLabel = "DIR",
+            description = "Where the hunts and the table are (default: ${DEFAULT-VALUE}).")
+    private Path out;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (jobs < 1 || jobs > JOBS_MAX) {
+            throw new ScenarioException("--jobs must be between 1 and " + JOBS_MAX);
+        }
+        passed.stream().map(argument -> argument.split("=", 2)[0]).filter(OWN_OPTIONS::contains).findFirst().ifPresent(option -> {
+            throw new ScenarioException("--pass cannot give " + option + ", which the benchmark sets itself");
+        });
+        if (Launcher.mutant().isPresent()) {
+            throw new ScenarioException("bench detection plants its bugs itself; name them after the command, without --mutant");
+        }
+        DetectionPlan plan = plan();
+        String home = Optional.ofNullable(System.getProperty(Launcher.HOME_PROPERTY))
+                .orElseThrow(() -> new ScenarioException("bench detection starts the launcher for each hunt; run it with ./minos"));
+        DetectionBench bench = new DetectionBench(Path.of(home, "minos"), plan, terminal()::println);
+        CountDownLatch ended = new CountDownLatch(1);
+        Interruption interruption = new Interruption(terminal(), () -> stop(bench, ended));
+        try {
+            return bench.run(out, jobs) ? 0 : Main.HARNESS_FAILED;
+        } finally {
+            ended.countDown();
+            interruption.close();
+        }
+    }
+
+    private static String stop(DetectionBench bench, CountDownLatch ended) {
+        bench.stop();
+        try {
+            ended.await(STOP_SECONDS_MAX, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return "the same command goes on from here";
+    }
+
+    private DetectionPlan plan() throws IOException {
+        List<DetectionSubject> given = new ArrayList<>(targets.stream().map(DetectionSubject::release).toList());
+        if (releases.isPresent()) {
+            given.addAll(DetectionSubject.releasesIn(releases.get()));
+        }
+        List<String> known = given.stream().flatMap(release -> KnownBugs.namesOf(release.name()).stream()).distinct().toList();
+        List<Mutant> mutants = new ArrayList<>();
+        List<String> published = new ArrayList<>();
+        for (String bug : bugs) {
+            Mutant.find(bug).ifPresentOrElse(mutants::add, () -> published.add(known.stream()
+                    .filter(name -> name.equals(bug) || name.endsWith(" " + bug) || name.endsWith("-" + bug)).findFirst()
+                    .orElseThrow(() -> new ScenarioException("there is no planted bug \"" + bug + "\", and no such bug is known of a "
+                            + "store that --release or --releases gives; minos sim mutants --list has the planted ones"))));
+        }
+        boolean wantsPlanted = planted || (bugs.isEmpty() && given.isEmpty() && !setAside);
+        Mutant.all().stream().filter(mutant -> mutant.setAside() ? setAside : wantsPlanted).forEach(mutants::add);
+        mutants.forEach(mutant -> given.add(DetectionSubject.planted(mutant.id(), mutant.setAside())));
+        return new DetectionPlan(new SearchMethod(fixed, seed, passed), given, published, Overrides.duration(timeLimit));
+    }
+}
