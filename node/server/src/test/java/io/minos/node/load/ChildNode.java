@@ -101,8 +101,17 @@ final class ChildNode implements AutoCloseable {
         jcmd("GC.run");
         try (Stream<Path> files = Files.list(Path.of("/proc/" + process.pid() + "/fd")); Stream<Path> threads = Files.list(Path.of("/proc/" + process.pid() + "/task"))) {
             return new Held(metric("minos_client_connections"), metric("minos_client_streams"), metric("etcd_debugging_mvcc_watch_stream_total"),
-                    metric("etcd_debugging_mvcc_watcher_total"), metric("minos_client_unsent_bytes"), threads.count(), files.count(),
+                    metric("etcd_debugging_mvcc_watcher_total"), metric("minos_client_unsent_bytes"), threads.filter(ChildNode::isOutsidePools).count(), files.count(),
                     metric("jvm_memory_used_bytes{area=\"heap\"}") >> 20, metric("jvm_buffer_pool_used_bytes{pool=\"direct\"}") >> 20);
+        }
+    }
+
+    /** Jetty's pools are bounded, and grow whenever the machine is slow, so their threads say nothing about a leak. */
+    private static boolean isOutsidePools(Path task) {
+        try {
+            return !Files.readString(task.resolve("comm")).strip().matches("(front|front-metrics|peer)-\\d.*");
+        } catch (IOException ended) {
+            return false;
         }
     }
 
