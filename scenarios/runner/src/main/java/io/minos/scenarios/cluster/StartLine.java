@@ -58,7 +58,7 @@ final class StartLine {
         Map<String, String> all = new HashMap<>(program.flagsWhenJudged());
         all.putAll(flags);
         List<String> words = new ArrayList<>();
-        Map<String, String> variables = program.environment(place);
+        Map<String, String> variables = program.environment(place, all);
         if (!variables.isEmpty()) {
             words.add("env");
             variables.forEach((name, value) -> words.add(name + "=" + value));

@@ -57,7 +57,8 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         Map<String, String> skippedFaults, Map<String, String> skippedChecks, boolean retargeted,
         List<String> storeLimits) {
 
-    static final Offer SINGLE_NODE = new Offer() {
+    /** What a cluster of one node allows. */
+    public static final Offer SINGLE_NODE = new Offer() {
         @Override
         public Optional<Lack> lacks(FaultKind kind) {
             return kind.isBetweenNodes() || kind == FaultKind.TRANSFER_LEADER

@@ -1,6 +1,7 @@
 package io.minos.scenarios.sim;
 
 import io.minos.nemesis.fault.Target;
+import io.minos.scenarios.draw.Dice;
 import java.util.List;
 import java.util.stream.IntStream;
 

@@ -4,6 +4,7 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
 import io.minos.node.sim.Randomness;
+import io.minos.scenarios.draw.Dice;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

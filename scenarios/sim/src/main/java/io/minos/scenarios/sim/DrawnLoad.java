@@ -1,6 +1,7 @@
 package io.minos.scenarios.sim;
 
 import io.minos.node.sim.Randomness;
+import io.minos.scenarios.draw.Dice;
 import io.minos.scenarios.scenario.ApiWorkload;
 import io.minos.scenarios.scenario.AuthWorkload;
 import io.minos.scenarios.scenario.Workload;

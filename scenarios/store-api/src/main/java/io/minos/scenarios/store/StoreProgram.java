@@ -1,5 +1,6 @@
 package io.minos.scenarios.store;
 
+import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.F;
 import io.minos.client.operation.WatchOptions;
 import io.minos.nemesis.cluster.Capability;
@@ -75,6 +76,26 @@ public interface StoreProgram {
     /** Variables that a node gets besides those of Minos's own environment. */
     default Map<String, String> environment(NodePlace node) {
         return Map.of();
+    }
+
+    /** Returns the variables of a node with these flags, for a store that takes some settings from its environment. */
+    default Map<String, String> environment(NodePlace node, Map<String, String> flags) {
+        return environment(node);
+    }
+
+    /** Returns the settings that a hunt may draw. Each choice must keep the store's guarantees. */
+    default List<SettingRange> settingRanges() {
+        return List.of();
+    }
+
+    /** Returns how long nodes with these flags wait for a silent leader. A hunt times its faults by it. */
+    default Optional<Duration> electionTimeout(Map<String, String> flags) {
+        return Optional.empty();
+    }
+
+    /** Returns what the store's documentation guarantees. A hunt expects no more, unless its scenario file does. */
+    default Guarantees documentedPromises() {
+        return Guarantees.UNSTATED;
     }
 
     /** The files, below a node's data directory, of the log in which it keeps what it has promised: a pattern for the {@code -path} of {@code find}. */

@@ -5,6 +5,7 @@ import io.minos.nemesis.network.NameServer;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.NodeTls;
+import io.minos.scenarios.store.SettingRange;
 import io.minos.scenarios.store.StoreNodes;
 import io.minos.scenarios.store.StoreProgram;
 import java.net.InetSocketAddress;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -51,6 +53,7 @@ public interface EtcdProgram extends StoreProgram {
         words.add("--initial-cluster-token=minos");
         words.add(NEW);
         Map<String, String> all = new TreeMap<>(flags);
+        all.remove(EtcdSettings.VERIFY);
         node.bytesMax().ifPresent(bytes -> all.putIfAbsent("quota-backend-bytes", Long.toString(bytes)));
         node.tls().ifPresent(files -> tlsFlags(files).forEach(all::putIfAbsent));
         named(all).forEach((flag, value) -> words.add("--" + flag + "=" + value));
@@ -67,6 +70,24 @@ public interface EtcdProgram extends StoreProgram {
             flags.put(prefix + "client-cert-auth", "true");
         }
         return flags;
+    }
+
+    @Override
+    default Map<String, String> environment(NodePlace node, Map<String, String> flags) {
+        Map<String, String> variables = new TreeMap<>(environment(node));
+        Optional.ofNullable(flags.get(EtcdSettings.VERIFY)).ifPresent(value -> variables.put(EtcdSettings.VERIFY, value));
+        return variables;
+    }
+
+    @Override
+    default List<SettingRange> settingRanges() {
+        return EtcdSettings.of(this);
+    }
+
+    @Override
+    default Optional<Duration> electionTimeout(Map<String, String> flags) {
+        return Optional.ofNullable(flags.get(EtcdSettings.ELECTION_TIMEOUT)).filter(millis -> millis.matches("[1-9]\\d{0,4}"))
+                .map(millis -> Duration.ofMillis(Long.parseLong(millis)));
     }
 
     @Override

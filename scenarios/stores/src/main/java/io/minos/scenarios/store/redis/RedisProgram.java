@@ -1,10 +1,12 @@
 package io.minos.scenarios.store.redis;
 
+import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.F;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.scenarios.process.Question;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
+import io.minos.scenarios.store.SettingRange;
 import io.minos.scenarios.store.StoreNodes;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
@@ -104,6 +106,21 @@ record RedisProgram(Path server) implements StoreProgram {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    @Override
+    public List<SettingRange> settingRanges() {
+        return List.of(SettingRange.of("appendfsync", "always", "everysec"),
+                SettingRange.of("repl-backlog-size", SettingRange.DEFAULT, "16kb"),
+                SettingRange.of("repl-diskless-sync", "yes", "no"),
+                SettingRange.of("auto-aof-rewrite-min-size", SettingRange.DEFAULT, "16kb"));
+    }
+
+    /** Replication is asynchronous, so a failover may lose acknowledged writes, and the replicas converge later. */
+    @Override
+    public Guarantees documentedPromises() {
+        return new Guarantees(Guarantees.Reads.EVENTUAL, Guarantees.Reads.EVENTUAL.defaultIsolation(), false,
+                Guarantees.Coverage.ALL, Guarantees.UNSTATED.settle(), true);
     }
 
     @Override

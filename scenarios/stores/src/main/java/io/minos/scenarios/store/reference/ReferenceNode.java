@@ -6,9 +6,11 @@ import io.minos.scenarios.installation.Version;
 import io.minos.scenarios.process.Question;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
+import io.minos.scenarios.store.SettingRange;
 import io.minos.scenarios.store.StoreNodes;
 import io.minos.scenarios.store.etcd.EtcdNodes;
 import io.minos.scenarios.store.etcd.EtcdProgram;
+import io.minos.scenarios.store.etcd.EtcdSettings;
 import io.minos.scenarios.store.etcd.RenamedFlags;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -91,6 +93,11 @@ public record ReferenceNode(List<String> command) implements EtcdProgram {
     @Override
     public List<String> restoreTool() {
         return Stream.concat(command.stream(), Stream.of("restore")).toList();
+    }
+
+    @Override
+    public List<SettingRange> settingRanges() {
+        return knows(CATCH_UP) ? EtcdSettings.OF_RAFT : List.of();
     }
 
     @Override

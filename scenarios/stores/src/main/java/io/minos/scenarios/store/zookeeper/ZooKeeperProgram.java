@@ -4,6 +4,7 @@ import io.minos.checker.history.F;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
+import io.minos.scenarios.store.SettingRange;
 import io.minos.scenarios.store.StoreNodes;
 import io.minos.scenarios.store.StoreProgram;
 import java.lang.module.ModuleDescriptor.Version;
@@ -107,6 +108,14 @@ record ZooKeeperProgram(Installation installation) implements StoreProgram {
         SETTINGS.stream().map(setting -> setting.split("=", 2)).forEach(setting -> imposed.put(setting[0], setting[1]));
         imposed.keySet().removeAll(flags.keySet());
         return imposed;
+    }
+
+    @Override
+    public List<SettingRange> settingRanges() {
+        return List.of(SettingRange.of("snapCount", "20", "200", SettingRange.DEFAULT),
+                SettingRange.of("commitLogCount", "10", SettingRange.DEFAULT),
+                SettingRange.of("snapshotSizeFactor", "0.01", "10", SettingRange.DEFAULT),
+                SettingRange.of("flushDelay", "5", SettingRange.DEFAULT, SettingRange.DEFAULT));
     }
 
     @Override

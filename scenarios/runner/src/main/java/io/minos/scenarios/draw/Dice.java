@@ -1,0 +1,80 @@
+package io.minos.scenarios.draw;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.ToDoubleFunction;
+import java.util.random.RandomGenerator;
+
+/** The distributions from which scenarios are drawn. They give the same values in every JVM. */
+public record Dice(RandomGenerator random) {
+    /** Returns the dice for one aspect of a seed, so that a change to one aspect leaves the others as they are. */
+    static Dice of(long seed, String aspect) {
+        return new Dice(new SplittableRandom(new SplittableRandom(seed).nextLong() ^ aspect.hashCode()).split());
+    }
+
+    public boolean chance(double probability) {
+        return random.nextDouble() < probability;
+    }
+
+    /** Returns a number from {@code min} to {@code max}, both included. */
+    public int between(int min, int max) {
+        return min + random.nextInt(max - min + 1);
+    }
+
+    /** Returns a number with two significant digits; each order of magnitude is as likely as the others. */
+    public long scaled(long min, long max) {
+        double exact = min * StrictMath.pow((double) max / min, random.nextDouble());
+        return Math.min(max, Math.max(min, rounded(exact)));
+    }
+
+    private static long rounded(double exact) {
+        long unit = 1;
+        while (exact / unit >= 100) {
+            unit *= 10;
+        }
+        return Math.round(exact / unit) * unit;
+    }
+
+    /** Returns a rate as {@link #scaled} does, with five decimal places. */
+    public double scaledRate(double min, double max) {
+        return Math.max(1, Math.round(min * StrictMath.pow(max / min, random.nextDouble()) * 100_000)) / 100_000.0;
+    }
+
+    /** Returns one of the choices. One that is listed twice is twice as likely. */
+    @SafeVarargs
+    public final <T> T oneOf(T... choices) {
+        return choices[random.nextInt(choices.length)];
+    }
+
+    /** Returns one element, each as likely as the others. */
+    public <T> T pick(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    /** Returns one element, in proportion to the weights. */
+    public <T> T weighted(List<T> choices, ToDoubleFunction<T> weight) {
+        double left = random.nextDouble() * choices.stream().mapToDouble(weight).sum();
+        for (T choice : choices) {
+            left -= weight.applyAsDouble(choice);
+            if (left < 0) {
+                return choice;
+            }
+        }
+        return choices.get(choices.size() - 1);
+    }
+
+    /** Returns the time until an event that happens once in {@code mean} on average. */
+    public long exponential(long mean) {
+        return Math.round(-StrictMath.log(1 - random.nextDouble()) * mean);
+    }
+
+    /** Returns {@code count} of the elements, in their order. */
+    public <T> List<T> some(List<T> all, int count) {
+        List<T> left = new ArrayList<>(all);
+        while (left.size() > count) {
+            left.remove(random.nextInt(left.size()));
+        }
+        return left;
+    }
+}

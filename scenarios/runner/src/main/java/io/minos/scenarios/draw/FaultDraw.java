@@ -1,0 +1,155 @@
+package io.minos.scenarios.draw;
+
+import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.fault.Target;
+import io.minos.nemesis.fault.Trigger;
+import io.minos.scenarios.draw.FaultRecipe.Role;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Draws the faults of one run. As in swarm testing, the run first gets a few kinds of fault, each with a weight and a
+ * favourite aim, so that it meets the same combination several times. Its load is then divided into episodes, each
+ * with a group of faults that overlap and a quiet period after it.
+ */
+final class FaultDraw {
+    private static final double WITHOUT_FAULTS = 0.04;
+    private static final long FIRST_MILLIS = 1_000;
+    /** No episode begins later than this before the end of the load. */
+    private static final long LAST_MILLIS = 2_000;
+    /** Longer than the leases that are drawn most often, and than the log that a leader keeps for a follower. */
+    private static final long LONG_OUTAGE_MILLIS = 3_500;
+
+    /** A kind of fault that this run has. */
+    private record InPlay(FaultRecipe recipe, double weight, Aim favourite) {}
+
+    private final Dice dice;
+    private final Setup setup;
+    private final long loadMillis;
+    private final List<InPlay> outages;
+    private final List<InPlay> conditions;
+    private final List<InPlay> operations;
+    private final List<InPlay> exclusive;
+    private final List<MomentRecipe> moments;
+    /** The chance that an outage is joined by another. */
+    private final double overlap;
+    private final List<FaultSpec> faults = new ArrayList<>();
+
+    private FaultDraw(Dice dice, Setup setup, List<FaultRecipe> allowed, Duration load) {
+        this.dice = dice;
+        this.setup = setup;
+        this.loadMillis = load.toMillis();
+        outages = inPlay(allowed, Role.OUTAGE, dice.oneOf(1, 1, 2, 2, 2, 3, 4));
+        conditions = inPlay(allowed, Role.CONDITION, dice.oneOf(0, 0, 1, 1, 1, 2));
+        operations = inPlay(allowed, Role.OPERATION, dice.oneOf(0, 0, 0, 1, 1, 2));
+        exclusive = inPlay(allowed, Role.EXCLUSIVE, dice.chance(0.3) ? 1 : 0);
+        moments = MomentRecipe.RECIPES.stream().filter(moment -> dice.chance(0.4) && moment.applies().test(setup)
+                && setup.offer().reveals(moment.example())).toList();
+        overlap = dice.oneOf(0.0, 0.3, 0.6, 0.9);
+    }
+
+    /** @param allowed the recipes whose faults the cluster can have and the store's promises cover */
+    static List<FaultSpec> of(Dice dice, Setup setup, List<FaultRecipe> allowed, Duration load) {
+        return dice.chance(WITHOUT_FAULTS) ? List.of() : new FaultDraw(dice, setup, allowed, load).episodes();
+    }
+
+    private List<InPlay> inPlay(List<FaultRecipe> allowed, Role role, int count) {
+        List<FaultRecipe> left = new ArrayList<>(allowed.stream()
+                .filter(recipe -> recipe.role() == role && recipe.applies().test(setup)).toList());
+        List<InPlay> chosen = new ArrayList<>();
+        while (chosen.size() < count && !left.isEmpty()) {
+            FaultRecipe recipe = dice.weighted(left, FaultRecipe::weight);
+            left.remove(recipe);
+            chosen.add(new InPlay(recipe, dice.between(1, 3), dice.pick(recipe.aims())));
+        }
+        return chosen;
+    }
+
+    private List<FaultSpec> episodes() {
+        long exclusiveFrom = exclusive.isEmpty() ? Long.MAX_VALUE : dice.between(0, (int) loadMillis / 2);
+        long at = FIRST_MILLIS;
+        while (at < loadMillis - LAST_MILLIS) {
+            if (at >= exclusiveFrom) {
+                exclusiveFrom = Long.MAX_VALUE;
+                at += elections(100, 200); // The cluster has a leader again by then.
+                at = add(exclusive.get(0), at, dice.scaled(1_500, 3_000));
+            } else {
+                at = episode(at);
+            }
+            at += dice.chance(0.2) ? dice.scaled(1_500, 3_000) : elections(30, 200);
+        }
+        return faults.stream().filter(fault -> fault.trigger().first().toMillis() < loadMillis)
+                .sorted(Comparator.comparing(fault -> fault.trigger().first())).toList();
+    }
+
+    /** Adds the faults of one episode, and returns when it ends. */
+    private long episode(long start) {
+        List<InPlay> background = conditions.stream().filter(condition -> dice.chance(0.75)).toList();
+        long at = background.isEmpty() ? start : start + dice.scaled(300, 800);
+        if (!operations.isEmpty() && dice.chance(0.7)) {
+            at = add(choose(operations), at, 100) + dice.oneOf(0, 0, 100, 500);
+        }
+        long end = outages.isEmpty() ? at + elections(100, 400) : outages(at);
+        long conditionsEnd = end + dice.oneOf(0L, elections(50, 200));
+        background.forEach(condition -> add(condition, start, conditionsEnd - start));
+        return background.isEmpty() ? end : conditionsEnd;
+    }
+
+    /** Adds an outage and those that begin with it, during it, as it ends, or at a moment that it causes. */
+    private long outages(long start) {
+        InPlay first = choose(outages);
+        long end = add(first, start, length());
+        long at = start;
+        List<InPlay> together = new ArrayList<>(List.of(first));
+        while (together.size() < 3 && dice.chance(overlap)) {
+            InPlay next = choose(outages);
+            at = together.contains(next) ? end : dice.oneOf(at, at, (at + end) / 2, Math.max(at, end - 100), end);
+            end = Math.max(end, add(next, at, length()));
+            together.add(next);
+        }
+        if (!moments.isEmpty() && dice.chance(0.6)) {
+            MomentRecipe moment = dice.weighted(moments, MomentRecipe::weight);
+            long from = dice.oneOf(start + 100, end);
+            long length = length();
+            add(choose(outages).recipe(), moment.aim(),
+                    new Trigger.When(moment.draw().apply(dice), after(from)), length);
+            end = Math.max(end, from + setup.electionMillis() + length);
+        }
+        return end;
+    }
+
+    /** Most outages last until the others have elected a leader; some end before that, and some much later. */
+    private long length() {
+        return dice.oneOf(elections(10, 100), elections(180, 350), elections(180, 350), elections(180, 350),
+                Math.max(LONG_OUTAGE_MILLIS, elections(300, 400)));
+    }
+
+    /** Draws a time between two percentages of the election timeout, in steps of 50 ms. */
+    private long elections(int percentMin, int percentMax) {
+        return Math.max(1, dice.between(percentMin, percentMax) * setup.electionMillis() / 5_000) * 50;
+    }
+
+    private InPlay choose(List<InPlay> kinds) {
+        return dice.weighted(kinds, InPlay::weight);
+    }
+
+    /** Adds a fault, and returns when it ends. */
+    private long add(InPlay kind, long at, long length) {
+        add(kind.recipe(), dice.chance(0.6) ? kind.favourite() : dice.pick(kind.recipe().aims()), after(at), length);
+        return at + length;
+    }
+
+    private void add(FaultRecipe recipe, Aim aim, Trigger trigger, long length) {
+        Map<String, String> parameters = recipe.parameters().draw(dice, setup);
+        for (Target target : aim.targets(setup)) {
+            faults.add(new FaultSpec(recipe.kind(), target, parameters, trigger, Duration.ofMillis(length), true));
+        }
+    }
+
+    private static Trigger after(long millis) {
+        return new Trigger.After(Duration.ofMillis(millis));
+    }
+}

@@ -1,0 +1,166 @@
+package io.minos.scenarios.draw;
+
+import io.minos.checker.history.F;
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.fault.FaultSpec;
+import io.minos.scenarios.scenario.Connections;
+import io.minos.scenarios.scenario.Experiment;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.ScenarioText;
+import io.minos.scenarios.scenario.Workload;
+import io.minos.scenarios.store.SettingRange;
+import io.minos.scenarios.store.StoreProgram;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Draws scenarios for one store. The same seed gives the same scenario on machines that allow the same faults. */
+public final class ScenarioDraw {
+    /** The name of every drawn scenario. */
+    public static final String NAME = "hunt";
+    /** Enough for two of etcd's preallocated WAL files and a short load, and quick to fill. */
+    private static final long SMALL_DISK_BYTES = 256L << 20;
+    private static final Duration ELECTION_WITHOUT_SETTING = Duration.ofSeconds(1);
+
+    private final Subject subject;
+    private final MixedVersions versions;
+    private final Map<String, String> unsupportedWorkloads;
+    private final Set<String> workloads = new TreeSet<>();
+    private final List<SettingRange> settings;
+    private final List<FaultRecipe> recipes;
+
+    private ScenarioDraw(Subject subject, MixedVersions versions, List<FaultRecipe> recipes) {
+        this.subject = subject;
+        this.versions = versions;
+        this.recipes = recipes;
+        unsupportedWorkloads = subject.unsupportedWorkloads();
+        ScenarioFile.workloads().forEach(workload -> workloads.add(workload.kind()));
+        workloads.removeAll(unsupportedWorkloads.keySet());
+        settings = versions.common(subject.settings());
+    }
+
+    /**
+     * @param subject names the store; its {@code cluster}, {@code promises}, {@code limits} and {@code avoidKnownBugs}
+     *     are kept, and so are the rate and the clients of a Maelstrom program
+     * @param otherVersions targets to which some nodes are upgraded
+     * @throws ScenarioException if the store cannot be started here, or cannot be mixed with the other versions
+     */
+    public static ScenarioDraw of(Scenario subject, List<String> otherVersions) {
+        Subject store = Subject.of(subject);
+        return new ScenarioDraw(store, MixedVersions.of(store, otherVersions), FaultRecipes.RECIPES);
+    }
+
+    public DrawnScenario draw(long seed) {
+        Scenario base = subject.scenario();
+        Dice dice = Dice.of(seed, "load");
+        int nodes = Dice.of(seed, "nodes").pick(subject.sizes());
+        Map<String, String> flags = flags(Dice.of(seed, "settings"));
+        List<Workload> load = workloads.isEmpty() ? List.of() : WorkloadDraw.of(Dice.of(seed, "workloads"), workloads);
+        Duration election = subject.program().flatMap(program -> program.electionTimeout(flags))
+                .orElse(ELECTION_WITHOUT_SETTING);
+        var setup = new Setup(nodes, election.toMillis(), load, subject.offer(nodes));
+        Duration duration = Duration.ofSeconds(dice.between(10, 16) + (election.toMillis() >= 1_000 ? 4L : 0L));
+        List<FaultRecipe> allowed = recipes.stream()
+                .filter(recipe -> subject.whyNot(recipe.kind(), nodes).isEmpty()).toList();
+        List<FaultSpec> faults = new ArrayList<>(versions.upgrades(Dice.of(seed, "versions"), setup));
+        if (!faults.isEmpty()) {
+            // A member that joins would run the first version, which an upgraded cluster may refuse.
+            allowed = allowed.stream().filter(recipe -> recipe.role() != FaultRecipe.Role.EXCLUSIVE).toList();
+        }
+        faults.addAll(FaultDraw.of(Dice.of(seed, "faults"), setup, allowed, duration));
+
+        boolean ownPace = base.cluster().isMaelstrom();
+        var cluster = new Scenario.Cluster(base.cluster().target(), nodes, flags, diskBytes(faults),
+                base.cluster().hosts(), connections(Dice.of(seed, "connections"), setup));
+        var scenario = new Scenario(NAME, "drawn from seed " + seed, cluster, load, faults, duration,
+                ownPace ? base.rate() : rate(dice, setup),
+                ownPace ? base.concurrency() : dice.oneOf(8, 12, 16, 24, 32) + WorkloadDraw.waitingClients(load),
+                ownPace ? base.timeout() : Duration.ofMillis(dice.oneOf(1_000, 1_000, 2_000, 3_000)),
+                subject.offer().supports(F.COMPACT) && !ownPace && dice.chance(0.6)
+                        ? Duration.ofMillis(dice.scaled(100, 5_000)) : Duration.ZERO,
+                List.of(), base.limits(), OptionalLong.of(seed), Experiment.NONE, subject.promises(),
+                base.avoidKnownBugs());
+        return new DrawnScenario(ScenarioText.of(scenario).toString(), scenario);
+    }
+
+    private Map<String, String> flags(Dice dice) {
+        Map<String, String> flags = new TreeMap<>(subject.scenario().cluster().flags());
+        settings.forEach(range -> flags.putAll(dice.pick(range.choices())));
+        return flags;
+    }
+
+    private static double rate(Dice dice, Setup setup) {
+        return setup.hasLargeValues() ? dice.oneOf(150, 300) : dice.oneOf(150, 300, 300, 500, 500, 1_000);
+    }
+
+    private long diskBytes(List<FaultSpec> faults) {
+        long given = subject.scenario().cluster().diskBytes();
+        boolean fills = faults.stream().anyMatch(fault -> fault.kind() == FaultKind.DISK_FULL);
+        return fills && subject.program().filter(StoreProgram::hasQuota).isPresent()
+                ? Math.min(given, SMALL_DISK_BYTES) : given;
+    }
+
+    private Connections connections(Dice dice, Setup setup) {
+        Connections connections = subject.scenario().cluster().connections();
+        if (dice.chance(0.08) && subject.program().filter(StoreProgram::supportsTls).isPresent()) {
+            return connections.withTls();
+        }
+        boolean mayUseGateway = connections.gatewayPercent().isEmpty() && !setup.hasLargeValues()
+                && subject.program().filter(StoreProgram::hasGateway).isPresent();
+        return dice.chance(0.12) && mayUseGateway ? connections.withGateway("25%") : connections;
+    }
+
+    /** Returns every feature that some seed draws. */
+    public Set<Feature> possible() {
+        Set<Feature> features = new TreeSet<>();
+        subject.sizes().forEach(nodes -> features.add(new Feature(Feature.NODES, nodes.toString())));
+        workloads.forEach(kind -> features.add(new Feature(Feature.WORKLOAD, kind)));
+        settings.stream().flatMap(range -> range.choices().stream())
+                .forEach(choice -> choice.forEach((name, value) -> features.add(Feature.setting(name, value))));
+        Stream.of(FaultKind.values()).map(Feature::of).forEach(features::add);
+        MomentRecipe.RECIPES.forEach(recipe -> features.add(Feature.of(recipe.example())));
+        if (subject.program().filter(StoreProgram::supportsTls).isPresent()) {
+            features.add(new Feature(Feature.CONNECTION, Connections.TLS));
+        }
+        if (subject.program().filter(StoreProgram::hasGateway).isPresent()) {
+            features.add(new Feature(Feature.CONNECTION, Connections.GATEWAY));
+        }
+        features.removeAll(impossible().keySet());
+        return features;
+    }
+
+    /** Returns the workloads, faults and moments that no seed draws for this store here, each with the reason. */
+    public Map<Feature, String> impossible() {
+        Map<Feature, String> reasons = new TreeMap<>();
+        unsupportedWorkloads.forEach((kind, reason) -> reasons.put(new Feature(Feature.WORKLOAD, kind), reason));
+        var largest = new Setup(Collections.max(subject.sizes()), 1,
+                ScenarioFile.workloads().stream().filter(workload -> workloads.contains(workload.kind())).toList(),
+                subject.offer());
+        for (FaultKind kind : FaultKind.values()) {
+            subject.whyNot(kind, largest.nodes()).or(() -> whyNoRecipe(kind, largest))
+                    .ifPresent(reason -> reasons.put(Feature.of(kind), reason));
+        }
+        MomentRecipe.RECIPES.forEach(recipe ->
+                reasons.put(Feature.of(recipe.example()), "is not reported by this store, or cannot come here"));
+        MomentRecipe.RECIPES.stream()
+                .filter(recipe -> recipe.applies().test(largest) && subject.offer().reveals(recipe.example()))
+                .forEach(recipe -> reasons.remove(Feature.of(recipe.example())));
+        return reasons;
+    }
+
+    private Optional<String> whyNoRecipe(FaultKind kind, Setup setup) {
+        boolean drawn = kind == FaultKind.UPGRADE ? versions.areSeveral()
+                : recipes.stream().anyMatch(recipe -> recipe.kind() == kind && recipe.applies().test(setup));
+        return drawn ? Optional.empty() : Optional.of(FaultRecipes.NOT_DRAWN
+                .getOrDefault(kind, "goes beyond what this cluster guarantees"));
+    }
+}

@@ -1,0 +1,28 @@
+package io.minos.scenarios.draw;
+
+import io.minos.scenarios.plan.Offer;
+import io.minos.scenarios.scenario.ApiWorkload;
+import io.minos.scenarios.scenario.Workload;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * What has been drawn of a scenario when its faults are drawn.
+ *
+ * @param electionMillis how long the nodes wait for a leader before they elect another; faults are timed by it
+ */
+record Setup(int nodes, long electionMillis, List<Workload> workloads, Offer offer) {
+    boolean hasLeases() {
+        return workloads.stream().anyMatch(workload ->
+                workload instanceof Workload.Lease || workload instanceof Workload.Lock);
+    }
+
+    boolean hasLargeValues() {
+        return workloads.stream().anyMatch(workload -> (workload instanceof ApiWorkload api && api.largeValues())
+                || (workload instanceof Workload.Register register && register.valueBytes() > 0));
+    }
+
+    List<String> names() {
+        return IntStream.rangeClosed(1, nodes).mapToObj(node -> "n" + node).toList();
+    }
+}

@@ -1,0 +1,106 @@
+package io.minos.scenarios.draw;
+
+import io.minos.checker.check.Guarantees;
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.scenarios.maelstrom.cluster.MaelstromOffer;
+import io.minos.scenarios.plan.Lack;
+import io.minos.scenarios.plan.Offer;
+import io.minos.scenarios.plan.Plan;
+import io.minos.scenarios.scenario.Endpoints;
+import io.minos.scenarios.scenario.Experiment;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.store.SettingRange;
+import io.minos.scenarios.store.StoreProgram;
+import io.minos.scenarios.store.Stores;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The store that scenarios are drawn for, in the place where it runs.
+ *
+ * @param scenario of which only the cluster, the promises, the limits and {@code avoidKnownBugs} count
+ * @param program empty for a Maelstrom program
+ */
+record Subject(Scenario scenario, Optional<StoreProgram> program, Offer offer) {
+    /** Maelstrom's own tests have these. Its programs need not keep their state, so others are drawn only if named. */
+    private static final Set<FaultKind> OF_MAELSTROM = EnumSet.of(FaultKind.PARTITION, FaultKind.PARTITION_ONE_WAY,
+            FaultKind.FLAPPING, FaultKind.LATENCY, FaultKind.PAUSE);
+
+    /** @throws ScenarioException if the store cannot be started here */
+    static Subject of(Scenario scenario) {
+        Scenario.Cluster cluster = scenario.cluster();
+        if (cluster.isMaelstrom()) {
+            return new Subject(scenario, Optional.empty(), new MaelstromOffer());
+        } else if (Endpoints.of(cluster.target()).isPresent()) {
+            throw new ScenarioException("scenarios can be drawn only for nodes that Minos starts");
+        }
+        try {
+            StoreProgram program = Stores.program(cluster.target());
+            Scenario sized = program.isSingleNode() ? scenario.onFirstNode() : scenario;
+            return new Subject(sized, Optional.of(program), Plan.offer(scenario.name(), sized.cluster(), program, true));
+        } catch (IOException e) {
+            throw new ScenarioException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Returns the sizes of cluster to draw from. One that is listed twice is twice as likely. */
+    List<Integer> sizes() {
+        Scenario.Cluster cluster = scenario.cluster();
+        boolean fixed = cluster.nodes() == 1 || cluster.hosts().filter(hosts -> !hosts.areNamespaces()).isPresent();
+        return fixed ? List.of(cluster.nodes()) : List.of(1, 3, 3, 3, 3, 3, 3, 5);
+    }
+
+    Offer offer(int nodes) {
+        return nodes == 1 ? Plan.SINGLE_NODE.and(offer) : offer;
+    }
+
+    /** Returns the scenario's promises or, if it states none, those that the store documents. */
+    Guarantees promises() {
+        return scenario.promises().stated() ? scenario.promises()
+                : program.map(StoreProgram::documentedPromises).orElse(Guarantees.UNSTATED);
+    }
+
+    /** Returns the store's ranges, without those of which the scenario has set a flag. */
+    List<SettingRange> settings() {
+        Set<String> fixed = scenario.cluster().flags().keySet();
+        return program.map(StoreProgram::settingRanges).orElse(List.of()).stream()
+                .filter(range -> range.choices().stream().flatMap(choice -> choice.keySet().stream())
+                        .noneMatch(flag -> fixed.contains(flag) || fixed.contains("experimental-" + flag))).toList();
+    }
+
+    /** Returns why a cluster of this size cannot have the fault, or must not. */
+    Optional<String> whyNot(FaultKind kind, int nodes) {
+        Optional<String> lack = offer(nodes).lacks(kind).map(Lack::reason);
+        if (lack.isPresent()) {
+            return lack;
+        } else if (!promises().covers(kind.text())) {
+            return Optional.of("is not covered by the store's promises");
+        } else if (program.isEmpty() && !OF_MAELSTROM.contains(kind) && !scenario.faultKinds().contains(kind)) {
+            return Optional.of("is drawn for a Maelstrom program only if its scenario file has such a fault");
+        }
+        return Optional.empty();
+    }
+
+    /** Returns why the workloads that cannot run here cannot, by kind. */
+    Map<String, String> unsupportedWorkloads() {
+        Map<String, String> reasons = new TreeMap<>();
+        if (program.isEmpty()) {
+            ScenarioFile.workloads().forEach(workload -> reasons.put(workload.kind(), "Maelstrom's workload runs instead"));
+        } else {
+            reasons.putAll(Plan.of(new Scenario(scenario.name(), "", scenario.cluster(), ScenarioFile.workloads(),
+                    List.of(), scenario.duration(), scenario.rate(), scenario.concurrency(), scenario.timeout(),
+                    Duration.ZERO, List.of(), Map.of(), OptionalLong.empty(), Experiment.NONE, promises(), false),
+                    offer).skippedWorkloads());
+        }
+        return reasons;
+    }
+}

@@ -1,0 +1,130 @@
+package io.minos.scenarios.draw;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.fault.FaultSpec;
+import io.minos.scenarios.plan.Offer;
+import io.minos.scenarios.plan.Plan;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.ScenarioValidator;
+import io.minos.scenarios.scenario.Upgrades;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+class ScenarioDrawTest {
+    private static final int SEEDS = 1_500;
+
+    private static Scenario subject(String rest) {
+        return ScenarioFile.parse("subject.yaml", "name: subject\nworkloads: [{kind: register}]\n" + rest);
+    }
+
+    private static List<Scenario> drawn(ScenarioDraw draw) {
+        return LongStream.rangeClosed(1, SEEDS).mapToObj(seed -> draw.draw(seed).scenario()).toList();
+    }
+
+    @Test
+    void every_seed_draws_a_file_that_reads_back_and_that_the_plan_takes_whole() throws Exception {
+        for (String target : List.of("reference", "etcd", "redis", "zookeeper")) {
+            ScenarioDraw draw = ScenarioDraw.of(subject("cluster: {target: " + target + "}"), List.of());
+            Offer offer = Subject.of(subject("cluster: {target: " + target + "}")).offer();
+            for (long seed = 1; seed <= 200; seed++) {
+                DrawnScenario drawn = draw.draw(seed);
+                assertThat(ScenarioFile.parse("drawn.yaml", drawn.text())).isEqualTo(drawn.scenario());
+                Plan plan = Plan.of(ScenarioValidator.checked(drawn.scenario(), "drawn.yaml"),
+                        drawn.scenario().cluster().nodes() == 1 ? Plan.SINGLE_NODE.and(offer) : offer);
+                assertThat(plan.skippedFaults()).as(drawn.text()).isEmpty();
+                assertThat(plan.skippedWorkloads()).as(drawn.text()).isEmpty();
+            }
+        }
+    }
+
+    @Test
+    void a_seed_draws_the_same_again_and_its_neighbour_something_else() {
+        ScenarioDraw draw = ScenarioDraw.of(subject(""), List.of());
+        assertThat(ScenarioDraw.of(subject(""), List.of()).draw(7)).isEqualTo(draw.draw(7));
+        assertThat(draw.draw(8).scenario().faults()).isNotEqualTo(draw.draw(7).scenario().faults());
+    }
+
+    @Test
+    void the_seeds_reach_exactly_the_features_that_are_called_possible() {
+        ScenarioDraw draw = ScenarioDraw.of(subject("cluster: {target: etcd}"), List.of());
+        Set<Feature> reached = new TreeSet<>();
+        drawn(draw).forEach(scenario -> reached.addAll(Feature.of(scenario)));
+        assertThat(reached).containsExactlyElementsOf(draw.possible());
+        assertThat(reached).contains(new Feature("nodes", "1"), new Feature("nodes", "5"),
+                new Feature("setting", "ETCD_VERIFY=all"));
+    }
+
+    @Test
+    void every_kind_of_fault_has_a_recipe_or_a_reason() {
+        Set<FaultKind> kinds = EnumSet.copyOf(FaultRecipes.NOT_DRAWN.keySet());
+        FaultRecipes.RECIPES.forEach(recipe -> kinds.add(recipe.kind()));
+        assertThat(kinds).containsExactlyInAnyOrder(FaultKind.values());
+    }
+
+    @Test
+    void a_node_loses_its_files_only_in_a_cluster_and_while_no_other_fault_is_planned() {
+        Set<FaultKind> losses = EnumSet.of(FaultKind.WIPE, FaultKind.BIT_FLIP, FaultKind.TORN_END, FaultKind.ROLL_BACK);
+        int seen = 0;
+        for (Scenario scenario : drawn(ScenarioDraw.of(subject(""), List.of()))) {
+            for (FaultSpec loss : scenario.faults().stream().filter(fault -> losses.contains(fault.kind())).toList()) {
+                seen++;
+                assertThat(scenario.cluster().nodes()).isGreaterThanOrEqualTo(3);
+                assertThat(scenario.faults()).filteredOn(other -> !other.equals(loss)).noneMatch(other ->
+                        other.trigger().first().compareTo(end(loss)) < 0 && loss.trigger().first().compareTo(end(other)) < 0);
+            }
+        }
+        assertThat(seen).isPositive();
+    }
+
+    private static Duration end(FaultSpec fault) {
+        return fault.trigger().first().plus(fault.duration());
+    }
+
+    @Test
+    void faults_that_the_promises_do_not_cover_are_not_drawn() {
+        ScenarioDraw draw = ScenarioDraw.of(subject("promises: {except: [kill, pause]}"), List.of());
+        assertThat(drawn(draw)).flatMap(Scenario::faultKinds).contains(FaultKind.PARTITION)
+                .doesNotContain(FaultKind.KILL, FaultKind.PAUSE);
+        assertThat(draw.impossible()).containsEntry(Feature.of(FaultKind.KILL), "is not covered by the store's promises");
+    }
+
+    @Test
+    void redis_is_held_only_to_what_it_documents() {
+        Scenario drawn = ScenarioDraw.of(subject("cluster: {target: redis}"), List.of()).draw(1).scenario();
+        assertThat(drawn.promises().durable()).isFalse();
+        assertThat(drawn.promises().hasLinearizableReads()).isFalse();
+    }
+
+    @Test
+    void a_flag_of_the_subject_is_kept_and_its_partner_is_not_drawn() {
+        ScenarioDraw draw = ScenarioDraw.of(subject("cluster: {flags: {heartbeat-interval: 200}}"), List.of());
+        assertThat(drawn(draw)).allSatisfy(scenario -> assertThat(scenario.cluster().flags())
+                .containsEntry("heartbeat-interval", "200").doesNotContainKey("election-timeout"));
+    }
+
+    @Test
+    void other_versions_are_mixed_into_about_half_of_the_runs_and_never_into_all_nodes_of_a_cluster() {
+        List<Scenario> mixed = drawn(ScenarioDraw.of(subject("cluster: {target: etcd}"), List.of("etcd:/usr/bin/etcd")))
+                .stream().filter(scenario -> scenario.faultKinds().contains(FaultKind.UPGRADE)).toList();
+        assertThat(mixed).hasSizeBetween(SEEDS * 2 / 5, SEEDS * 3 / 5);
+        assertThat(mixed).filteredOn(scenario -> scenario.cluster().nodes() > 1)
+                .allSatisfy(scenario -> assertThat(Upgrades.finalTargets(scenario)).hasSize(2));
+    }
+
+    @Test
+    void versions_that_cannot_form_a_cluster_are_refused() {
+        assertThat(MixedVersions.mayFollow("3.5.36", "3.6.1")).isTrue();
+        assertThat(MixedVersions.mayFollow("3.6.1", "3.5.36")).isFalse();
+        assertThat(MixedVersions.mayFollow("3.5.36", "3.7.0")).isFalse();
+        assertThatThrownBy(() -> ScenarioDraw.of(subject(""), List.of("etcd"))).hasMessageContaining("one store");
+    }
+}
