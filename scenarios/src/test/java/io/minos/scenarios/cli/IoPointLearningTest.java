@@ -16,6 +16,7 @@ import io.minos.scenarios.scenario.ScenarioFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -49,13 +50,13 @@ final class IoPointLearningTest {
 
     @Test
     void only_the_activities_that_a_store_has_are_recorded() {
-        assertThat(IoPointLearning.scenario(ETCD, WITHOUT_OPERATORS).faults())
+        assertThat(IoPointLearning.scenario(ETCD, Map.of(), WITHOUT_OPERATORS).faults())
                 .extracting(fault -> fault.parameters().get("during")).containsExactly("load", "start");
     }
 
     @Test
     void a_point_in_an_activity_that_the_store_lacks_is_refused() {
-        Scenario scenario = ETCD.withFaults(IoPointLearning.scenario(ETCD, WITHOUT_OPERATORS).faults().stream()
+        Scenario scenario = ETCD.withFaults(IoPointLearning.scenario(ETCD, Map.of(), WITHOUT_OPERATORS).faults().stream()
                 .map(fault -> fault.with("during", "compaction")).toList());
 
         assertThatThrownBy(() -> Plan.of(scenario, WITHOUT_OPERATORS)).isInstanceOf(ScenarioException.class)

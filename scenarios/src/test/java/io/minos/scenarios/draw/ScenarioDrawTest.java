@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.fault.IoPoints;
 import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.Scenario;
@@ -67,6 +68,7 @@ class ScenarioDrawTest {
     void every_kind_of_fault_has_a_recipe_or_a_reason() {
         Set<FaultKind> kinds = EnumSet.copyOf(FaultRecipes.NOT_DRAWN.keySet());
         FaultRecipes.RECIPES.forEach(recipe -> kinds.add(recipe.kind()));
+        kinds.add(new IoPointDraw(Subject.of(subject("")), IoPoints.NONE).recipe().kind());
         assertThat(kinds).containsExactlyInAnyOrder(FaultKind.values());
     }
 

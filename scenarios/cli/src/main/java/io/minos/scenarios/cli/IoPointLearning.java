@@ -8,6 +8,7 @@ import io.minos.nemesis.fault.IoPoints;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
 import io.minos.scenarios.catalogue.Catalogue;
+import io.minos.scenarios.draw.ScenarioDraw;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.plan.Plan;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 
 /** Learns a store's I/O points from one short run, in which faults only record the calls of one node. */
 final class IoPointLearning {
@@ -63,7 +65,7 @@ final class IoPointLearning {
         Scenario placed = program.isSingleNode() ? subject.onFirstNode() : subject;
         Offer offer = Plan.offer(subject.name(), placed.cluster(), program, false);
         Plan.require(FaultKind.IO_POINT, offer);
-        Scenario scenario = scenario(placed, offer);
+        Scenario scenario = scenario(placed, eagerFlags(placed), offer);
         FileTrees.delete(run); // of an attempt that was interrupted
         Path file = Files.writeString(Destination.empty(run).resolve("scenario.yaml"), ScenarioText.of(scenario).toString());
         String again = new RunLine("run", file.toString()).toString();
@@ -76,6 +78,13 @@ final class IoPointLearning {
         return points;
     }
 
+    /** Adds the first value of each of the store's ranges, with which it takes and sends snapshots soonest. */
+    private static Map<String, String> eagerFlags(Scenario subject) {
+        Map<String, String> flags = new TreeMap<>(subject.cluster().flags());
+        ScenarioDraw.of(subject, List.of()).settings().forEach(range -> flags.putAll(range.choices().get(0)));
+        return flags;
+    }
+
     /** Returns the points as a table whose columns are the parameters of the fault. */
     static String table(IoPoints points) {
         String row = "%-16s %-10s %6s  %s\n";
@@ -86,7 +95,7 @@ final class IoPointLearning {
     }
 
     /** Returns the subject's store and workloads under a light load, with each activity that the store has. */
-    static Scenario scenario(Scenario subject, Offer offer) {
+    static Scenario scenario(Scenario subject, Map<String, String> flags, Offer offer) {
         List<FaultSpec> faults = new ArrayList<>();
         Duration at = WARM_UP;
         for (IoActivity activity : IoActivity.values()) {
@@ -99,7 +108,10 @@ final class IoPointLearning {
             }
         }
         Scenario light = Catalogue.scenario("smoke");
-        return new Scenario("io-points", "records the calls by which a node changes its files", subject.cluster(),
+        Scenario.Cluster given = subject.cluster();
+        var cluster = new Scenario.Cluster(given.target(), given.nodes(), flags, given.diskBytes(), given.hosts(),
+                given.connections());
+        return new Scenario("io-points", "records the calls by which a node changes its files", cluster,
                 subject.workloads(), faults, at, light.rate(), light.concurrency(), subject.timeout(), Duration.ZERO,
                 List.of(), Map.of(), OptionalLong.empty(), Experiment.NONE, subject.promises(), subject.avoidKnownBugs());
     }

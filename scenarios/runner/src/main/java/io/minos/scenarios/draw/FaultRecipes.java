@@ -74,7 +74,6 @@ final class FaultRecipes {
             FaultKind.COMMAND, "needs commands of yours, in a scenario file",
             FaultKind.DNS_FAILURE, "is not drawn, since it hits only a node that dials at that moment",
             FaultKind.FAILPOINT, "needs the name of a failpoint, in a scenario file",
-            FaultKind.IO_POINT, "needs the store's I/O points, which have not been learned",
             FaultKind.UPGRADE, "needs several versions in --target");
 
     private FaultRecipes() {}

@@ -3,6 +3,7 @@ package io.minos.scenarios.draw;
 import io.minos.checker.history.F;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.fault.IoPoints;
 import io.minos.scenarios.scenario.Connections;
 import io.minos.scenarios.scenario.Experiment;
 import io.minos.scenarios.scenario.Scenario;
@@ -36,12 +37,14 @@ public final class ScenarioDraw {
     private final Map<String, String> unsupportedWorkloads;
     private final Set<String> workloads = new TreeSet<>();
     private final List<SettingRange> settings;
+    private final IoPointDraw ioPoints;
     private final List<FaultRecipe> recipes;
 
-    private ScenarioDraw(Subject subject, MixedVersions versions, List<FaultRecipe> recipes) {
+    private ScenarioDraw(Subject subject, MixedVersions versions, IoPoints learned) {
         this.subject = subject;
         this.versions = versions;
-        this.recipes = recipes;
+        ioPoints = new IoPointDraw(subject, learned);
+        recipes = Stream.concat(FaultRecipes.RECIPES.stream(), Stream.of(ioPoints.recipe())).toList();
         unsupportedWorkloads = subject.unsupportedWorkloads();
         ScenarioFile.workloads().forEach(workload -> workloads.add(workload.kind()));
         workloads.removeAll(unsupportedWorkloads.keySet());
@@ -56,7 +59,12 @@ public final class ScenarioDraw {
      */
     public static ScenarioDraw of(Scenario subject, List<String> otherVersions) {
         Subject store = Subject.of(subject);
-        return new ScenarioDraw(store, MixedVersions.of(store, otherVersions), FaultRecipes.RECIPES);
+        return new ScenarioDraw(store, MixedVersions.of(store, otherVersions), IoPoints.NONE);
+    }
+
+    /** Returns a draw whose faults of the kind {@code io-point} aim at these points, and not at any call. */
+    public ScenarioDraw with(IoPoints learned) {
+        return new ScenarioDraw(subject, versions, learned);
     }
 
     public DrawnScenario draw(long seed) {
@@ -76,13 +84,15 @@ public final class ScenarioDraw {
             // A member that joins would run the first version, which an upgraded cluster may refuse.
             allowed = allowed.stream().filter(recipe -> recipe.role() != FaultRecipe.Role.EXCLUSIVE).toList();
         }
-        faults.addAll(FaultDraw.of(Dice.of(seed, "faults"), setup, allowed, duration));
+        Optional<IoPointDraw.Sweep> sweep = ioPoints.sweep(Dice.of(seed, "io-points"), setup, duration);
+        faults.addAll(sweep.isPresent() ? sweep.get().faults()
+                : FaultDraw.of(Dice.of(seed, "faults"), setup, allowed, duration));
 
         boolean ownPace = base.cluster().isMaelstrom();
         var cluster = new Scenario.Cluster(base.cluster().target(), nodes, flags, diskBytes(faults),
                 base.cluster().hosts(), connections(Dice.of(seed, "connections"), setup));
         var scenario = new Scenario(NAME, "drawn from seed " + seed, cluster, load, faults, duration,
-                ownPace ? base.rate() : rate(dice, setup),
+                ownPace ? base.rate() : sweep.flatMap(IoPointDraw.Sweep::rate).orElse(rate(dice, setup)),
                 ownPace ? base.concurrency() : dice.oneOf(8, 12, 16, 24, 32) + WorkloadDraw.waitingClients(load),
                 ownPace ? base.timeout() : Duration.ofMillis(dice.oneOf(1_000, 1_000, 2_000, 3_000)),
                 subject.offer().supports(F.COMPACT) && !ownPace && dice.chance(0.6)
@@ -90,6 +100,11 @@ public final class ScenarioDraw {
                 List.of(), base.limits(), OptionalLong.of(seed), Experiment.NONE, subject.promises(),
                 base.avoidKnownBugs());
         return new DrawnScenario(ScenarioText.of(scenario).toString(), scenario);
+    }
+
+    /** Returns the store's ranges from which settings are drawn. */
+    public List<SettingRange> settings() {
+        return settings;
     }
 
     private Map<String, String> flags(Dice dice) {
