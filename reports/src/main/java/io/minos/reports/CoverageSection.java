@@ -13,18 +13,18 @@ import java.util.SortedSet;
 import java.util.stream.Stream;
 
 /** Which parts of etcd's API the run never asked, and how often it asked the others under each kind of fault. */
-final class CoverageSection {
+public final class CoverageSection {
     private final Markup page;
     private final ApiCoverage coverage;
     private final SortedSet<String> kinds;
 
-    CoverageSection(Markup page, ApiCoverage coverage) {
+    public CoverageSection(Markup page, ApiCoverage coverage) {
         this.page = page;
         this.coverage = coverage;
         this.kinds = coverage.faultKinds();
     }
 
-    void write() {
+    public void write() {
         CoverageText text = new CoverageText(coverage);
         page.leaf("p", text.sentence());
         text.gaps().stream().collect(groupingBy(CoverageText.Gap::title, LinkedHashMap::new, toList()))

@@ -76,7 +76,7 @@ public record Coverage(List<Row> rows, List<String> checks, List<String> faults)
 
     private static String rowName(WeighedRun run, Policy policy, ScenarioNames names) {
         return policy.scenarios().keySet().stream().filter(demand -> names.meets(run.run(), demand)).findFirst()
-                .orElseGet(() -> names.label(run.run()));
+                .orElseGet(() -> HuntDemand.isDrawn(run) ? HuntDemand.RULE : names.label(run.run()));
     }
 
     private static Row row(String scenario, int demanded, List<WeighedRun> runs) {

@@ -60,6 +60,7 @@ final class Demands {
         weakerPromises();
         findings.addAll(Campaigns.findings(evidence.campaigns(), runs.candidate()));
         policy.scenarios().forEach(this::scenario);
+        findings.addAll(policy.hunt().findings(runs));
         policy.targets().forEach((target, least) -> {
             if (CandidatePattern.parse(target).matches(runs.candidate())) {
                 atLeast("targets", target, counted.size(), least, "");
@@ -136,10 +137,12 @@ final class Demands {
 
     /** A run that cannot be read is the candidate's, unless its history says that it is of another build. */
     private void undecided() {
-        List<Place> undecided = Stream.concat(runs.undecided().stream().map(WeighedRun::undecided),
+        List<Place> undecided = Stream.concat(
+                runs.undecided().stream().filter(run -> !policy.hunt().covers(run)).map(WeighedRun::undecided),
                 evidence.runs().unusable().stream().filter(run -> run.isRun() && runs.isInvolved(run.provenance()))
                         .map(run -> new Place(run.directory().toString(), run.why()))).toList();
-        String says = undecided.isEmpty() ? "No run is UNKNOWN or unusable."
+        String says = undecided.isEmpty()
+                ? "No " + (runs.undecided().isEmpty() ? "run" : "run outside the hunt") + " is UNKNOWN or unusable."
                 : Units.count(undecided.size(), "run") + (undecided.size() == 1 ? " is" : " are")
                         + " UNKNOWN or unusable; the policy allows " + policy.unknown() + ".";
         findings.add(new Finding("unknown", "", undecided.size() > policy.unknown() ? Verdict.UNKNOWN : Verdict.VALID,

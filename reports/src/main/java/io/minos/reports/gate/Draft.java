@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -42,6 +43,8 @@ public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate>
     private static final Duration MAX_AGE = Duration.ofDays(14);
     /** An RPC that was answered this often is no accident of a seed. */
     private static final long ANSWERS_MIN = 100;
+    /** As many as a hunt itself tolerates. */
+    private static final double HUNT_UNKNOWN_PERCENT = 20;
     private static final MathContext TWO_DIGITS = new MathContext(2, RoundingMode.DOWN);
 
     public Draft(Policy policy, List<Fingerprint> violations) {
@@ -57,7 +60,8 @@ public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate>
         ScenarioNames names = new ScenarioNames(evidence.builtIn());
         List<CandidateRuns> candidates = candidates(evidence, picks, names);
         List<WeighedRun> all = candidates.stream().flatMap(runs -> runs.counted().stream()).toList();
-        Function<WeighedRun, String> scenario = run -> names.label(run.run());
+        Function<WeighedRun, String> scenario = run -> HuntDemand.isDrawn(run) ? HuntDemand.RULE
+                : names.label(run.run());
         List<Map<String, List<WeighedRun>>> suites = candidates.stream()
                 .map(runs -> runs.counted().stream().collect(groupingBy(scenario))).toList();
 
@@ -66,13 +70,14 @@ public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate>
                 scenarios.put(name, suites.stream().mapToInt(suite -> suite.getOrDefault(name, List.of()).size())
                         .min().orElse(0)));
         scenarios.values().removeIf(count -> count == 0);
+        scenarios.remove(HuntDemand.RULE);
         Map<String, Integer> targets = new TreeMap<>();
         candidates.stream().filter(runs -> !runs.candidate().store().isEmpty())
                 .forEach(runs -> targets.put(releaseLine(runs.candidate()), 1));
         Map<String, Integer> checks = new LinkedHashMap<>();
         reliable(suites, WeighedRun::checks).forEach(check -> checks.put(check, 1));
         Policy policy = new Policy("", scenarios, targets, checks, amounts(candidates), 0, limits(candidates, suites),
-                null, null, List.of(), runLimits(all, scenarios.keySet()), coverage(candidates));
+                null, null, List.of(), runLimits(all, scenarios.keySet()), coverage(candidates), hunt(candidates));
         List<Fingerprint> violations = candidates.stream().flatMap(runs -> runs.own().stream())
                 .flatMap(run -> run.violations().stream()).map(Violation::fingerprint).distinct().toList();
         return new Draft(policy, violations, candidates.stream().map(CandidateRuns::candidate).toList());
@@ -116,6 +121,13 @@ public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate>
             }
         }
         return least;
+    }
+
+    /** The next hunt draws other scenarios, so only its size is demanded. */
+    private static HuntDemand hunt(List<CandidateRuns> candidates) {
+        long runs = candidates.stream().mapToLong(build -> HuntDemand.distinct(build.counted()).size()).min().orElse(0);
+        return runs == 0 ? HuntDemand.NONE
+                : new HuntDemand(Math.max(1, runs / ROOM), Duration.ZERO, OptionalDouble.of(HUNT_UNKNOWN_PERCENT));
     }
 
     private static List<CoverageDemand> coverage(List<CandidateRuns> candidates) {

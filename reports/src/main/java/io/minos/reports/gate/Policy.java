@@ -26,10 +26,11 @@ import org.jspecify.annotations.Nullable;
  * @param bugs null: any confidence will do
  * @param runLimits how recent and how long a run must be to count
  * @param coverage which parts of etcd's API the store must have answered
+ * @param hunt how many drawn runs there must be
  */
 public record Policy(String name, Map<String, Integer> scenarios, Map<String, Integer> targets, Map<String, Integer> checks, Map<Amount, Long> least, int unknown,
         Map<Measure, Duration> limits, @Nullable Performance performance, @Nullable Bugs bugs, List<Waiver> waivers,
-        RunLimits runLimits, List<CoverageDemand> coverage) {
+        RunLimits runLimits, List<CoverageDemand> coverage, HuntDemand hunt) {
     public Policy {
         scenarios = ordered(scenarios);
         targets = ordered(targets);
@@ -38,6 +39,15 @@ public record Policy(String name, Map<String, Integer> scenarios, Map<String, In
         limits = ordered(limits);
         waivers = List.copyOf(waivers);
         coverage = List.copyOf(coverage);
+    }
+
+    /** Demands no hunt. */
+    public Policy(String name, Map<String, Integer> scenarios, Map<String, Integer> targets,
+            Map<String, Integer> checks, Map<Amount, Long> least, int unknown, Map<Measure, Duration> limits,
+            @Nullable Performance performance, @Nullable Bugs bugs, List<Waiver> waivers, RunLimits runLimits,
+            List<CoverageDemand> coverage) {
+        this(name, scenarios, targets, checks, least, unknown, limits, performance, bugs, waivers, runLimits, coverage,
+                HuntDemand.NONE);
     }
 
     /** Demands no coverage. */

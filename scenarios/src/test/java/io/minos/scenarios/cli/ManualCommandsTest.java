@@ -50,6 +50,7 @@ class ManualCommandsTest {
             "./minos --mutant ", "the launcher plants the bug before Java begins; PlantedTest, MutantSearchTest",
             "./minos faults io-point --learn ", "runs a cluster; IoPointLearningTest",
             "./minos campaign ", "runs clusters, one after the other; CampaignCommandTest",
+            "./minos hunt ", "runs clusters, one after the other; HuntCommandTest, HuntTest",
             "./minos merge ", "needs the shards of a campaign; CampaignCommandTest",
             "./minos (maelstrom |run .*--target maelstrom:)", "needs programs of yours; MaelstromCommandTest",
             "./minos (run|targets) .*--classpath ", "needs classes of yours; JavaStoreTest",

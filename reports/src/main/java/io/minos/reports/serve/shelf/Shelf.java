@@ -44,7 +44,7 @@ public final class Shelf {
     private static final int REST = 10;
 
     private static final String LOG = "minos.log";
-    private static final Set<String> REPORTS = Set.of("gate.html", "compare.html", "campaign.json");
+    private static final Set<String> REPORTS = Set.of("gate.html", "compare.html", "campaign.json", "hunt.html");
 
     /** What a file is known by as long as nobody writes it. */
     private record Stamp(FileTime changed, long size, @Nullable Object key) {

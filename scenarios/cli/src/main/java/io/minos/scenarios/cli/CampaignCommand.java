@@ -53,9 +53,13 @@ final class CampaignCommand extends Subcommand {
         try (var stores = new ClassPath(classpath)) {
             Suite read = SuiteFile.read(suite);
             Shard part = shard == null ? Shard.WHOLE : Shard.parse(shard, System.getenv());
-            Path directory = part.equals(Shard.WHOLE) ? out : out.resolve("shard-" + part.index() + "-of-" + part.count());
-            return perform(read, part, directory, Optional.ofNullable(timeLimit).map(Overrides::duration), this::planned, terminal());
+            return perform(read, part, directory(out, part), Optional.ofNullable(timeLimit).map(Overrides::duration), this::planned, terminal());
         }
+    }
+
+    /** A shard has a directory of its own in {@code --out}. */
+    static Path directory(Path out, Shard part) {
+        return part.equals(Shard.WHOLE) ? out : out.resolve("shard-" + part.index() + "-of-" + part.count());
     }
 
     private RunSeries.Part planned(SuiteRun run) {

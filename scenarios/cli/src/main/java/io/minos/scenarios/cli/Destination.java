@@ -53,7 +53,8 @@ final class Destination {
         try {
             made(directory);
             try (Stream<Path> entries = Files.list(directory)) {
-                if (entries.findAny().isPresent()) {
+                // The parent of a rootless run has claimed the directory, and a hunt has put its scenario there.
+                if (entries.findAny().isPresent() && !RootlessRun.isChild()) {
                     throw new FileAlreadyExistsException(directory.toString());
                 }
             }

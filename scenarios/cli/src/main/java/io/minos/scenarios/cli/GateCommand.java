@@ -114,7 +114,8 @@ final class GateCommand extends Subcommand {
             throw new ScenarioException("--init found no run that counts" + (candidates.isEmpty() ? "" : " for "
                     + String.join(", ", candidates)) + ": give it VALID or INVALID runs of a real, clean build");
         }
-        if (draft.candidates().size() > 1 && draft.policy().scenarios().isEmpty()) {
+        if (draft.candidates().size() > 1 && draft.policy().scenarios().isEmpty()
+                && draft.policy().hunt().runs() == 0) {
             throw new ScenarioException("--init found no scenario that every target has run, and a policy's demands "
                     + "hold for each target: draft one policy for each, with --candidate");
         }

@@ -1,6 +1,9 @@
 package io.minos.scenarios.cli;
 
+import io.minos.scenarios.hunt.HuntMerge;
+import io.minos.scenarios.suite.CampaignState;
 import io.minos.scenarios.suite.Merge;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -8,7 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "merge",
-        description = "Joins the shards of a campaign, in any order; a run that is there twice counts once.",
+        description = "Joins the shards of a campaign or a hunt, in any order; a run that is there twice counts once.",
         footer = {
             "  minos merge nightly --out whole                     all shards below nightly",
             "  minos merge shard-1-of-2 shard-2-of-2 --out whole",
@@ -23,7 +26,9 @@ final class MergeCommand extends Subcommand {
     private Path out;
 
     @Override
-    public Integer call() {
-        return CampaignCommand.concluded(Merge.into(out, directories), out, terminal());
+    public Integer call() throws IOException {
+        CampaignState joined = Merge.into(out, directories);
+        return joined.isHunt() ? HuntCommand.concluded(HuntMerge.complete(out, joined, directories), terminal())
+                : CampaignCommand.concluded(joined, out, terminal());
     }
 }

@@ -267,13 +267,19 @@ final class RunCommand extends Subcommand {
         return rate == null ? null : Rate.text(rate);
     }
 
+    static void requireTarget(String target) {
+        if (!ScenarioFile.isTarget(target)) {
+            throw new ScenarioException("--target cannot be \"" + target + "\"; allowed are " + String.join(", ", Stores.targets()) + Spelling.hint(target, Stores.targets()));
+        }
+    }
+
     private Overrides overrides() {
         Optional<Endpoints> there = attach.endpoints();
         if (there.isPresent() && (target != null || nodes != null)) {
             throw new ScenarioException("--attach excludes --target and --nodes: the cluster is there, as it is");
         }
-        if (target != null && !ScenarioFile.isTarget(target)) {
-            throw new ScenarioException("--target cannot be \"" + target + "\"; allowed are " + String.join(", ", Stores.targets()) + Spelling.hint(target, Stores.targets()));
+        if (target != null) {
+            requireTarget(target);
         }
         return new Overrides(there.map(Endpoints::target).or(() -> Optional.ofNullable(target)), there.map(all -> all.urls().size()).or(() -> Optional.ofNullable(nodes)),
                 Optional.ofNullable(timeLimit).map(Overrides::duration), Optional.ofNullable(rate), Optional.ofNullable(concurrency))

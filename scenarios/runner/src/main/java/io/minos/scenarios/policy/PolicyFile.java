@@ -8,6 +8,7 @@ import io.minos.reports.gate.Amount;
 import io.minos.reports.gate.CandidatePattern;
 import io.minos.reports.gate.CoverageDemand;
 import io.minos.reports.gate.Finding;
+import io.minos.reports.gate.HuntDemand;
 import io.minos.reports.gate.Policy;
 import io.minos.reports.gate.Policy.Bugs;
 import io.minos.reports.gate.Policy.Performance;
@@ -46,8 +47,9 @@ public final class PolicyFile {
     private static final String WAIVERS = "waivers";
 
     private static final List<String> TOP = Stream.of(
-            List.of(SCENARIOS, TARGETS, MAX_AGE, MIN_DURATION, CHECKS, CoverageDemand.RULE),
+            List.of(SCENARIOS, TARGETS, MAX_AGE, MIN_DURATION, CHECKS, CoverageDemand.RULE, HuntDemand.RULE),
             Amount.texts(), List.of("unknown", LIMITS, PERFORMANCE, BUGS, WAIVERS)).flatMap(List::stream).toList();
+    private static final List<String> HUNT = List.of("runs", "load", "unknown");
     private static final List<String> WAIVER = List.of("fingerprint", "reason", "owner", "until");
 
     static final String COUNT = "a whole number from 1 on";
@@ -80,7 +82,19 @@ public final class PolicyFile {
                 top.has(PERFORMANCE) ? performance(top.mapping(PERFORMANCE, Stream.concat(Stream.of(BASELINE), Speed.texts().stream()).toList())) : null,
                 top.has(BUGS) ? bugs(top.mapping(BUGS, List.of(ONE_RUN_IN, CONFIDENCE))) : null,
                 top.list(WAIVERS, element -> waiver(Fields.of(element.file(), element.path(), element.node(), WAIVER))),
-                runLimits(top, scenarios.keySet()), CoverageDemands.read(top));
+                runLimits(top, scenarios.keySet()), CoverageDemands.read(top),
+                top.has(HuntDemand.RULE) ? hunt(top.mapping(HuntDemand.RULE, HUNT)) : HuntDemand.NONE);
+    }
+
+    private static HuntDemand hunt(Fields fields) {
+        HUNT.forEach(name -> requireValue(fields, name));
+        var demand = new HuntDemand(fields.optional("runs", COUNT, PolicyFile::count).orElse(0L),
+                fields.duration("load", Duration.ZERO),
+                fields.optional("unknown", PERCENT, PolicyFile::percent).stream().mapToDouble(each -> each).findAny());
+        if (demand.equals(HuntDemand.NONE)) {
+            throw fields.complaint(HuntDemand.RULE, "must have runs, load or unknown, as in {runs: 100, load: 20m}");
+        }
+        return demand;
     }
 
     /** Returns the line of the policy that a finding is about, or its first if the finding holds without a field. */

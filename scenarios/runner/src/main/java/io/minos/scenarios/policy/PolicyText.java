@@ -4,12 +4,14 @@ import io.minos.checker.verdict.Fingerprint;
 import io.minos.reports.RunFacts;
 import io.minos.reports.gate.CoverageDemand;
 import io.minos.reports.gate.Draft;
+import io.minos.reports.gate.HuntDemand;
 import io.minos.reports.gate.Policy;
 import io.minos.reports.plot.Markup;
 import io.minos.scenarios.scenario.YamlText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** A draft as a file that explains itself. */
 public final class PolicyText {
@@ -28,6 +30,11 @@ public final class PolicyText {
             yaml.comment("Only the scenarios that every target has run are demanded.");
         }
         yaml.mapping("scenarios", policy.scenarios());
+        policy.hunt().unknownPercent().ifPresent(percent -> {
+            yaml.comment("Drawn runs of a hunt, at least, and the share of them that may be UNKNOWN. Also: load: 20m");
+            yaml.mapping(HuntDemand.RULE,
+                    new TreeMap<>(Map.of("runs", policy.hunt().runs(), "unknown", YamlText.number(percent) + "%")));
+        });
         yaml.comment("Older or shorter runs do not count.");
         policy.runLimits().maxAge().ifPresent(age -> yaml.field(PolicyFile.MAX_AGE, age.toDays() + "d"));
         Map<String, String> lengths = new LinkedHashMap<>();

@@ -18,6 +18,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
  * from the runs themselves, so that whatever broke a campaign off, it goes on where it stopped. One process has it at a time.
  */
 public final class CampaignDirectory implements AutoCloseable {
-    static final String RUNS = "runs";
+    public static final String RUNS = "runs";
     /** What a run leaves when Minos fails. */
     public static final String FAILURE = "failure.log";
 
@@ -75,7 +76,7 @@ public final class CampaignDirectory implements AutoCloseable {
     }
 
     /** Returns the campaigns at any place below a directory, in the order of their paths. */
-    static List<Path> below(Path directory) throws IOException {
+    public static List<Path> below(Path directory) throws IOException {
         return below(directory, DEPTH_MAX);
     }
 
@@ -114,7 +115,12 @@ public final class CampaignDirectory implements AutoCloseable {
         if (Files.exists(file)) {
             CampaignState earlier = CampaignState.read(file);
             if (!earlier.continues(campaign)) {
-                throw new ScenarioException("--out " + directory + " has a campaign of another suite or shard; give another one");
+                throw new ScenarioException("--out " + directory + (earlier.isHunt()
+                        ? " has a hunt of another store, build or shard, or with other options; give another one"
+                        : " has a campaign of another suite or shard; give another one"));
+            }
+            if (campaign.isHunt()) {
+                campaign = campaign.withRuns(union(Stream.of(earlier, campaign), campaign.shard()));
             }
             // A violation stays on record if its run is deleted: a rerun that passes must not take its place.
             Map<String, CampaignRun> invalid = earlier.runs().stream().filter(run -> run.ending() == Ending.INVALID)
@@ -125,6 +131,13 @@ public final class CampaignDirectory implements AutoCloseable {
         }
         campaign = campaign.with(run -> run.shard() == campaign.shard().index() ? asRecorded(run) : run.ended(Ending.ELSEWHERE, ""));
         write();
+    }
+
+    /** Returns the runs of some hunts, each once, as planned for this shard. */
+    static List<CampaignRun> union(Stream<CampaignState> hunts, Shard shard) {
+        Map<String, CampaignRun> byName = new LinkedHashMap<>();
+        hunts.forEach(hunt -> hunt.runs().forEach(run -> byName.putIfAbsent(run.name(), run.in(shard.index()))));
+        return List.copyOf(byName.values());
     }
 
     private static List<Path> entries(Path directory) throws IOException {
@@ -146,7 +159,8 @@ public final class CampaignDirectory implements AutoCloseable {
         return Files.exists(place.resolve(FAILURE)) ? run.ended(Ending.FAILED, "Minos failed: see " + FAILURE + " in its directory.") : run;
     }
 
-    private Path place(String name) {
+    /** Returns the directory of a run. */
+    public Path place(String name) {
         return directory.resolve(RUNS).resolve(name);
     }
 
@@ -170,12 +184,35 @@ public final class CampaignDirectory implements AutoCloseable {
         }
     }
 
+    /** Adds the run of a seed to a hunt, or plans it anew, and returns its empty directory. */
+    public Path beginDrawn(String target, long seed) {
+        CampaignRun drawn = CampaignRun.drawn(target, seed, campaign.shard().index());
+        campaign = campaign.withRuns(Stream.concat(without(drawn.name()), Stream.of(drawn)).toList());
+        write();
+        return begin(drawn.name());
+    }
+
+    /** Takes a run that was interrupted off a hunt's list. */
+    public void withdraw(String run) {
+        campaign = campaign.withRuns(without(run).toList());
+        write();
+    }
+
+    private Stream<CampaignRun> without(String name) {
+        return campaign.runs().stream().filter(run -> !run.name().equals(name));
+    }
+
+    /** Returns the sum of the API coverage of all runs. */
+    public ApiCoverage coverage() {
+        return ApiCoverage.merge(List.copyOf(coverage.values()));
+    }
+
     /** Takes down how a run ended. */
     public void end(String run) {
         List<CampaignRun> runs = campaign.runs();
         int index = runs.stream().map(CampaignRun::name).toList().indexOf(run);
         try {
-            if (index >= 0 && Files.exists(place(run).resolve(Reports.RESULT))) {
+            if (index >= 0 && !campaign.isHunt() && Files.exists(place(run).resolve(Reports.RESULT))) {
                 new SuiteMembership(campaign.suiteSha256(), index + 1, runs.size(), runs.get(index).target())
                         .write(place(run));
             }

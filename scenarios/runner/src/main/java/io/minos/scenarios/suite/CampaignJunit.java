@@ -12,17 +12,21 @@ final class CampaignJunit {
         List<CampaignRun> runs = campaign.runs().stream().filter(run -> run.ending() != Ending.ELSEWHERE).toList();
         long failures = runs.stream().filter(run -> run.ending() == Ending.INVALID).count();
         long valid = runs.stream().filter(run -> run.ending() == Ending.VALID).count();
+        boolean toleratesUnknown = campaign.isHunt() && campaign.ending() == Ending.VALID;
+        long skipped = toleratesUnknown ? runs.size() - valid : 0;
         String suite = "minos." + campaign.suite();
         Markup xml = new Markup().raw("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
         xml.open("testsuite", "name", suite, "time", seconds(runs.stream().mapToLong(CampaignRun::loadMillis).sum()), "tests", runs.size(),
-                "errors", runs.size() - valid - failures, "skipped", 0, "failures", failures).line();
-        runs.forEach(run -> write(xml, suite, run));
+                "errors", runs.size() - valid - failures - skipped, "skipped", skipped, "failures", failures).line();
+        runs.forEach(run -> write(xml, suite, run, toleratesUnknown));
         return xml.close().toString();
     }
 
-    private static void write(Markup xml, String suite, CampaignRun run) {
+    private static void write(Markup xml, String suite, CampaignRun run, boolean toleratesUnknown) {
         xml.open("testcase", "name", run.name(), "classname", suite + "." + run.scenario(), "time", seconds(run.loadMillis()));
-        if (run.ending() != Ending.VALID) {
+        if (run.ending() == Ending.UNKNOWN && toleratesUnknown) {
+            xml.line().empty("skipped", "message", run.sentence());
+        } else if (run.ending() != Ending.VALID) {
             xml.line().leaf(run.ending() == Ending.INVALID ? "failure" : "error", String.join("\n", run.fingerprints()), "message", run.sentence(), "type", run.ending().name());
         }
         if (!run.skippedFaults().isEmpty()) {

@@ -46,6 +46,15 @@ public record CampaignRun(String name, String scenario, String target, long seed
         return new CampaignRun(run.name(), run.scenario().name(), run.target(), run.seed(), shard, Ending.MISSING, NOT_YET, "", 0, List.of());
     }
 
+    /** Returns the name of the run that a hunt draws from this seed. */
+    public static String drawnName(long seed) {
+        return "hunt-" + seed;
+    }
+
+    static CampaignRun drawn(String target, long seed, int shard) {
+        return new CampaignRun(drawnName(seed), "hunt", target, seed, shard, Ending.MISSING, NOT_YET, "", 0, List.of());
+    }
+
     CampaignRun judged(Judgement judgement) {
         List<String> broken = Violation.of(judgement).stream().map(violation -> violation.fingerprint().toString()).toList();
         long millis = judgement.run().get("durationMillis") instanceof Number number ? number.longValue() : 0;

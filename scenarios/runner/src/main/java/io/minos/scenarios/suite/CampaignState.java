@@ -1,5 +1,6 @@
 package io.minos.scenarios.suite;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
@@ -25,14 +26,18 @@ import java.util.stream.Collectors;
  *
  * @param suite its name
  * @param suiteSha256 the same for suites that run the same
- * @param runs of the whole suite, in its order
+ * @param runs of the whole suite, in its order; of a hunt, those that it has begun
  * @param unusable what was found and does not count, a sentence each
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonPropertyOrder({"formatVersion", "ending", "sentence", "suite", "suiteSha256", "shard", "counts", "unusable", "runs"})
 public record CampaignState(int formatVersion, String suite, String suiteSha256, Shard shard, List<CampaignRun> runs, List<String> unusable) {
     static final int FORMAT_VERSION = 1;
+    /** A hunt has no list of runs in advance. Its own format keeps an older Minos from taking it for a suite. */
+    static final int HUNT_FORMAT_VERSION = 2;
     static final String FILE = "campaign.json";
+    /** A hunt passes while at most one run in so many is UNKNOWN. */
+    private static final int HUNT_RUNS_PER_UNKNOWN = 5;
 
     private static final ObjectMapper JSON = new ObjectMapper(BoundedJson.factory()).enable(SerializationFeature.INDENT_OUTPUT).disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
@@ -41,10 +46,24 @@ public record CampaignState(int formatVersion, String suite, String suiteSha256,
         unusable = unusable == null ? List.of() : List.copyOf(unusable);
     }
 
-    /** The worst of its runs. */
+    /** Returns a hunt that has begun no run yet. Hunts with the same digest can be merged. */
+    public static CampaignState ofHunt(String subjectSha256, Shard shard) {
+        return new CampaignState(HUNT_FORMAT_VERSION, "hunt", subjectSha256, shard, List.of(), List.of());
+    }
+
+    @JsonIgnore
+    public boolean isHunt() {
+        return formatVersion == HUNT_FORMAT_VERSION;
+    }
+
+    /** The worst of its runs. A hunt tolerates a few UNKNOWN ones, since some drawn runs test too little. */
     @JsonProperty(access = JsonProperty.Access.READ_ONLY)
     public Ending ending() {
-        return runs.stream().map(CampaignRun::ending).max(Comparator.naturalOrder()).orElse(Ending.ELSEWHERE);
+        Ending worst = runs.stream().map(CampaignRun::ending).max(Comparator.naturalOrder())
+                .orElse(isHunt() ? Ending.UNKNOWN : Ending.ELSEWHERE);
+        boolean fewAreUnknown = isHunt() && !runs.isEmpty()
+                && counts().getOrDefault(Ending.UNKNOWN, 0L) * HUNT_RUNS_PER_UNKNOWN <= runs.size();
+        return worst == Ending.UNKNOWN && fewAreUnknown ? Ending.VALID : worst;
     }
 
     /** Of this shard's runs, by ending. */
@@ -63,7 +82,11 @@ public record CampaignState(int formatVersion, String suite, String suiteSha256,
     }
 
     CampaignState with(UnaryOperator<CampaignRun> change) {
-        return new CampaignState(formatVersion, suite, suiteSha256, shard, runs.stream().map(change).toList(), unusable);
+        return withRuns(runs.stream().map(change).toList());
+    }
+
+    CampaignState withRuns(List<CampaignRun> others) {
+        return new CampaignState(formatVersion, suite, suiteSha256, shard, others, unusable);
     }
 
     /** Whether it is the same part of the same suite. */
@@ -73,8 +96,9 @@ public record CampaignState(int formatVersion, String suite, String suiteSha256,
 
     /** Jackson leaves null what a file lacks. */
     private boolean isWhole() {
-        return suiteSha256 != null && shard != null && !runs.isEmpty() && runs.stream().allMatch(run ->
-                run.name() != null && run.name().indexOf('\0') < 0 && run.target() != null && run.ending() != null);
+        return suiteSha256 != null && shard != null && (isHunt() || !runs.isEmpty()) && runs.stream().allMatch(run ->
+                run.name() != null && run.name().indexOf('\0') < 0 && run.target() != null && run.ending() != null
+                        && (!isHunt() || run.name().equals(CampaignRun.drawnName(run.seed()))));
     }
 
     String toJson() {
@@ -89,8 +113,9 @@ public record CampaignState(int formatVersion, String suite, String suiteSha256,
     static CampaignState read(Path file) {
         try {
             CampaignState campaign = BoundedJson.read(JSON, file, CampaignState.class);
-            if (campaign.formatVersion != FORMAT_VERSION) {
-                throw new HarnessFailure(file + " has campaign format " + campaign.formatVersion + "; this Minos reads " + FORMAT_VERSION + ".");
+            if (campaign.formatVersion != FORMAT_VERSION && !campaign.isHunt()) {
+                throw new HarnessFailure(file + " has campaign format " + campaign.formatVersion + "; this Minos reads "
+                        + FORMAT_VERSION + " and " + HUNT_FORMAT_VERSION + ".");
             }
             if (!campaign.isWhole()) {
                 throw new HarnessFailure(file + " is no record of a campaign: it lacks its suite or its runs.");

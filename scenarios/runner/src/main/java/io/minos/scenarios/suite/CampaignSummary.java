@@ -34,6 +34,10 @@ final class CampaignSummary {
         line("# " + campaign.ending().text().toUpperCase(Locale.ROOT));
         line("");
         line("**" + campaign.sentence() + ".** Suite: " + escaped(campaign.suite()) + (campaign.shard().equals(Shard.WHOLE) ? "" : "; shard: " + campaign.shard()));
+        if (campaign.isHunt()) {
+            line("");
+            line("[hunt.html](hunt.html) has the findings, and what was never reached.");
+        }
         table(runs);
         skippedFaults(runs);
         violations(runs);

@@ -63,7 +63,8 @@ public final class Merge {
         if (Files.exists(out.resolve(CampaignState.FILE))) {
             find(out);
         }
-        Set<String> names = planned.runs().stream().map(CampaignRun::name).collect(Collectors.toSet());
+        Set<String> names = (planned.isHunt() ? planned() : planned).runs().stream().map(CampaignRun::name)
+                .collect(Collectors.toSet());
         sources.stream().collect(Collectors.toMap(source -> source.directory.toAbsolutePath().normalize(), Function.identity(), (one, same) -> one, LinkedHashMap::new))
                 .values().forEach(source -> collect(source, names));
         try (var joined = CampaignDirectory.open(out, planned)) {
@@ -101,6 +102,10 @@ public final class Merge {
                     + suites.values().stream().map(Merge::named).collect(Collectors.joining("; ")));
         }
         CampaignState any = sources.get(0).campaign;
+        if (any.isHunt()) {
+            return CampaignState.ofHunt(any.suiteSha256(), Shard.WHOLE)
+                    .withRuns(CampaignDirectory.union(sources.stream().map(Source::campaign), Shard.WHOLE));
+        }
         return new CampaignState(CampaignState.FORMAT_VERSION, any.suite(), any.suiteSha256(), Shard.WHOLE, any.runs().stream().map(run -> run.in(1)).toList(), List.of());
     }
 
@@ -118,7 +123,8 @@ public final class Merge {
         Set<Integer> there = sources.stream().map(source -> source.campaign.shard().index()).collect(Collectors.toSet());
         return IntStream.rangeClosed(1, any.shard().count()).filter(index -> !there.contains(index)).mapToObj(index -> {
             long runs = any.runs().stream().filter(run -> run.shard() == index).count();
-            return "Shard " + new Shard(index, any.shard().count()) + " is missing; runs of its own: " + runs + ".";
+            return "Shard " + new Shard(index, any.shard().count()) + " is missing"
+                    + (any.isHunt() ? "." : "; runs of its own: " + runs + ".");
         }).toList();
     }
 

@@ -1,0 +1,76 @@
+package io.minos.reports.gate;
+
+import io.minos.checker.verdict.Verdict;
+import io.minos.reports.plot.Units;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.OptionalDouble;
+import java.util.Set;
+
+/**
+ * How much hunting a policy demands.
+ *
+ * @param runs counted runs that were drawn; zero demands none
+ * @param load the sum of their loads, which unlike the time on the clock does not reward a slow machine
+ * @param unknownPercent how many of the drawn runs may be UNKNOWN; without it, the policy's own number covers them
+ */
+public record HuntDemand(long runs, Duration load, OptionalDouble unknownPercent) {
+    public static final String RULE = "hunt";
+    public static final HuntDemand NONE = new HuntDemand(0, Duration.ZERO, OptionalDouble.empty());
+
+    /** Every drawn scenario has this name. */
+    private static final String SCENARIO = "hunt";
+
+    static boolean isDrawn(WeighedRun run) {
+        return run.run().scenario().equals(SCENARIO);
+    }
+
+    /** A replay, with whichever seed, and a shrunk copy of a drawn run add nothing to a hunt. */
+    static List<WeighedRun> distinct(List<WeighedRun> runs) {
+        Set<String> seeds = new HashSet<>();
+        Set<String> contents = new HashSet<>();
+        return runs.stream().filter(HuntDemand::isDrawn).filter(run -> !seeds.contains(run.run().seed())
+                && contents.add(run.provenance().scenarioSha256()) && seeds.add(run.run().seed())).toList();
+    }
+
+    private static Duration loadOf(List<WeighedRun> runs) {
+        return runs.stream().flatMap(run -> run.provenance().duration().stream()).reduce(Duration.ZERO, Duration::plus);
+    }
+
+    /** Returns whether this demand, and not the policy's {@code unknown}, decides about an undecided run. */
+    boolean covers(WeighedRun run) {
+        return unknownPercent.isPresent() && isDrawn(run);
+    }
+
+    List<Finding> findings(CandidateRuns candidate) {
+        List<WeighedRun> counted = distinct(candidate.counted());
+        List<Finding> findings = new ArrayList<>();
+        if (runs > 0) {
+            findings.add(new Finding(RULE, "runs", verdict(counted.size() >= runs), "The gate counts "
+                    + Units.count(counted.size(), "drawn run") + "; the policy demands " + Units.count(runs) + "."));
+        }
+        if (!load.isZero()) {
+            Duration done = loadOf(counted);
+            findings.add(new Finding(RULE, "load", verdict(done.compareTo(load) >= 0), "The drawn runs have "
+                    + (done.isZero() ? "no load" : Units.millis(done.toMillis()) + " of load") + "; the policy demands "
+                    + Units.millis(load.toMillis()) + "."));
+        }
+        unknownPercent.ifPresent(percent -> {
+            List<WeighedRun> undecided = candidate.undecided().stream().filter(HuntDemand::isDrawn).toList();
+            int all = counted.size() + undecided.size();
+            findings.add(new Finding(RULE, "unknown", verdict(undecided.size() * 100.0 <= percent * all),
+                    "Of " + Units.count(all, "drawn run") + ", " + Units.count(undecided.size())
+                            + (undecided.size() == 1 ? " is" : " are") + " UNKNOWN; the policy allows "
+                            + BigDecimal.valueOf(percent).stripTrailingZeros().toPlainString() + "%.",
+                    undecided.stream().map(WeighedRun::undecided).toList()));
+        });
+        return findings;
+    }
+
+    private static Verdict verdict(boolean isMet) {
+        return isMet ? Verdict.VALID : Verdict.UNKNOWN;
+    }
+}

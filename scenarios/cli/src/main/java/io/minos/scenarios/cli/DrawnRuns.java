@@ -1,0 +1,127 @@
+package io.minos.scenarios.cli;
+
+import io.minos.scenarios.catalogue.Catalogue;
+import io.minos.scenarios.draw.DrawnScenario;
+import io.minos.scenarios.draw.ScenarioDraw;
+import io.minos.scenarios.files.Sha256;
+import io.minos.scenarios.hunt.HuntRunner;
+import io.minos.scenarios.hunt.HuntSubject;
+import io.minos.scenarios.hunt.HuntSubject.UnsupportedFeature;
+import io.minos.scenarios.installation.Launcher;
+import io.minos.scenarios.maelstrom.cluster.MaelstromFile;
+import io.minos.scenarios.maelstrom.cluster.MaelstromProgram;
+import io.minos.scenarios.scenario.Endpoints;
+import io.minos.scenarios.scenario.Hosts;
+import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.ScenarioText;
+import io.minos.scenarios.store.Executables;
+import io.minos.scenarios.store.StoreProgram;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Draws the runs of a hunt and performs them on real processes, exactly as their replay commands would. */
+final class DrawnRuns implements HuntRunner {
+    static final String NO_EXISTING_CLUSTER = "a hunt cannot attach to an existing cluster, since it draws the nodes and "
+            + "their settings; give --target, or judge the cluster with run --attach";
+
+    /** Without a file, the cluster is that of this built-in scenario. */
+    private static final String PLAIN = "smoke";
+
+    private final Scenario subject;
+    private final List<String> otherVersions;
+    private final String classpath;
+    private final boolean failFast;
+    private final ScenarioDraw draw;
+
+    DrawnRuns(Scenario subject, List<String> otherVersions, String classpath, boolean failFast) {
+        this.subject = subject;
+        this.otherVersions = otherVersions;
+        this.classpath = classpath;
+        this.failFast = failFast;
+        this.draw = ScenarioDraw.of(subject, otherVersions);
+    }
+
+    /**
+     * Returns the scenario that describes the store.
+     *
+     * @throws ScenarioException if the store cannot be started here
+     */
+    static Scenario subject(Optional<String> file, List<String> targets, Optional<Hosts> hosts, boolean avoidKnownBugs) {
+        targets.forEach(RunCommand::requireTarget);
+        Optional<String> target = targets.stream().findFirst();
+        String source = file.or(() -> target.filter(named -> named.startsWith(Scenario.Cluster.MAELSTROM))
+                .map(named -> named.substring(Scenario.Cluster.MAELSTROM.length())).filter(Catalogue::isFile))
+                .orElse(PLAIN);
+        Scenario subject = Catalogue.find(source,
+                new Overrides(target, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), hosts));
+        if (Endpoints.of(subject.cluster().target()).isPresent()) {
+            throw new ScenarioException(NO_EXISTING_CLUSTER);
+        }
+        if (subject.cluster().isMaelstrom()) {
+            if (targets.size() > 1) {
+                throw new ScenarioException("a hunt cannot mix versions of a Maelstrom program; give one --target");
+            }
+            new RunPlanner().plan(source, subject);
+        } else {
+            Stream.concat(Stream.of(subject.cluster().target()), targets.stream()).forEach(RunCommand::program);
+        }
+        return avoidKnownBugs ? subject.avoidingKnownBugs() : subject;
+    }
+
+    /** The digest covers the builds, so that a hunt does not go on with another and count the time of the old one. */
+    HuntSubject described() {
+        String target = subject.cluster().target();
+        List<Path> files = new ArrayList<>();
+        String title;
+        if (subject.cluster().isMaelstrom()) {
+            MaelstromProgram program = MaelstromFile.of(subject.cluster());
+            files.addAll(Executables.filesOf(program.command(), program.directory()));
+            title = program.title();
+        } else {
+            List<StoreProgram> programs = Stream.concat(Stream.of(target), otherVersions.stream())
+                    .map(RunCommand::program).toList();
+            programs.forEach(program -> files.addAll(program.files()));
+            title = programs.stream().map(program -> (program.name() + " " + program.version()).strip())
+                    .collect(Collectors.joining(" with "));
+        }
+        String identity = String.join("\n", "hunt", ScenarioText.of(subject).toString(), otherVersions.toString(),
+                Launcher.mutant().orElse(""), Sha256.ofFiles(files).orElse(""));
+        return new HuntSubject(title, target, Sha256.ofText(identity), List.copyOf(draw.possible()),
+                draw.impossible().entrySet().stream()
+                        .map(each -> new UnsupportedFeature(each.getKey(), each.getValue())).toList());
+    }
+
+    @Override
+    public DrawnScenario draw(long seed) {
+        return draw.draw(seed);
+    }
+
+    @Override
+    public void run(Path scenarioFile, long seed) throws IOException {
+        String source = scenarioFile.toString();
+        Path directory = scenarioFile.resolveSibling("");
+        String again = new RunLine("run", source).with("--classpath", classpath.isEmpty() ? null : classpath)
+                .flag("--fail-fast", failFast).with("--seed", seed).toString();
+        RunLog.in(directory);
+        // A planner remembers its plans, so one for the whole hunt would grow with it.
+        RunSeries.Part run = new RunPlanner(Optional.empty(), false, failFast, true)
+                .plan(source, Catalogue.find(source, Overrides.none())).run().with(seed, again);
+        try (var transcript = new RunTranscript(directory)) {
+            run.perform(directory, transcript);
+        }
+    }
+
+    @Override
+    public ShrinkOutput shrink(Path run, String fingerprint, Path out, Duration budget) {
+        return new ShrinkOutput("This build of Minos cannot shrink real runs.", Map.of());
+    }
+}

@@ -1,0 +1,155 @@
+package io.minos.scenarios.cli;
+
+import io.minos.reports.RunFacts;
+import io.minos.scenarios.hunt.Hunt;
+import io.minos.scenarios.hunt.HuntLimits;
+import io.minos.scenarios.hunt.HuntResult;
+import io.minos.scenarios.scenario.Hosts;
+import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.suite.Shard;
+import io.minos.scenarios.suite.Suite;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "hunt",
+        description = "Draws a scenario from each seed, runs it, and shrinks what it finds. The same command again goes "
+                + "on where it stopped.",
+        footer = {
+            "  minos hunt --target etcd --time-limit 30m --out hunt",
+            "  minos hunt mystore.yaml --time-limit 2h --out hunt --shard 3/8",
+            "  minos hunt --target etcd --seed 7 --dry-run        the scenario that seed 7 draws",
+            "",
+            "Exit codes: 0 no violation, 1 invalid, 2 too few verdicts, 254 usage, 255 the harness failed."
+        })
+final class HuntCommand extends Subcommand {
+    private static final Duration DEFAULT_TIME = Duration.ofMinutes(30);
+    /** Leaves room for all seeds that follow the first. */
+    private static final long SEED_MAX = 1_000_000_000_000_000_000L;
+
+    @Parameters(arity = "0..1", paramLabel = "FILE",
+            description = "A scenario that describes the store: its cluster, promises and limits are kept.")
+    private @Nullable String file;
+
+    @Option(names = "--target", paramLabel = "TARGET", split = ",",
+            description = "The store, as for run. Further ones, with commas, are other versions to mix in.")
+    private List<String> targets = List.of();
+
+    @Option(names = "--time-limit", paramLabel = "TIME",
+            description = "Begin no run after this time, counted across resumptions (default: 30m without --runs).")
+    private @Nullable String timeLimit;
+
+    @Option(names = "--runs", paramLabel = "N", description = "End after so many runs, counted across resumptions.")
+    private @Nullable Integer runs;
+
+    @Option(names = "--out", paramLabel = "DIR", description = "The hunt's directory: new, empty, or where the same hunt "
+            + "stopped (default: runs/<time>-hunt). A shard has its own in it.")
+    private @Nullable Path out;
+
+    @Option(names = "--seed", paramLabel = "FIRST", description = "The first seed (default: a random one).")
+    private @Nullable Long seed;
+
+    @Option(names = "--shard", paramLabel = "K/N", description = "Take only this share of the seeds, such as 3/8; "
+            + "auto: as a CI matrix, a Kubernetes Indexed Job or a Slurm array says.")
+    private @Nullable String shard;
+
+    @Option(names = "--shrink", paramLabel = "TIME", defaultValue = "5m", description = "Shrink each new finding for at "
+            + "most this time, and all for a third of --time-limit; 0s turns it off (default: ${DEFAULT-VALUE}).")
+    private String shrink;
+
+    @Option(names = "--avoid-known-bugs",
+            description = "Leave out the requests that trigger a known bug of the store's version.")
+    private boolean avoidKnownBugs;
+
+    @Option(names = "--fail-fast", description = "End each run at its first violation, and the hunt at a new finding.")
+    private boolean failFast;
+
+    @Option(names = "--hosts", paramLabel = "HOSTS", description = "Where the nodes run, as for run.")
+    private @Nullable String hosts;
+
+    @Option(names = "--classpath", paramLabel = "JAR[:JAR...]", description = "Jars with stores of your own.")
+    private String classpath = "";
+
+    @Option(names = "--dry-run", description = "Run nothing: print the scenario file that the first seed draws.")
+    private boolean dryRun;
+
+    @Option(names = "--attach", hidden = true)
+    private @Nullable String attach;
+
+    @Override
+    public Integer call() throws Exception {
+        if (attach != null) {
+            throw new ScenarioException(DrawnRuns.NO_EXISTING_CLUSTER);
+        }
+        if (seed != null && (seed < 0 || seed > SEED_MAX)) {
+            throw new ScenarioException("--seed must be from 0 to " + SEED_MAX + ", not " + seed);
+        }
+        HuntLimits limits = limits();
+        Shard part = shard == null ? Shard.WHOLE : Shard.parse(shard, System.getenv());
+        try (var stores = new ClassPath(classpath)) {
+            var drawn = new DrawnRuns(DrawnRuns.subject(Optional.ofNullable(file), targets,
+                    Optional.ofNullable(hosts).map(text -> Hosts.parse("--hosts", text)), avoidKnownBugs),
+                    targets.stream().skip(1).toList(), classpath, failFast);
+            if (dryRun) {
+                long first = Hunt.seeds(seed != null ? seed : RunCommand.freshSeed(), part).findFirst().orElseThrow();
+                terminal().println(drawn.draw(first).text().stripTrailing());
+                return 0;
+            }
+            return hunt(drawn, part, limits);
+        }
+    }
+
+    private HuntLimits limits() {
+        if (runs != null && (runs < 1 || runs > Suite.RUNS_MAX)) {
+            throw new ScenarioException("--runs must be from 1 to " + Suite.RUNS_MAX + ", not " + runs);
+        }
+        Optional<Duration> time = timeLimit != null ? Optional.of(Overrides.duration(timeLimit))
+                : runs == null ? Optional.of(DEFAULT_TIME) : Optional.empty();
+        return new HuntLimits(time, runs == null ? Suite.RUNS_MAX : runs,
+                shrink.matches("0+(ms|s|m|h)?") ? Duration.ZERO : Overrides.duration(shrink), failFast);
+    }
+
+    private int hunt(DrawnRuns drawn, Shard part, HuntLimits limits) throws IOException, InterruptedException {
+        PrintWriter terminal = terminal();
+        Path given = out != null ? out : RunSeries.directory("hunt", null);
+        String goingOn = "the same command " + (out != null ? "" : "with --out " + RunFacts.quoted(given.toString()) + " ")
+                + "goes on where it stopped";
+        Optional<HuntResult> result;
+        try (var hunt = Hunt.open(CampaignCommand.directory(given, part), drawn.described(), part,
+                        seed == null ? OptionalLong.empty() : OptionalLong.of(seed), RunCommand::freshSeed, drawn, limits,
+                        line -> print(line, terminal));
+                var interruption = new Interruption(terminal, () -> stopped(hunt) + goingOn);
+                var status = ProgressLine.onTerminal(hunt::status)) {
+            result = hunt.perform();
+        }
+        return result.map(ended -> concluded(ended, terminal)).orElse(Main.HARNESS_FAILED);
+    }
+
+    private static String stopped(Hunt hunt) {
+        try {
+            hunt.stop();
+            return "";
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            return "the last run could not be removed (" + FailureLog.line(e) + "); ";
+        }
+    }
+
+    static int concluded(HuntResult result, PrintWriter terminal) {
+        result.lines().forEach(line -> print(line, terminal));
+        return result.exitCode();
+    }
+
+    private static void print(String line, PrintWriter terminal) {
+        ProgressLine.clear();
+        terminal.println(" ".repeat(line.length() - line.stripLeading().length()) + PlainText.line(line));
+    }
+}

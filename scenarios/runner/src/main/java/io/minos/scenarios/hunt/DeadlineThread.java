@@ -1,0 +1,56 @@
+package io.minos.scenarios.hunt;
+
+import io.minos.reports.plot.Units;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Does one step of a hunt in a thread of its own, so that a step that hangs cannot hold up the hunt. */
+final class DeadlineThread<T> {
+    /** Its stack trace is that of the step at the deadline. */
+    static final class HungException extends Exception {
+        private static final long serialVersionUID = 1;
+
+        HungException(Duration deadline) {
+            super("it did not end within " + Units.duration(deadline.toNanos()) + ", and was stopped");
+        }
+    }
+
+    private final FutureTask<T> task;
+    private final Thread thread;
+
+    DeadlineThread(String name, Callable<T> step) {
+        task = new FutureTask<>(step);
+        thread = new Thread(task, name);
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    /**
+     * Returns the step's result. At the deadline it interrupts the step, and gives it the grace period to clean up.
+     *
+     * @throws ExecutionException with what the step threw, or with the place where it hung
+     */
+    T await(Duration deadline, Duration grace) throws ExecutionException, InterruptedException {
+        try {
+            return task.get(deadline.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException e) {
+            var hung = new HungException(deadline);
+            hung.setStackTrace(thread.getStackTrace());
+            stop(grace);
+            throw new ExecutionException(hung);
+        }
+    }
+
+    void stop(Duration grace) throws InterruptedException {
+        thread.interrupt();
+        thread.join(grace.toMillis());
+    }
+
+    boolean isDone() {
+        return task.isDone();
+    }
+}

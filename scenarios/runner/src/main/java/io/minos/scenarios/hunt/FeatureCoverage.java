@@ -1,0 +1,64 @@
+package io.minos.scenarios.hunt;
+
+import io.minos.scenarios.draw.Feature;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Counts in how many runs each feature was drawn and met, and each fault under each workload. */
+final class FeatureCoverage {
+    private final List<Feature> possible;
+    private final Map<Feature, Integer> drawn = new HashMap<>();
+    private final Map<Feature, Integer> met = new HashMap<>();
+    private final Map<List<String>, Integer> pairs = new HashMap<>();
+
+    FeatureCoverage(HuntSubject subject, List<HuntedRun> runs) {
+        possible = subject.possible();
+        for (HuntedRun run : runs) {
+            RunFeatures features = run.features();
+            features.drawn().forEach(feature -> drawn.merge(feature, 1, Integer::sum));
+            features.met().forEach(feature -> met.merge(feature, 1, Integer::sum));
+            for (String fault : RunFeatures.values(features.met(), Feature.FAULT)) {
+                RunFeatures.values(features.met(), Feature.WORKLOAD)
+                        .forEach(workload -> pairs.merge(List.of(fault, workload), 1, Integer::sum));
+            }
+        }
+    }
+
+    List<Feature> possible() {
+        return possible;
+    }
+
+    List<String> possible(String dimension) {
+        return RunFeatures.values(possible, dimension);
+    }
+
+    List<Feature> reached() {
+        return possible.stream().filter(met::containsKey).toList();
+    }
+
+    List<Feature> neverReached() {
+        return possible.stream().filter(feature -> !met.containsKey(feature)).toList();
+    }
+
+    int runsThatDrew(Feature feature) {
+        return drawn.getOrDefault(feature, 0);
+    }
+
+    int runsThatMet(Feature feature) {
+        return met.getOrDefault(feature, 0);
+    }
+
+    int runsThatMet(String fault, String workload) {
+        return pairs.getOrDefault(List.of(fault, workload), 0);
+    }
+
+    int pairsPossible() {
+        return possible(Feature.FAULT).size() * possible(Feature.WORKLOAD).size();
+    }
+
+    long pairsReached() {
+        return possible(Feature.FAULT).stream().mapToLong(fault -> possible(Feature.WORKLOAD).stream()
+                .filter(workload -> runsThatMet(fault, workload) > 0).count()).sum();
+    }
+}

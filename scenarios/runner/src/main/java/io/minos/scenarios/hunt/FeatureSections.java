@@ -1,0 +1,111 @@
+package io.minos.scenarios.hunt;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+
+import io.minos.reports.plot.Markup;
+import io.minos.reports.plot.Units;
+import io.minos.scenarios.draw.Feature;
+import io.minos.scenarios.hunt.HuntSubject.UnsupportedFeature;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.function.ToIntFunction;
+
+/** The sections of a hunt's page that say what was reached, and above all what was not. */
+final class FeatureSections {
+    private final Markup page;
+    private final HuntSubject subject;
+    private final FeatureCoverage coverage;
+
+    FeatureSections(Markup page, HuntSubject subject, FeatureCoverage coverage) {
+        this.page = page;
+        this.subject = subject;
+        this.coverage = coverage;
+    }
+
+    void write() {
+        neverReached();
+        if (coverage.pairsPossible() > 0) {
+            matrix();
+        }
+        if (!subject.impossible().isEmpty()) {
+            unsupported();
+        }
+    }
+
+    private void neverReached() {
+        List<Feature> never = coverage.neverReached();
+        page.open("section", "id", "never").leaf("h2", "Never reached");
+        page.leaf("p", (never.isEmpty() ? "Every feature that can be drawn was reached."
+                : "The hunt says nothing about " + never.size() + " of the " + coverage.possible().size()
+                        + " features that can be drawn.")
+                + " A feature counts in a run that is VALID or INVALID, and a fault only if it took effect.");
+        List<Feature> inVain = never.stream().filter(feature -> coverage.runsThatDrew(feature) > 0).toList();
+        if (!inVain.isEmpty()) {
+            page.leaf("h3", "Drawn in so many runs, but without effect or without a verdict");
+            features(inVain, coverage::runsThatDrew);
+        }
+        if (inVain.size() < never.size()) {
+            page.leaf("h3", "Not drawn yet");
+            features(never.stream().filter(feature -> !inVain.contains(feature)).toList(), feature -> 0);
+        }
+        if (!coverage.reached().isEmpty()) {
+            page.open("details").leaf("summary", "What was reached, and in how many runs");
+            features(coverage.reached(), coverage::runsThatMet);
+            page.close();
+        }
+        page.close();
+    }
+
+    private void features(List<Feature> features, ToIntFunction<Feature> runs) {
+        page.open("dl", "class", "features");
+        features.stream().collect(groupingBy(Feature::dimension, LinkedHashMap::new, toList()))
+                .forEach((dimension, values) -> {
+                    page.leaf("dt", dimension).open("dd");
+                    values.forEach(feature -> feature(feature.value(), runs.applyAsInt(feature)));
+                    page.close();
+                });
+        page.close();
+    }
+
+    private void feature(String value, int runs) {
+        page.open("code").text(value);
+        if (runs > 0) {
+            page.leaf("span", " ×" + Units.count(runs), "class", "muted");
+        }
+        page.close().text(" ");
+    }
+
+    private void matrix() {
+        List<String> workloads = coverage.possible(Feature.WORKLOAD);
+        page.open("section", "id", "matrix").leaf("h2", "Faults × workloads");
+        page.leaf("p", "Each cell counts the runs with a verdict in which the fault took effect under the workload. "
+                + "A dash marks a pair that was never reached; some pairs are never drawn.");
+        page.open("div", "class", "scroll").open("table", "class", "pairs").open("thead").open("tr").leaf("td", "");
+        workloads.forEach(workload -> page.open("th", "scope", "col").leaf("span", workload).close());
+        page.close().close().open("tbody");
+        for (String fault : coverage.possible(Feature.FAULT)) {
+            page.open("tr").leaf("th", fault, "scope", "row");
+            for (String workload : workloads) {
+                int runs = coverage.runsThatMet(fault, workload);
+                page.leaf("td", runs == 0 ? "–" : Units.count(runs), "class", runs == 0 ? "never" : "met");
+            }
+            page.close();
+        }
+        page.close().close().close().close();
+    }
+
+    private void unsupported() {
+        page.open("section", "id", "unsupported").leaf("h2", "Not possible with this store on this machine");
+        page.open("dl", "class", "gaps");
+        subject.impossible().stream().collect(groupingBy(UnsupportedFeature::reason, LinkedHashMap::new,
+                mapping(UnsupportedFeature::feature, toList()))).forEach((reason, features) -> {
+                    page.open("dt");
+                    features.forEach(feature -> page.open("span").text(feature.dimension() + " ")
+                            .leaf("code", feature.value()).close().text(" "));
+                    page.close().leaf("dd", reason);
+                });
+        page.close().close();
+    }
+}

@@ -1,0 +1,299 @@
+package io.minos.scenarios.hunt;
+
+import io.minos.reports.Reports;
+import io.minos.scenarios.draw.DrawnScenario;
+import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.hunt.HuntRunner.ShrinkOutput;
+import io.minos.scenarios.scenario.Passwords;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.suite.CampaignDirectory;
+import io.minos.scenarios.suite.CampaignState;
+import io.minos.scenarios.suite.Ending;
+import io.minos.scenarios.suite.Shard;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Performs drawn runs one after the other, and shrinks what they find. One thread calls {@link #perform}; any other
+ * may call {@link #status} and {@link #stop}.
+ */
+public final class Hunt implements AutoCloseable {
+    /** More failures in a row than chance explains: the store does not start, or the disk is full. */
+    static final int FAILURES_IN_A_ROW_MAX = 3;
+
+    /**
+     * How a hunt measures and bounds time.
+     *
+     * @param deadline gives the most that a step may take, from its expected time
+     * @param grace how long an interrupted step may take to stop its nodes
+     */
+    record Timing(LongSupplier nanos, UnaryOperator<Duration> deadline, Duration grace) {
+        static final Timing REAL = new Timing(System::nanoTime,
+                expected -> expected.multipliedBy(2).plusMinutes(5), Duration.ofSeconds(20));
+    }
+
+    private final HuntDirectory directory;
+    private final HuntRunner runner;
+    private final HuntLimits limits;
+    private final Consumer<String> console;
+    private final Timing timing;
+    /** Guards the directory and the fields below. {@link #perform} holds it except while it waits for a step. */
+    private final ReentrantLock lock = new ReentrantLock();
+    private volatile boolean stopped;
+    private volatile String status = "";
+    private @Nullable DeadlineThread<?> step;
+    private @Nullable Long seedUnderWay;
+    private @Nullable HuntFinding findingUnderWay;
+    private long markNanos;
+
+    Hunt(HuntDirectory directory, HuntRunner runner, HuntLimits limits, Consumer<String> console, Timing timing) {
+        this.directory = directory;
+        this.runner = runner;
+        this.limits = limits;
+        this.console = console;
+        this.timing = timing;
+    }
+
+    /**
+     * Opens a new hunt, or the one that stopped in this directory.
+     *
+     * @param seed the first seed; if it is empty, the directory's own or else one from {@code freshSeed}
+     * @param console takes lines that may hold a store's text
+     */
+    public static Hunt open(Path directory, HuntSubject subject, Shard shard, OptionalLong seed, LongSupplier freshSeed,
+            HuntRunner runner, HuntLimits limits, Consumer<String> console) throws IOException {
+        CampaignState planned = CampaignState.ofHunt(subject.sha256(), shard);
+        return new Hunt(HuntDirectory.open(directory, subject, planned, seed, freshSeed), runner, limits, console,
+                Timing.REAL);
+    }
+
+    /** Returns the seeds of a shard. Those of different shards are disjoint, whichever first seed each has. */
+    public static LongStream seeds(long first, Shard shard) {
+        return LongStream.iterate(first + Math.floorMod(shard.index() - first, shard.count()),
+                seed -> seed + shard.count());
+    }
+
+    /** Returns one line with the runs an hour, the coverage and the findings. */
+    public String status() {
+        return status;
+    }
+
+    /** Hunts until a limit is reached. Returns the closing lines and the exit code, or nothing if it was stopped. */
+    public Optional<HuntResult> perform() throws IOException, InterruptedException {
+        lock.lock();
+        try {
+            for (long seed : directory.unrecorded()) {
+                directory.end(seed, Optional.of(runner.draw(seed).scenario()), Duration.ZERO);
+            }
+            console.accept(HuntText.opening(directory.state(), directory.path()));
+            status = HuntText.status(directory.state(), limits);
+            markNanos = timing.nanos().getAsLong();
+            String why = hunt();
+            return stopped ? Optional.empty() : Optional.of(HuntResult.of(directory.state(), directory.path(), why));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Returns why the hunt ended. */
+    private String hunt() throws IOException, InterruptedException {
+        Set<Long> tried = new HashSet<>();
+        int failuresInARow = 0;
+        boolean foundNew = false;
+        while (true) {
+            shrinkFindings();
+            Optional<String> over = whyOver(failuresInARow, foundNew);
+            OptionalLong seed = nextSeed(tried);
+            if (over.isPresent() || seed.isEmpty()) {
+                return over.orElse("The hunt has done its runs.");
+            }
+            tried.add(seed.getAsLong());
+            HuntState before = directory.state();
+            Optional<HuntedRun> run = run(seed.getAsLong());
+            if (run.isPresent()) {
+                HuntState after = directory.state();
+                HuntText.ofRun(run.get(), before, after, directory.path()).forEach(console);
+                status = HuntText.status(after, limits);
+                if (after.runs().size() % HuntText.RUNS_PER_STATUS == 0) {
+                    console.accept(status);
+                }
+                failuresInARow = run.get().ending() == Ending.FAILED ? failuresInARow + 1 : 0;
+                foundNew = !HuntText.newFindings(run.get(), after).isEmpty();
+            }
+        }
+    }
+
+    private Optional<String> whyOver(int failuresInARow, boolean foundNew) {
+        if (stopped) {
+            return Optional.of("The hunt was interrupted.");
+        } else if (isStuck()) {
+            return Optional.of("The hunt ended early, since a run that hung could not be stopped.");
+        } else if (failuresInARow >= FAILURES_IN_A_ROW_MAX) {
+            return Optional.of("The hunt ended early, since Minos failed in " + failuresInARow + " runs in a row.");
+        } else if (foundNew && limits.failFast()) {
+            return Optional.of("--fail-fast ended the hunt at a new finding.");
+        }
+        return limits.isTimeUp(directory.state()) ? Optional.of("The time is up.") : Optional.empty();
+    }
+
+    private boolean isStuck() {
+        return step != null && !step.isDone();
+    }
+
+    /** As in a campaign, a run that an earlier process left without a judgement is done again first. */
+    private OptionalLong nextSeed(Set<Long> tried) {
+        HuntState hunt = directory.state();
+        OptionalLong again = hunt.runs().stream()
+                .filter(run -> run.ending() == Ending.MISSING || run.ending() == Ending.FAILED)
+                .mapToLong(HuntedRun::seed).filter(seed -> !tried.contains(seed)).findFirst();
+        if (again.isPresent() || hunt.runs().size() >= limits.runs()) {
+            return again;
+        }
+        Set<Long> used = new HashSet<>(hunt.runs().stream().map(HuntedRun::seed).toList());
+        return seeds(hunt.firstSeed(), hunt.campaign().shard()).filter(seed -> !used.contains(seed)).findFirst();
+    }
+
+    /** Returns nothing if the hunt was stopped meanwhile. */
+    private Optional<HuntedRun> run(long seed) throws IOException, InterruptedException {
+        Path place = directory.begin(seed);
+        seedUnderWay = seed;
+        Optional<Scenario> scenario = Optional.empty();
+        Throwable failure = null;
+        try {
+            DrawnScenario drawn = runner.draw(seed);
+            scenario = Optional.of(drawn.scenario());
+            directory.writeScenario(seed, drawn);
+            await(new DeadlineThread<>("hunt-run", () -> {
+                runner.run(place.resolve(HuntDirectory.SCENARIO), seed);
+                return place;
+            }), drawn.scenario().expectedRunTime());
+        } catch (ExecutionException e) {
+            failure = e.getCause();
+        } catch (RuntimeException e) {
+            failure = e;
+        }
+        if (stopped) {
+            return Optional.empty();
+        }
+        seedUnderWay = null;
+        if (failure != null) {
+            writeFailure(failure, place);
+        }
+        return Optional.of(directory.end(seed, scenario, sinceMark()));
+    }
+
+    /** What a run wrote about its own failure stays, unless it only reacted to the deadline. */
+    private static void writeFailure(Throwable failure, Path place) throws IOException {
+        Path file = place.resolve(CampaignDirectory.FAILURE);
+        if (failure instanceof DeadlineThread.HungException || !Files.exists(file)) {
+            var text = new StringWriter();
+            failure.printStackTrace(new PrintWriter(text, true));
+            Reports.replace(file, Passwords.masked(text.toString()));
+        }
+    }
+
+    private void shrinkFindings() throws IOException, InterruptedException {
+        while (!stopped && !isStuck()) {
+            HuntState hunt = directory.state();
+            Optional<Duration> budget = limits.shrinkBudget(hunt);
+            List<HuntFinding> waiting = hunt.unshrunk();
+            if (budget.isEmpty() || waiting.isEmpty()) {
+                return;
+            }
+            shrink(waiting.get(0), budget.get());
+        }
+    }
+
+    private void shrink(HuntFinding finding, Duration budget) throws IOException, InterruptedException {
+        console.accept(HuntText.shrinking(finding, budget));
+        Path out = directory.beginShrinking(finding);
+        Path run = directory.place(finding.firstRun().seed());
+        findingUnderWay = finding;
+        ShrinkOutput output;
+        try {
+            output = await(new DeadlineThread<>("hunt-shrink",
+                    () -> runner.shrink(run, finding.fingerprint(), out, budget)), budget);
+        } catch (ExecutionException e) {
+            Throwable failure = Objects.requireNonNullElse(e.getCause(), e);
+            if (!stopped) {
+                writeFailure(failure, out);
+            }
+            output = new ShrinkOutput("It could not be shrunk: " + Passwords.masked(String.valueOf(failure.getMessage())),
+                    Map.of("failure", out.resolve(CampaignDirectory.FAILURE)));
+        }
+        if (stopped) {
+            return;
+        }
+        findingUnderWay = null;
+        Map<String, String> files = new LinkedHashMap<>();
+        output.files().forEach((title, file) -> files.put(title, out.relativize(file).toString()));
+        directory.endShrinking(finding,
+                new ShrunkFinding(finding.firstRun().seed(), sinceMark().toMillis(), output.outcome(), files));
+        HuntText.ofShrinking(output).forEach(console);
+        status = HuntText.status(directory.state(), limits);
+    }
+
+    private <T> T await(DeadlineThread<T> begun, Duration expected) throws ExecutionException, InterruptedException {
+        step = begun;
+        lock.unlock();
+        try {
+            return begun.await(timing.deadline().apply(expected), timing.grace());
+        } finally {
+            lock.lock();
+        }
+    }
+
+    /** Returns the time since the last step ended, so that all of the hunt's time is some step's. */
+    private Duration sinceMark() {
+        long before = markNanos;
+        markNanos = timing.nanos().getAsLong();
+        return Duration.ofNanos(markNanos - before);
+    }
+
+    /**
+     * Ends the hunt from another thread, and removes the step that was under way. A run that has its judgement already
+     * stays, and is recorded when the hunt goes on.
+     */
+    public void stop() throws IOException, InterruptedException {
+        stopped = true;
+        lock.lock();
+        try {
+            boolean judged = seedUnderWay != null && directory.isJudged(seedUnderWay);
+            if (step != null) {
+                step.stop(timing.grace());
+            }
+            if (seedUnderWay != null && !judged) {
+                directory.withdraw(seedUnderWay);
+            }
+            if (findingUnderWay != null) {
+                FileTrees.delete(directory.place(findingUnderWay));
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public void close() {
+        directory.close();
+    }
+}

@@ -1,0 +1,198 @@
+package io.minos.scenarios.hunt;
+
+import io.minos.checker.judge.JudgementFile;
+import io.minos.checker.verdict.Judgement;
+import io.minos.reports.Reports;
+import io.minos.scenarios.draw.DrawnScenario;
+import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.suite.CampaignDirectory;
+import io.minos.scenarios.suite.CampaignRun;
+import io.minos.scenarios.suite.CampaignState;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/**
+ * The directory of a hunt: that of a campaign, with the drawn scenario of each run, the shrunk findings, and the
+ * hunt's own page. It is not thread-safe.
+ */
+final class HuntDirectory implements AutoCloseable {
+    static final String FINDINGS = "findings";
+    static final String SCENARIO = "scenario.yaml";
+    static final String PAGE = "hunt.html";
+
+    private final Path directory;
+    private final CampaignDirectory campaign;
+    private final HuntSubject subject;
+    private final long firstSeed;
+    private final Map<String, HuntedRun> runs = new LinkedHashMap<>();
+    private final Map<String, ShrunkFinding> shrunk = new TreeMap<>();
+
+    private HuntDirectory(Path directory, CampaignDirectory campaign, HuntSubject subject, long firstSeed) {
+        this.directory = directory;
+        this.campaign = campaign;
+        this.subject = subject;
+        this.firstSeed = firstSeed;
+    }
+
+    /**
+     * @param directory new, empty, or of the same hunt
+     * @param freshSeed chooses the first seed if neither the caller nor the directory has one
+     * @throws ScenarioException one line, if the directory holds something else or is in use
+     */
+    static HuntDirectory open(Path directory, HuntSubject subject, CampaignState planned, OptionalLong seed,
+            LongSupplier freshSeed) throws IOException {
+        var campaign = CampaignDirectory.open(directory, planned);
+        try {
+            long first = Files.exists(directory.resolve(HuntJson.FILE)) ? HuntJson.origin(directory).firstSeed()
+                    : seed.orElseGet(freshSeed);
+            if (seed.orElse(first) != first) {
+                throw new ScenarioException("--out " + directory + " has a hunt that began with seed " + first
+                        + "; leave out --seed to go on with it, or give another --out");
+            }
+            var opened = new HuntDirectory(directory, campaign, subject, first);
+            opened.load();
+            return opened;
+        } catch (IOException | RuntimeException e) {
+            campaign.close();
+            throw e;
+        }
+    }
+
+    private void load() throws IOException {
+        campaign.campaign().runs().forEach(run -> runs.put(run.name(), read(run)));
+        for (Path finding : findingsIn(directory)) {
+            if (Files.exists(finding.resolve(ShrunkFinding.FILE))) {
+                shrunk.put(finding.getFileName().toString(),
+                        HuntJson.read(finding.resolve(ShrunkFinding.FILE), ShrunkFinding.class));
+            }
+        }
+        write();
+    }
+
+    static List<Path> findingsIn(Path hunt) throws IOException {
+        if (!Files.isDirectory(hunt.resolve(FINDINGS))) {
+            return List.of();
+        }
+        try (Stream<Path> entries = Files.list(hunt.resolve(FINDINGS))) {
+            return entries.sorted().toList();
+        }
+    }
+
+    private HuntedRun read(CampaignRun run) {
+        Path file = campaign.place(run.name()).resolve(RunFeatures.FILE);
+        RunFeatures features = Files.exists(file) ? HuntJson.read(file, RunFeatures.class) : RunFeatures.NONE;
+        return judgement(run.seed()).map(judgement -> HuntedRun.judged(run.seed(), judgement, features))
+                .orElseGet(() -> HuntedRun.unjudged(run, failure(run), features));
+    }
+
+    private String failure(CampaignRun run) {
+        try (var lines = Files.newBufferedReader(place(run.seed()).resolve(CampaignDirectory.FAILURE))) {
+            return Optional.ofNullable(lines.readLine()).orElse(run.sentence())
+                    .replaceFirst("^([\\w.$]+(Exception|Failure): )+", "");
+        } catch (IOException noFailure) {
+            return run.sentence();
+        }
+    }
+
+    private Optional<Judgement> judgement(long seed) {
+        return Optional.of(place(seed).resolve(Reports.RESULT)).filter(Files::exists).map(JudgementFile::read);
+    }
+
+    Path path() {
+        return directory;
+    }
+
+    Path place(long seed) {
+        return campaign.place(CampaignRun.drawnName(seed));
+    }
+
+    Path place(HuntFinding finding) {
+        return directory.resolve(FINDINGS).resolve(finding.name());
+    }
+
+    HuntState state() {
+        return new HuntState(subject, firstSeed, campaign.campaign(), List.copyOf(runs.values()), Map.copyOf(shrunk),
+                campaign.coverage());
+    }
+
+    /** Returns the seeds of runs that were judged just before the process was killed, and so lack their features. */
+    List<Long> unrecorded() {
+        return runs.values().stream().map(HuntedRun::seed).filter(seed -> isJudged(seed)
+                && !Files.exists(place(seed).resolve(RunFeatures.FILE))).toList();
+    }
+
+    boolean isJudged(long seed) {
+        return Files.exists(place(seed).resolve(Reports.RESULT));
+    }
+
+    /** Returns the new, empty directory of the run. */
+    Path begin(long seed) {
+        runs.remove(CampaignRun.drawnName(seed));
+        return campaign.beginDrawn(subject.target(), seed);
+    }
+
+    void writeScenario(long seed, DrawnScenario drawn) throws IOException {
+        Files.writeString(place(seed).resolve(SCENARIO), drawn.text(), StandardCharsets.UTF_8);
+    }
+
+    /** @param scenario empty if none could be drawn */
+    HuntedRun end(long seed, Optional<Scenario> scenario, Duration took) throws IOException {
+        String name = CampaignRun.drawnName(seed);
+        HuntJson.write(place(seed).resolve(RunFeatures.FILE), scenario
+                .map(drawn -> RunFeatures.of(took.toMillis(), drawn, judgement(seed)))
+                .orElse(new RunFeatures(took.toMillis(), List.of(), List.of())));
+        campaign.end(name);
+        HuntedRun run = read(campaign.campaign().runs().stream().filter(each -> each.name().equals(name)).findFirst()
+                .orElseThrow());
+        runs.remove(name);
+        List<HuntedRun> others = List.copyOf(runs.values());
+        runs.put(name, run);
+        write();
+        RunPruning.prune(place(seed), run, others);
+        return run;
+    }
+
+    /** Forgets a run that was interrupted. A verdict that it reached after its nodes were stopped would be false. */
+    void withdraw(long seed) throws IOException {
+        Files.deleteIfExists(place(seed).resolve(Reports.RESULT));
+        campaign.withdraw(CampaignRun.drawnName(seed));
+        write();
+        FileTrees.delete(place(seed));
+    }
+
+    /** Returns the finding's new, empty directory. */
+    Path beginShrinking(HuntFinding finding) throws IOException {
+        FileTrees.delete(place(finding));
+        return Files.createDirectories(place(finding));
+    }
+
+    void endShrinking(HuntFinding finding, ShrunkFinding result) throws IOException {
+        HuntJson.write(place(finding).resolve(ShrunkFinding.FILE), result);
+        shrunk.put(finding.name(), result);
+        write();
+    }
+
+    private void write() throws IOException {
+        HuntState state = state();
+        HuntJson.write(directory.resolve(HuntJson.FILE), HuntJson.of(state));
+        Reports.replace(directory.resolve(PAGE), HuntPage.of(state));
+    }
+
+    @Override
+    public void close() {
+        campaign.close();
+    }
+}

@@ -1,0 +1,60 @@
+package io.minos.scenarios.hunt;
+
+import io.minos.scenarios.files.Sha256;
+import io.minos.scenarios.hunt.HuntedRun.SeenViolation;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Violations that look like no known bug and have always occurred together, so that they most likely have one cause.
+ *
+ * @param violations as the first run shows them, the most telling first
+ * @param runs all that show them, in the order of the hunt
+ */
+record HuntFinding(List<SeenViolation> violations, List<HuntedRun> runs) {
+    private static final int NAME_LENGTH_MAX = 80;
+    private static final int DIGEST_LENGTH = 6;
+
+    /** Returns the findings in the order in which they first occurred. */
+    static List<HuntFinding> in(List<HuntedRun> runs) {
+        Map<String, SeenViolation> first = new LinkedHashMap<>();
+        Map<String, Map<Long, HuntedRun>> showing = new LinkedHashMap<>();
+        for (HuntedRun run : runs) {
+            for (SeenViolation violation : run.unexplained()) {
+                first.putIfAbsent(violation.fingerprint(), violation);
+                showing.computeIfAbsent(violation.fingerprint(), key -> new LinkedHashMap<>()).put(run.seed(), run);
+            }
+        }
+        Map<List<Long>, HuntFinding> bySeeds = new LinkedHashMap<>();
+        showing.forEach((fingerprint, shown) -> bySeeds.computeIfAbsent(List.copyOf(shown.keySet()),
+                seeds -> new HuntFinding(new ArrayList<>(), List.copyOf(shown.values())))
+                .violations().add(first.get(fingerprint)));
+        return List.copyOf(bySeeds.values());
+    }
+
+    /** Returns the fingerprint that stands for the finding. It keeps that place when others split off. */
+    String fingerprint() {
+        return violations.get(0).fingerprint();
+    }
+
+    List<String> fingerprints() {
+        return violations.stream().map(SeenViolation::fingerprint).toList();
+    }
+
+    String summary() {
+        return violations.get(0).summary();
+    }
+
+    HuntedRun firstRun() {
+        return runs.get(0);
+    }
+
+    /** Returns a name for a directory. A fingerprint may hold any text, so a digest keeps names apart. */
+    String name() {
+        String words = fingerprint().replaceAll("[^A-Za-z0-9]+", "-");
+        return words.substring(0, Math.min(words.length(), NAME_LENGTH_MAX)) + "-"
+                + Sha256.ofText(fingerprint()).substring(0, DIGEST_LENGTH);
+    }
+}

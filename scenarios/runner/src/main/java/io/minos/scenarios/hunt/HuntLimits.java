@@ -1,0 +1,36 @@
+package io.minos.scenarios.hunt;
+
+import io.minos.scenarios.suite.Suite;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * When a hunt ends. Time and runs are totals, across resumptions.
+ *
+ * @param time no run begins after it
+ * @param runs at most {@link Suite#RUNS_MAX}
+ * @param shrink the most that one finding is shrunk for; zero turns shrinking off
+ * @param failFast whether the first new finding ends the hunt
+ */
+public record HuntLimits(Optional<Duration> time, int runs, Duration shrink, boolean failFast) {
+    /** Shrinking takes at most one part in so many of the time limit. */
+    private static final int PARTS_PER_SHRINKING = 3;
+    /** Less than this does not repeat a run even once. */
+    private static final Duration SHRINK_MIN = Duration.ofSeconds(30);
+
+    boolean isTimeUp(HuntState hunt) {
+        return time.filter(limit -> hunt.spent().compareTo(limit) >= 0).isPresent();
+    }
+
+    /** Returns how long the next finding may be shrunk; empty if too little is left. */
+    Optional<Duration> shrinkBudget(HuntState hunt) {
+        Duration left = time.map(limit -> shorter(limit.minus(hunt.spent()),
+                limit.dividedBy(PARTS_PER_SHRINKING).minus(hunt.spentShrinking()))).orElse(shrink);
+        return shrink.isZero() || left.compareTo(shorter(shrink, SHRINK_MIN)) < 0 ? Optional.empty()
+                : Optional.of(shorter(shrink, left));
+    }
+
+    private static Duration shorter(Duration one, Duration other) {
+        return one.compareTo(other) <= 0 ? one : other;
+    }
+}

@@ -1,0 +1,186 @@
+package io.minos.scenarios.hunt;
+
+import io.minos.checker.verdict.KnownBug;
+import io.minos.checker.verdict.Verdict;
+import io.minos.reports.CoverageSection;
+import io.minos.reports.PageHead;
+import io.minos.reports.Reports;
+import io.minos.reports.VerdictMark;
+import io.minos.reports.plot.Markup;
+import io.minos.reports.plot.Units;
+import io.minos.reports.serve.page.Links;
+import io.minos.scenarios.hunt.HuntedRun.SeenViolation;
+import io.minos.scenarios.suite.CampaignDirectory;
+import io.minos.scenarios.suite.Ending;
+import io.minos.scenarios.suite.Shard;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** {@code hunt.html}: what a hunt found, and what it never reached. One file that needs no network and no script. */
+final class HuntPage {
+    /** Longer lists of runs are cut off; {@code hunt.json} has them whole. */
+    private static final int RUNS_LISTED_MAX = 10;
+
+    private final HuntState hunt;
+    private final FeatureCoverage coverage;
+    private final Markup page = new Markup();
+
+    private HuntPage(HuntState hunt) {
+        this.hunt = hunt;
+        this.coverage = hunt.coverage();
+    }
+
+    static String of(HuntState hunt) {
+        return new HuntPage(hunt).write();
+    }
+
+    private String write() {
+        PageHead.write(page, "Hunt on " + hunt.subject().title() + ": " + hunt.campaign().ending(),
+                PageHead.styleSheet(HuntPage.class, "hunt.css"));
+        page.open("body");
+        header();
+        page.open("main");
+        tiles();
+        findings();
+        knownBugs();
+        new FeatureSections(page, hunt.subject(), coverage).write();
+        unjudged();
+        if (!hunt.apiCoverage().isEmpty()) {
+            page.open("section", "id", "api").leaf("h2", "API coverage of all runs");
+            new CoverageSection(page, hunt.apiCoverage()).write();
+            page.close();
+        }
+        page.close().open("footer").text("Written by ").leaf("code", "minos hunt").text(" after each run. ")
+                .leaf("a", HuntJson.FILE, "href", HuntJson.FILE).text(" has the same as data.").close();
+        return page.close().close() + "\n";
+    }
+
+    private void header() {
+        Ending ending = hunt.campaign().ending();
+        Verdict verdict = ending == Ending.VALID ? Verdict.VALID
+                : ending == Ending.INVALID ? Verdict.INVALID : Verdict.UNKNOWN;
+        page.open("header", "class", VerdictMark.css(verdict));
+        page.open("p", "class", "eyebrow").text("Minos hunt").leaf("span", hunt.subject().title())
+                .leaf("span", "from seed " + hunt.firstSeed());
+        if (!hunt.campaign().shard().equals(Shard.WHOLE)) {
+            page.leaf("span", "shard " + hunt.campaign().shard());
+        }
+        page.close().open("h1").leaf("span", VerdictMark.glyph(verdict), "class", "glyph", "aria-hidden", "true")
+                .text(ending.name()).close();
+        page.leaf("p", HuntText.verdict(hunt), "class", "lead");
+        hunt.campaign().unusable().forEach(each -> page.leaf("p", each, "class", "meaning"));
+        page.close();
+    }
+
+    private void tiles() {
+        page.open("div", "class", "tiles");
+        tile("Runs", Units.count(hunt.runs().size()), hunt.campaign().sentence().replaceFirst("^[^:]*(: |$)", ""));
+        tile("Time", HuntText.time(hunt.spent()), hunt.runsPerHour() + " runs an hour"
+                + (hunt.shrunk().isEmpty() ? "" : "; " + HuntText.time(hunt.spentShrinking()) + " shrinking"));
+        tile("Findings", Units.count(hunt.findings().size()), "and " + Units.count(hunt.knownBugs().size(), "known bug"));
+        tile("Features reached", coverage.reached().size() + " of " + coverage.possible().size(),
+                "in runs with a verdict");
+        if (coverage.pairsPossible() > 0) {
+            tile("Fault × workload", coverage.pairsReached() + " of " + coverage.pairsPossible(), "pairs reached");
+        }
+        page.close();
+    }
+
+    private void tile(String name, String figure, String note) {
+        page.open("div", "class", "tile").leaf("p", name, "class", "name").leaf("p", figure, "class", "figure")
+                .leaf("p", note, "class", "note").close();
+    }
+
+    private void findings() {
+        List<HuntFinding> findings = hunt.findings();
+        if (findings.isEmpty()) {
+            return;
+        }
+        page.open("section", "id", "findings").leaf("h2", "Findings");
+        findings.forEach(this::finding);
+        page.close();
+    }
+
+    private void finding(HuntFinding finding) {
+        HuntedRun first = finding.firstRun();
+        page.open("div", "class", "entry invalid").leaf("h3", finding.fingerprint()).leaf("p", finding.summary());
+        page.open("dl");
+        if (finding.violations().size() > 1) {
+            page.leaf("dt", "Always with").leaf("dd", finding.violations().stream().skip(1)
+                    .map(SeenViolation::fingerprint).collect(Collectors.joining(", ")));
+        }
+        if (finding.runs().stream().noneMatch(run -> run.knownBugs().isEmpty())) {
+            page.leaf("dt", "Known bugs").leaf("dd", "Each of its runs also shows a known bug, which may be the cause.");
+        }
+        page.leaf("dt", "First seen").open("dd").text("After " + HuntText.time(hunt.timeUntil(finding)) + ", with seed "
+                + first.seed() + ". ");
+        link("report", first.path() + "/" + Reports.HTML);
+        link("scenario", first.path() + "/" + HuntDirectory.SCENARIO);
+        page.close();
+        hunt.shrunk(finding).ifPresent(shrunk -> {
+            page.leaf("dt", "Shrunk").open("dd").text(shrunk.outcome() + " ");
+            shrunk.files().forEach((title, file) ->
+                    link(title, HuntDirectory.FINDINGS + "/" + finding.name() + "/" + file));
+            page.close();
+        });
+        runs(finding.runs());
+        page.close().close();
+    }
+
+    private void knownBugs() {
+        if (hunt.knownBugs().isEmpty()) {
+            return;
+        }
+        page.open("section", "id", "known").leaf("h2", "Known bugs");
+        hunt.knownBugs().forEach(this::knownBug);
+        page.close();
+    }
+
+    private void knownBug(KnownBug bug, List<HuntedRun> runs) {
+        page.open("div", "class", "entry invalid").leaf("h3", bug.name()).leaf("p", bug.sentence()).open("dl");
+        if (String.valueOf(bug.link()).startsWith("https://")) {
+            page.leaf("dt", "Discussion").open("dd").leaf("a", bug.link(), "href", bug.link()).close();
+        }
+        runs(runs);
+        page.close().close();
+    }
+
+    private void runs(List<HuntedRun> runs) {
+        page.leaf("dt", "In " + Units.count(runs.size(), "run")).open("dd");
+        runs.stream().limit(RUNS_LISTED_MAX).forEach(run -> link(run.seed(), run.path() + "/" + Reports.HTML));
+        page.text(more(runs)).close();
+    }
+
+    private void unjudged() {
+        List<HuntedRun> failed = hunt.runs(Ending.FAILED);
+        if (hunt.unknownByCause().isEmpty() && failed.isEmpty()) {
+            return;
+        }
+        page.open("section", "id", "unknown").leaf("h2", "Runs without a verdict");
+        hunt.unknownByCause().forEach((cause, runs) -> reasons("UNKNOWN by " + cause, runs, Reports.HTML));
+        if (!failed.isEmpty()) {
+            reasons("Minos failed", failed, CampaignDirectory.FAILURE);
+        }
+        page.close();
+    }
+
+    private void reasons(String title, List<HuntedRun> runs, String file) {
+        page.open("div", "class", "entry unknown").leaf("h3", title + ": " + Units.count(runs.size(), "run")).open("dl");
+        for (HuntedRun run : runs.stream().limit(RUNS_LISTED_MAX).toList()) {
+            page.open("dt");
+            link(run.seed(), run.path() + "/" + file);
+            page.close().leaf("dd", run.reason());
+        }
+        page.close().text(more(runs)).close();
+    }
+
+    private static String more(List<HuntedRun> runs) {
+        return runs.size() > RUNS_LISTED_MAX ? "and " + Units.count(runs.size() - RUNS_LISTED_MAX) + " more" : "";
+    }
+
+    private void link(Object text, String path) {
+        page.leaf("a", text, "href", Arrays.stream(path.split("/")).map(Links::word).collect(Collectors.joining("/")))
+                .text(" ");
+    }
+}

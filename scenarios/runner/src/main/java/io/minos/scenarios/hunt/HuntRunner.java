@@ -1,0 +1,35 @@
+package io.minos.scenarios.hunt;
+
+import io.minos.scenarios.draw.DrawnScenario;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+
+/** What a {@link Hunt} has done for it. Each call has a thread of its own, which is interrupted to end it. */
+public interface HuntRunner {
+    /**
+     * What shrinking has left.
+     *
+     * @param outcome a sentence with the size and the repeat rate
+     * @param files by what people call them, such as {@code draft}
+     */
+    record ShrinkOutput(String outcome, Map<String, Path> files) {}
+
+    DrawnScenario draw(long seed);
+
+    /**
+     * Performs and judges a run, which leaves its {@code result.json} in the directory of the scenario's file.
+     *
+     * @throws RuntimeException if Minos failed or refused the scenario
+     */
+    void run(Path scenarioFile, long seed) throws IOException;
+
+    /**
+     * Repeats and shrinks the violation with this fingerprint.
+     *
+     * @param out an empty directory
+     */
+    ShrinkOutput shrink(Path run, String fingerprint, Path out, Duration budget)
+            throws IOException, InterruptedException;
+}

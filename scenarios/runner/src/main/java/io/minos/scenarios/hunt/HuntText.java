@@ -1,0 +1,175 @@
+package io.minos.scenarios.hunt;
+
+import static java.util.stream.Collectors.joining;
+
+import io.minos.checker.verdict.KnownBug;
+import io.minos.reports.Reports;
+import io.minos.reports.plot.Units;
+import io.minos.scenarios.draw.Feature;
+import io.minos.scenarios.hunt.HuntRunner.ShrinkOutput;
+import io.minos.scenarios.suite.Ending;
+import io.minos.scenarios.suite.Shard;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** What a hunt says on the console. The page and {@code hunt.json} use the same sentences. */
+final class HuntText {
+    /** A log has no line that changes, so the status is also printed after so many runs. */
+    static final int RUNS_PER_STATUS = 10;
+
+    private static final int COLUMN_WIDTH = 34;
+    private static final int NAMED_MAX = 8;
+    private static final String INDENT = "    ";
+
+    private HuntText() {}
+
+    static String opening(HuntState hunt, Path directory) {
+        Shard shard = hunt.campaign().shard();
+        return "Hunting on " + hunt.subject().title() + " from seed " + hunt.firstSeed()
+                + (shard.equals(Shard.WHOLE) ? "" : ", shard " + shard) + ", in " + directory
+                + (hunt.runs().isEmpty() ? "" : "; going on after " + Units.count(hunt.runs().size(), "run") + " and "
+                        + time(hunt.spent()));
+    }
+
+    /** It fits into 80 columns, since a terminal cannot rewrite a line that wraps. */
+    static String status(HuntState hunt, HuntLimits limits) {
+        FeatureCoverage coverage = hunt.coverage();
+        return time(hunt.spent()) + limits.time().map(limit -> " of " + time(limit)).orElse("") + ": "
+                + Units.count(hunt.runs().size(), "run") + ", " + hunt.runsPerHour() + " an hour, "
+                + coverage.reached().size() + "/" + coverage.possible().size() + " features, "
+                + Units.count(hunt.findings().size(), "finding");
+    }
+
+    /** Returns {@code 45s}, {@code 12m05s} or {@code 2h30m}. */
+    static String time(Duration time) {
+        if (time.toHours() > 0) {
+            return String.format(Locale.ROOT, "%dh%02dm", time.toHours(), time.toMinutesPart());
+        }
+        return time.toMinutes() == 0 ? time.toSeconds() + "s" : time.toMinutes() + "m"
+                + (time.toSecondsPart() == 0 ? "" : String.format(Locale.ROOT, "%02ds", time.toSecondsPart()));
+    }
+
+    static List<HuntFinding> newFindings(HuntedRun run, HuntState hunt) {
+        return hunt.findings().stream().filter(finding -> finding.firstRun().seed() == run.seed()).toList();
+    }
+
+    /** Returns the run's own line, followed by what is new in it. */
+    static List<String> ofRun(HuntedRun run, HuntState before, HuntState after, Path directory) {
+        List<Feature> drawn = run.features().drawn();
+        List<String> lines = new ArrayList<>();
+        lines.add(String.format(Locale.ROOT, "seed %d  %-7s %3d s  %-7s  %s  %s%s", run.seed(), run.ending(),
+                Math.round(run.features().millis() / 1e3), nodes(run),
+                column(RunFeatures.values(drawn, Feature.WORKLOAD), ""),
+                column(RunFeatures.values(drawn, Feature.FAULT), "no faults"), remark(run, after)).strip());
+        for (HuntFinding finding : newFindings(run, after)) {
+            lines.add(INDENT + "NEW FINDING " + String.join(", ", finding.fingerprints()));
+            lines.add(INDENT + finding.summary());
+            lines.add(INDENT + "report " + directory.resolve(run.path()).resolve(Reports.HTML));
+        }
+        run.knownBugs().stream().filter(bug -> !before.knownBugs().containsKey(bug))
+                .forEach(bug -> lines.add(INDENT + bug.sentence()));
+        if (run.ending() == Ending.FAILED) {
+            lines.add(INDENT + "Minos failed in " + directory.resolve(run.path()) + ": " + run.reason());
+        }
+        return lines;
+    }
+
+    private static String nodes(HuntedRun run) {
+        return RunFeatures.values(run.features().drawn(), Feature.NODES).stream()
+                .map(count -> count + (count.equals("1") ? " node" : " nodes")).collect(joining());
+    }
+
+    private static String column(List<String> names, String none) {
+        String text = names.isEmpty() ? none : String.join(",", names);
+        for (int shown = names.size() - 1; shown > 0 && text.length() > COLUMN_WIDTH; shown--) {
+            text = String.join(",", names.subList(0, shown)) + " +" + (names.size() - shown);
+        }
+        return text + " ".repeat(Math.max(0, COLUMN_WIDTH - text.length()));
+    }
+
+    private static String remark(HuntedRun run, HuntState hunt) {
+        if (run.ending() == Ending.UNKNOWN) {
+            return "  " + run.cause();
+        } else if (!run.unexplained().isEmpty()) {
+            return newFindings(run, hunt).isEmpty() ? "  again " + run.unexplained().get(0).fingerprint() : "";
+        }
+        return run.knownBugs().stream().map(KnownBug::name).map(name -> "  " + name).collect(joining());
+    }
+
+    static String shrinking(HuntFinding finding, Duration budget) {
+        return INDENT + "Shrinking " + finding.fingerprint() + " for up to " + time(budget) + ".";
+    }
+
+    static List<String> ofShrinking(ShrinkOutput output) {
+        List<String> lines = new ArrayList<>(List.of(INDENT + output.outcome()));
+        output.files().forEach((title, file) -> lines.add(INDENT + title + " " + file));
+        return lines;
+    }
+
+    static List<String> closing(HuntState hunt, Path directory, String whyOver) {
+        List<String> lines = new ArrayList<>(List.of("", whyOver + " " + effort(hunt)));
+        hunt.campaign().unusable().forEach(each -> lines.add("not counted: " + each));
+        for (HuntFinding finding : hunt.findings()) {
+            lines.add("  finding    " + finding.fingerprint() + ", in " + Units.count(finding.runs().size(), "run") + ": "
+                    + directory.resolve(hunt.shrunk(finding).isPresent()
+                            ? HuntDirectory.FINDINGS + "/" + finding.name() : finding.firstRun().path()));
+        }
+        hunt.knownBugs().forEach((bug, runs) ->
+                lines.add("  known bug  " + bug.name() + ", in " + Units.count(runs.size(), "run")));
+        hunt.unknownByCause().forEach((cause, runs) ->
+                lines.add("  unknown    " + cause + ", in " + Units.count(runs.size(), "run")));
+        lines.add(notShown(hunt.coverage()));
+        lines.add(hunt.campaign().ending() + ": " + verdict(hunt));
+        lines.add("page " + directory.resolve(HuntDirectory.PAGE));
+        return lines;
+    }
+
+    private static String effort(HuntState hunt) {
+        return "In " + time(hunt.spent()) + " there " + (hunt.runs().size() == 1 ? "was " : "were ")
+                + hunt.campaign().sentence() + ".";
+    }
+
+    private static String notShown(FeatureCoverage coverage) {
+        List<Feature> never = coverage.neverReached();
+        if (never.isEmpty()) {
+            return "All " + coverage.possible().size() + " features were reached, though not in every combination.";
+        }
+        return "Not tested: " + never.size() + " of " + coverage.possible().size() + " features were never reached ("
+                + never.stream().limit(NAMED_MAX).map(Feature::toString)
+                        .collect(joining(", ")) + (never.size() > NAMED_MAX ? ", and more" : "") + ").";
+    }
+
+    /** Returns what the hunt has shown, without the name of its ending. */
+    static String verdict(HuntState hunt) {
+        String runs = Units.count(hunt.runs().size(), "run");
+        int valid = hunt.runs(Ending.VALID).size();
+        return switch (hunt.campaign().ending()) {
+            case INVALID -> violations(hunt) + " in " + Units.count(hunt.runs(Ending.INVALID).size()) + " of " + runs
+                    + (hunt.findings().isEmpty() ? ", and nothing new. --avoid-known-bugs leaves out the requests that"
+                            + " are known to trigger them." : ".");
+            case FAILED -> "Minos itself failed in " + hunt.runs(Ending.FAILED).size() + " of " + runs
+                    + ". No run showed a violation.";
+            case MISSING -> "No run showed a violation, but the hunt lacks the result of "
+                    + hunt.runs(Ending.MISSING).size() + " of its " + runs + ".";
+            case UNKNOWN, ELSEWHERE -> valid == 0 ? "No run came to a verdict, so nothing was shown."
+                    : "No run showed a violation, but " + hunt.runs(Ending.UNKNOWN).size() + " of " + runs
+                            + " could not be judged, which is more than a fifth.";
+            case VALID -> "No violation was found in " + Units.count(valid, "judged run")
+                    + ". A rarer bug, or one in what was never reached, may still be there.";
+        };
+    }
+
+    private static String violations(HuntState hunt) {
+        List<String> parts = new ArrayList<>();
+        if (!hunt.findings().isEmpty()) {
+            parts.add(Units.count(hunt.findings().size(), "finding"));
+        }
+        if (!hunt.knownBugs().isEmpty()) {
+            parts.add(Units.count(hunt.knownBugs().size(), "known bug"));
+        }
+        return "The hunt has " + String.join(" and ", parts);
+    }
+}

@@ -1,0 +1,70 @@
+package io.minos.scenarios.hunt;
+
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.KnownBug;
+import io.minos.checker.verdict.Verdict;
+import io.minos.reports.Exhibit;
+import io.minos.reports.runs.Violation;
+import io.minos.scenarios.suite.CampaignDirectory;
+import io.minos.scenarios.suite.CampaignRun;
+import io.minos.scenarios.suite.Ending;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a hunt remembers of one run.
+ *
+ * @param cause what UNKNOWN runs are grouped by: the check that could not decide
+ * @param reason why the run is not VALID
+ * @param violations the most telling first
+ */
+record HuntedRun(long seed, Ending ending, String cause, String reason, List<SeenViolation> violations,
+        RunFeatures features) {
+    /** @param knownBug null if it looks like none that Minos knows */
+    record SeenViolation(String fingerprint, String summary, @Nullable KnownBug knownBug) {}
+
+    static HuntedRun judged(long seed, Judgement judgement, RunFeatures features) {
+        List<SeenViolation> violations = Violation.of(judgement).stream().map(each -> seen(each, judgement)).toList();
+        List<String> order = Exhibit.of(judgement).stream().map(each -> each.fingerprint().toString()).toList();
+        Optional<CheckResult> undecided = judgement.checks().stream()
+                .filter(check -> check.verdict() == Verdict.UNKNOWN).findFirst();
+        return new HuntedRun(seed, Ending.valueOf(judgement.verdict().name()),
+                undecided.map(CheckResult::check).orElse("no check"),
+                undecided.map(CheckResult::reason).orElse(judgement.reason()),
+                violations.stream().sorted((one, other) -> Integer.compareUnsigned(order.indexOf(one.fingerprint()),
+                        order.indexOf(other.fingerprint()))).toList(), features);
+    }
+
+    private static SeenViolation seen(Violation violation, Judgement judgement) {
+        KnownBug bug = Exhibit.of(judgement).stream().filter(each -> each.fingerprint().equals(violation.fingerprint()))
+                .map(each -> each.anomaly().looksLike()).filter(Objects::nonNull).findFirst().orElse(null);
+        return new SeenViolation(violation.fingerprint().toString(), violation.summary(), bug);
+    }
+
+    /** Returns a run that has no judgement. The campaign still knows the violations of one that was deleted. */
+    static HuntedRun unjudged(CampaignRun run, String reason, RunFeatures features) {
+        return new HuntedRun(run.seed(), run.ending(), "", reason, run.fingerprints().stream()
+                .map(fingerprint -> new SeenViolation(fingerprint, run.sentence(), null)).toList(), features);
+    }
+
+    String name() {
+        return CampaignRun.drawnName(seed);
+    }
+
+    /** Returns the run's directory, seen from the hunt's. */
+    String path() {
+        return CampaignDirectory.RUNS + "/" + name();
+    }
+
+    /** Returns the violations that look like no known bug. */
+    List<SeenViolation> unexplained() {
+        return violations.stream().filter(violation -> violation.knownBug() == null).toList();
+    }
+
+    List<KnownBug> knownBugs() {
+        return violations.stream().map(SeenViolation::knownBug).filter(Objects::nonNull).distinct().toList();
+    }
+}

@@ -1,0 +1,46 @@
+package io.minos.scenarios.hunt;
+
+import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Verdict;
+import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.fault.Moment;
+import io.minos.scenarios.draw.Feature;
+import io.minos.scenarios.scenario.Scenario;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What a hunt adds to the directory of a run, as {@value #FILE}.
+ *
+ * @param millis how much of the hunt's time the run took
+ * @param drawn the features of its scenario
+ * @param met those of them that the run tested: none without a verdict, and a fault only if it took effect
+ */
+record RunFeatures(long millis, List<Feature> drawn, List<Feature> met) {
+    static final String FILE = "hunt-run.json";
+    static final RunFeatures NONE = new RunFeatures(0, List.of(), List.of());
+
+    RunFeatures {
+        drawn = List.copyOf(drawn);
+        met = List.copyOf(met);
+    }
+
+    static RunFeatures of(long millis, Scenario scenario, Optional<Judgement> judgement) {
+        Set<Feature> drawn = Feature.of(scenario);
+        List<Feature> met = judgement.filter(judged -> judged.verdict() != Verdict.UNKNOWN)
+                .map(judged -> scenario.faults().stream().filter(fault -> tookEffect(fault, judged)).toList())
+                .map(effective -> List.copyOf(Feature.of(scenario.withFaults(effective)))).orElse(List.of());
+        return new RunFeatures(millis, List.copyOf(drawn), met);
+    }
+
+    private static boolean tookEffect(FaultSpec fault, Judgement judgement) {
+        Optional<String> trigger = fault.trigger().moment().map(Moment::name);
+        return judgement.effectiveFaults().stream().anyMatch(injected -> injected.kind().equals(fault.kind().text())
+                && Optional.ofNullable(injected.when()).equals(trigger));
+    }
+
+    static List<String> values(List<Feature> features, String dimension) {
+        return features.stream().filter(feature -> feature.dimension().equals(dimension)).map(Feature::value).toList();
+    }
+}

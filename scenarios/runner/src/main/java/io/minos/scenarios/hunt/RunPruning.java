@@ -1,0 +1,71 @@
+package io.minos.scenarios.hunt;
+
+import io.minos.reports.PageHead;
+import io.minos.reports.Reports;
+import io.minos.reports.plot.Markup;
+import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.suite.Ending;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Deletes what a hunt does not need of a run, so that a long hunt does not fill the disk. */
+final class RunPruning {
+    /** So many runs with the same violation, or UNKNOWN for the same cause, keep their histories and logs. */
+    static final int EXAMPLES_MAX = 10;
+
+    private static final String NODES = "nodes";
+
+    private RunPruning() {}
+
+    /** @param others the hunt's other runs */
+    static void prune(Path directory, HuntedRun run, List<HuntedRun> others) throws IOException {
+        if (!isExample(run, others)) {
+            FileTrees.delete(directory.resolve(NODES));
+            Files.deleteIfExists(directory.resolve(Reports.HISTORY));
+            if (Files.exists(directory.resolve(Reports.TIMELINE))) {
+                Reports.replace(directory.resolve(Reports.TIMELINE), noTimeline());
+            }
+        } else if (!hasNewFinding(run, others) && Files.isDirectory(directory.resolve(NODES))) {
+            try (Stream<Path> entries = Files.list(directory.resolve(NODES))) {
+                for (Path data : entries.filter(each -> Files.isDirectory(each, LinkOption.NOFOLLOW_LINKS)).toList()) {
+                    FileTrees.delete(data);
+                }
+            }
+        }
+    }
+
+    /** The run's report links to its timeline, so a page in its place says where it went. */
+    private static String noTimeline() {
+        Markup page = new Markup();
+        PageHead.write(page, "No timeline");
+        page.open("body").open("main").open("section").leaf("h2", "No timeline").open("p")
+                .text("The hunt deleted the history of this run to save space. The ")
+                .leaf("a", "report", "href", Reports.HTML).text(" has the command that repeats the run.");
+        return page.close().close().close().close().close() + "\n";
+    }
+
+    private static boolean isExample(HuntedRun run, List<HuntedRun> others) {
+        if (run.ending() == Ending.INVALID) {
+            return hasNewFinding(run, others) || run.violations().stream().anyMatch(violation -> isRare(others,
+                    other -> other.violations().stream()
+                            .anyMatch(seen -> seen.fingerprint().equals(violation.fingerprint()))));
+        }
+        return run.ending() != Ending.VALID
+                && isRare(others, other -> other.ending() == run.ending() && other.cause().equals(run.cause()));
+    }
+
+    private static boolean isRare(List<HuntedRun> others, Predicate<HuntedRun> alike) {
+        return others.stream().filter(alike).count() < EXAMPLES_MAX;
+    }
+
+    private static boolean hasNewFinding(HuntedRun run, List<HuntedRun> others) {
+        List<String> seen = others.stream().flatMap(other -> other.unexplained().stream())
+                .map(HuntedRun.SeenViolation::fingerprint).toList();
+        return run.unexplained().stream().anyMatch(violation -> !seen.contains(violation.fingerprint()));
+    }
+}

@@ -1,0 +1,21 @@
+package io.minos.scenarios.hunt;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * What came of shrinking a finding: {@value #FILE} in its directory, which is written last.
+ *
+ * @param seed of the run that was shrunk
+ * @param millis how much of the hunt's time it took
+ * @param outcome the size that is left and the repeat rate, or why there are none
+ * @param files paths from the finding's directory, by what people call them
+ */
+record ShrunkFinding(long seed, long millis, String outcome, Map<String, String> files) {
+    static final String FILE = "finding.json";
+
+    ShrunkFinding {
+        files = Collections.unmodifiableMap(new LinkedHashMap<>(files));
+    }
+}

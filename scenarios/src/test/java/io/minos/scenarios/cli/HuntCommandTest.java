@@ -1,0 +1,87 @@
+package io.minos.scenarios.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minos.checker.judge.JudgementFile;
+import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Verdict;
+import io.minos.scenarios.scenario.ScenarioFile;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The command line of a hunt, and one hunt on real processes. */
+@Timeout(400)
+class HuntCommandTest {
+    @TempDir
+    Path directory;
+
+    private String printed = "";
+
+    private int minos(Object... words) {
+        var out = new StringWriter();
+        int code = Main.execute(Arrays.stream(words).map(String::valueOf).toArray(String[]::new), new PrintWriter(out),
+                new PrintWriter(out));
+        printed = out.toString();
+        return code;
+    }
+
+    @Test
+    void a_dry_run_prints_the_scenario_of_its_seed_and_writes_nothing() {
+        assertThat(minos("hunt", "--seed", 7, "--dry-run", "--out", directory)).isZero();
+        String seven = printed;
+
+        assertThat(ScenarioFile.parse("drawn.yaml", seven).name()).isEqualTo("hunt");
+        minos("hunt", "--seed", 8, "--dry-run");
+        assertThat(printed).isNotEqualTo(seven);
+        minos("hunt", "--seed", 5, "--shard", "3/4", "--dry-run");
+        assertThat(printed).isEqualTo(seven);
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --attach http://127.0.0.1:1              | cannot attach to an existing cluster
+            --target etdc                            | --target cannot be "etdc"
+            --target reference,etcd:/no/such/etcd    | /no/such/etcd
+            --runs 0                                 | --runs must be from 1 to 10000
+            --seed -1                                | --seed must be from 0
+            --shrink soon                            | "soon" is no duration
+            --shard 3/2                              | --shard must look like
+            nothing.yaml                             | there is no scenario nothing
+            """)
+    void wrong_usage_is_one_line_and_leaves_no_directory(String words, String says) {
+        Object[] all = Stream.concat(Stream.of("hunt", "--out", directory.resolve("out")), Stream.of(words.split(" ")))
+                .toArray();
+
+        assertThat(minos(all)).isEqualTo(Main.USAGE);
+
+        assertThat(printed).contains(says).hasLineCount(1);
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    /** An overloaded machine may make the run UNKNOWN, which is as good here. */
+    @Test
+    void a_drawn_run_is_an_ordinary_run_that_can_be_replayed_and_merged() {
+        Path out = directory.resolve("hunt");
+        Path scenario = out.resolve("runs/hunt-2/scenario.yaml");
+
+        int exit = minos("hunt", "--runs", 1, "--seed", 2, "--shrink", "0s", "--out", out);
+
+        assertThat(exit).as(printed).isIn(Verdict.VALID.exitCode(), Verdict.UNKNOWN.exitCode());
+        assertThat(printed).contains("seed 2  ", "never reached").doesNotContain("convergence  ");
+        assertThat(scenario.resolveSibling(RunTranscript.FILE)).content().contains("convergence  ");
+        Judgement judgement = JudgementFile.read(scenario.resolveSibling("result.json"));
+        assertThat(judgement.run().get("command")).asString().endsWith(" run " + scenario + " --seed 2");
+        assertThat(minos("run", scenario, "--seed", 2, "--dry-run")).as(printed).isZero();
+        assertThat(minos("merge", out, "--out", directory.resolve("whole"))).as(printed).isEqualTo(exit);
+        assertThat(directory.resolve("whole/hunt.html")).content().contains("Never reached");
+    }
+}

@@ -1,0 +1,114 @@
+package io.minos.scenarios.hunt;
+
+import io.minos.checker.judge.JudgementFile;
+import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Judgement.Availability;
+import io.minos.checker.verdict.Judgement.Counts;
+import io.minos.checker.verdict.Judgement.FaultRecord;
+import io.minos.checker.verdict.KnownBug;
+import io.minos.checker.verdict.Verdict;
+import io.minos.scenarios.draw.DrawnScenario;
+import io.minos.scenarios.scenario.ScenarioFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Performs runs that take 20 s of a fake clock. Only the first fault of each takes effect. */
+final class FakeHuntRunner implements HuntRunner {
+    static final String KNOWN = "known";
+    static final DrawnScenario DRAWN = drawn("""
+            name: hunt
+            workloads: [{kind: register}]
+            duration: 10s
+            faults:
+              - {kind: kill, target: random, at: 1s, for: 1s}
+              - {kind: pause, target: random, at: 3s, for: 1s}
+              - {kind: kill, target: leader, at: 5s, when: {leaderElected: 1s}, for: 1s}
+            """);
+
+    /** What a run does in place of being VALID. */
+    interface Behaviour {
+        void perform(Path directory, long seed) throws IOException, InterruptedException;
+    }
+
+    final AtomicLong nanos = new AtomicLong();
+    final Map<Long, Behaviour> behaviours = new HashMap<>();
+    final List<Long> performed = new ArrayList<>();
+    final List<Duration> shrinkBudgets = new ArrayList<>();
+    boolean shrinkingFails;
+
+    private static DrawnScenario drawn(String text) {
+        return new DrawnScenario(text, ScenarioFile.parse("hunt.yaml", text));
+    }
+
+    /** The run violates the check {@code watch} in these ways; {@link #KNOWN} looks like a known bug. */
+    static Behaviour violating(String... kinds) {
+        List<Anomaly> anomalies = Arrays.stream(kinds).map(kind -> {
+            var anomaly = new Anomaly(kind, "The store shows " + kind + ".", null, List.of(), List.of());
+            return kind.equals(KNOWN) ? anomaly.like(new KnownBug("issue 1", "it is wrong", List.of(), "")) : anomaly;
+        }).toList();
+        return (directory, seed) -> judge(directory, seed, Verdict.INVALID, anomalies);
+    }
+
+    static Behaviour ending(Verdict verdict) {
+        return (directory, seed) -> judge(directory, seed, verdict, List.of());
+    }
+
+    static Behaviour failing() {
+        return (directory, seed) -> {
+            throw new IOException("n1 did not start");
+        };
+    }
+
+    private static void judge(Path directory, long seed, Verdict verdict, List<Anomaly> anomalies) throws IOException {
+        Files.createDirectories(directory.resolve("nodes/n1.data"));
+        for (String file : List.of("nodes/n1.log", "history.jsonl", "timeline.html", "report.html")) {
+            Files.writeString(directory.resolve(file), "");
+        }
+        Map<String, Object> facts = Map.of("scenario", "hunt", "seed", seed, "target", "etcd",
+                "started", Instant.ofEpochSecond(seed).toString());
+        List<FaultRecord> faults = List.of(new FaultRecord("f1", "kill", List.of("n1"), Map.of(), 0, 1L, true, List.of()),
+                new FaultRecord("f2", "pause", List.of("n1"), Map.of(), 0, 1L, false, List.of()));
+        var check = new CheckResult("watch", "In order.", verdict, "a reason", anomalies, anomalies.size(), Map.of(), 1);
+        Files.writeString(directory.resolve("result.json"), JudgementFile.toJson(new Judgement(Judgement.FORMAT_VERSION,
+                verdict, "a reason", facts, List.of(check), faults, new Availability(List.of(), List.of(), List.of()),
+                new Counts(1, 1, 0, 0, Map.of()))));
+    }
+
+    @Override
+    public DrawnScenario draw(long seed) {
+        return DRAWN;
+    }
+
+    @Override
+    public void run(Path scenarioFile, long seed) throws IOException {
+        performed.add(seed);
+        nanos.addAndGet(Duration.ofSeconds(20).toNanos());
+        try {
+            behaviours.getOrDefault(seed, ending(Verdict.VALID)).perform(scenarioFile.resolveSibling(""), seed);
+        } catch (InterruptedException e) {
+            throw new IOException(e);
+        }
+    }
+
+    @Override
+    public ShrinkOutput shrink(Path run, String fingerprint, Path out, Duration budget) throws IOException {
+        shrinkBudgets.add(budget);
+        nanos.addAndGet(budget.toNanos());
+        if (shrinkingFails) {
+            throw new IOException("no space left");
+        }
+        return new ShrinkOutput("One fault is left.",
+                Map.of("draft", Files.writeString(out.resolve("draft.md"), fingerprint)));
+    }
+}

@@ -1,0 +1,364 @@
+package io.minos.scenarios.hunt;
+
+import static io.minos.scenarios.hunt.FakeHuntRunner.KNOWN;
+import static io.minos.scenarios.hunt.FakeHuntRunner.ending;
+import static io.minos.scenarios.hunt.FakeHuntRunner.failing;
+import static io.minos.scenarios.hunt.FakeHuntRunner.violating;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.minos.checker.verdict.Verdict;
+import io.minos.scenarios.draw.Feature;
+import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.hunt.HuntSubject.UnsupportedFeature;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.suite.CampaignState;
+import io.minos.scenarios.suite.Merge;
+import io.minos.scenarios.suite.Shard;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The course of a hunt, with runs that take no real time. */
+@Timeout(120)
+class HuntTest {
+    private static final List<Feature> POSSIBLE = List.of(new Feature("fault", "kill"), new Feature("fault", "pause"),
+            new Feature("fault", "partition"), new Feature("workload", "register"),
+            new Feature("moment", "leaderElected"));
+
+    @TempDir
+    Path root;
+
+    private final FakeHuntRunner runner = new FakeHuntRunner();
+    private final List<String> console = new ArrayList<>();
+    private Path out;
+    private String build = "one";
+    private Shard shard = Shard.WHOLE;
+    private OptionalLong firstSeed = OptionalLong.empty();
+    private long freshSeed = 1;
+    private Duration deadline = Duration.ofMinutes(1);
+    private Duration grace = Duration.ofMinutes(1);
+
+    @BeforeEach
+    void chooseDirectory() {
+        out = root.resolve("hunt");
+    }
+
+    private static HuntLimits runs(int count) {
+        return new HuntLimits(Optional.empty(), count, Duration.ZERO, false);
+    }
+
+    private static HuntLimits minutes(int time, int shrink) {
+        return new HuntLimits(Optional.of(Duration.ofMinutes(time)), 1000, Duration.ofMinutes(shrink), false);
+    }
+
+    private Hunt open(HuntLimits limits) throws IOException {
+        var subject = new HuntSubject("etcd", "etcd", build, POSSIBLE,
+                List.of(new UnsupportedFeature(new Feature("fault", "clock"), "libfaketime is not installed")));
+        var directory = HuntDirectory.open(out, subject, CampaignState.ofHunt(build, shard), firstSeed, () -> freshSeed);
+        return new Hunt(directory, runner, limits, console::add,
+                new Hunt.Timing(runner.nanos::get, expected -> deadline, grace));
+    }
+
+    private int hunt(HuntLimits limits) throws IOException, InterruptedException {
+        try (Hunt hunt = open(limits)) {
+            HuntResult result = hunt.perform().orElseThrow();
+            console.addAll(result.lines());
+            return result.exitCode();
+        }
+    }
+
+    private String printed() {
+        return String.join("\n", console);
+    }
+
+    private JsonNode json() throws IOException {
+        return new ObjectMapper().readTree(out.resolve("hunt.json").toFile());
+    }
+
+    private Path run(long seed) {
+        return out.resolve("runs/hunt-" + seed);
+    }
+
+    @Test
+    void the_time_limit_and_the_first_seed_hold_across_resumptions() throws Exception {
+        freshSeed = 41;
+        assertThat(hunt(minutes(1, 0))).isZero();
+        freshSeed = 900;
+        assertThat(hunt(minutes(1, 0))).isZero();
+        assertThat(runner.performed).containsExactly(41L, 42L, 43L);
+
+        hunt(minutes(2, 0));
+
+        assertThat(runner.performed).containsExactly(41L, 42L, 43L, 44L, 45L, 46L);
+        assertThat(json().path("runsPerHour").asInt()).isEqualTo(180);
+        assertThat(run(41).resolve("scenario.yaml")).hasContent(FakeHuntRunner.DRAWN.text());
+        assertThat(printed()).contains("seed 41  VALID    20 s", "VALID: No violation was found in 6 judged runs.");
+    }
+
+    @Test
+    void a_directory_refuses_another_seed_another_build_and_a_second_process() throws Exception {
+        hunt(runs(1));
+        try (Hunt first = open(runs(1))) {
+            assertThatThrownBy(() -> open(runs(1))).hasMessageContaining("is at work");
+        }
+        firstSeed = OptionalLong.of(7);
+        assertThatThrownBy(() -> open(runs(1))).isInstanceOf(ScenarioException.class)
+                .hasMessageContaining("began with seed 1");
+        build = "other";
+        assertThatThrownBy(() -> open(runs(1))).isInstanceOf(ScenarioException.class)
+                .hasMessageContaining("another store, build or shard");
+    }
+
+    @Test
+    void shards_take_disjoint_seeds_whichever_first_seed_each_has() {
+        assertThat(Hunt.seeds(10, new Shard(1, 3)).limit(3)).containsExactly(10L, 13L, 16L);
+        assertThat(Hunt.seeds(9, new Shard(2, 3)).limit(3)).containsExactly(11L, 14L, 17L);
+        assertThat(Hunt.seeds(11, new Shard(3, 3)).limit(3)).containsExactly(12L, 15L, 18L);
+    }
+
+    @Test
+    void fingerprints_that_always_come_together_are_one_finding_and_known_bugs_are_apart() throws Exception {
+        runner.behaviours.put(1L, violating(KNOWN));
+        runner.behaviours.put(2L, violating("gap", "stale", "twice", KNOWN));
+        runner.behaviours.put(3L, violating("gap", "stale"));
+
+        assertThat(hunt(new HuntLimits(Optional.empty(), 4, Duration.ofMinutes(1), false))).isEqualTo(1);
+
+        JsonNode findings = json().path("findings");
+        assertThat(findings.findValues("fingerprints")).map(JsonNode::toString)
+                .containsExactly("[\"watch/none/gap\",\"watch/none/stale\"]", "[\"watch/none/twice\"]");
+        assertThat(findings.at("/0/foundAfterMillis").asLong()).isEqualTo(40_000);
+        assertThat(json().at("/knownBugs/0/runs")).hasSize(2);
+        assertThat(runner.shrinkBudgets).hasSize(1);
+        String draft = "findings/" + findings.at("/0/name").asText() + "/draft.md";
+        assertThat(out.resolve(draft)).hasContent("watch/none/gap");
+        assertThat(out.resolve("hunt.html")).content().contains("href=\"" + draft + "\"", "issue 1");
+        assertThat(printed()).containsOnlyOnce("NEW FINDING").contains("2 findings and 1 known bug in 3 of 4 runs");
+    }
+
+    @Test
+    void a_known_bug_is_invalid_but_only_a_new_finding_ends_a_hunt_that_fails_fast() throws Exception {
+        runner.behaviours.put(1L, violating(KNOWN));
+        runner.behaviours.put(3L, violating("gap"));
+
+        assertThat(hunt(runs(1))).isEqualTo(1);
+        assertThat(printed()).contains("and nothing new");
+        runner.behaviours.put(2L, violating(KNOWN));
+        hunt(new HuntLimits(Optional.empty(), 9, Duration.ZERO, true));
+
+        assertThat(runner.performed).containsExactly(1L, 2L, 3L);
+    }
+
+    @Test
+    void shrinking_takes_a_third_of_the_time_at_most_and_goes_on_with_a_longer_limit() throws Exception {
+        LongStream.rangeClosed(1, 3).forEach(seed -> runner.behaviours.put(seed, violating("kind" + seed)));
+
+        hunt(minutes(9, 2));
+        assertThat(runner.shrinkBudgets).containsExactly(Duration.ofMinutes(2), Duration.ofMinutes(1));
+        assertThat(runner.performed).hasSize(18);
+
+        runner.shrinkingFails = true;
+        hunt(minutes(11, 2));
+        assertThat(runner.shrinkBudgets).endsWith(Duration.ofSeconds(40));
+        assertThat(json().at("/findings/2/shrunk/outcome").asText()).contains("could not be shrunk: no space left");
+    }
+
+    @Test
+    void more_than_a_fifth_of_unknown_runs_is_no_pass() throws Exception {
+        runner.behaviours.put(1L, ending(Verdict.UNKNOWN));
+
+        assertThat(hunt(runs(1))).isEqualTo(2);
+        assertThat(printed()).contains("nothing was shown");
+        assertThat(hunt(runs(4))).isEqualTo(2);
+        assertThat(out.resolve("junit.xml")).content().contains("errors=\"1\"");
+        assertThat(hunt(runs(5))).isZero();
+        assertThat(out.resolve("junit.xml")).content().contains("errors=\"0\"", "<skipped");
+        assertThat(json().at("/unknown/watch/0").asText()).isEqualTo("runs/hunt-1");
+    }
+
+    @Test
+    void a_feature_is_reached_only_with_a_verdict_and_a_fault_only_with_an_effect() throws Exception {
+        runner.behaviours.put(1L, ending(Verdict.UNKNOWN));
+        hunt(runs(1));
+        assertThat(json().path("neverReached")).hasSize(POSSIBLE.size());
+
+        hunt(runs(3));
+
+        assertThat(json().path("neverReached").findValuesAsText("value"))
+                .containsExactly("pause", "partition", "leaderElected");
+        assertThat(json().at("/faultsByWorkload/kill/register").asInt()).isEqualTo(2);
+        assertThat(json().at("/faultsByWorkload/pause/register").asInt()).isZero();
+        assertThat(out.resolve("hunt.html")).content().contains("libfaketime is not installed");
+    }
+
+    @Test
+    void a_hunt_survives_a_failure_ends_after_three_in_a_row_and_repeats_them_when_it_goes_on() throws Exception {
+        LongStream.of(1, 2, 4, 5, 6).forEach(seed -> runner.behaviours.put(seed, failing()));
+
+        assertThat(hunt(runs(7))).isEqualTo(255);
+        assertThat(runner.performed).containsExactly(1L, 2L, 3L, 4L, 5L, 6L);
+        assertThat(printed()).contains("hunt-1: n1 did not start", "failed in 3 runs in a row");
+
+        runner.behaviours.clear();
+        runner.performed.clear();
+        assertThat(hunt(runs(7))).isZero();
+        assertThat(runner.performed).containsExactly(1L, 2L, 4L, 5L, 6L, 7L);
+    }
+
+    @Test
+    void a_run_that_hangs_is_stopped_and_the_hunt_goes_on() throws Exception {
+        deadline = Duration.ofMillis(50);
+        runner.behaviours.put(1L, (directory, seed) -> {
+            try {
+                new CountDownLatch(1).await();
+            } finally {
+                deadline = Duration.ofMinutes(1);
+            }
+        });
+
+        assertThat(hunt(runs(2))).isEqualTo(255);
+
+        assertThat(run(1).resolve("failure.log")).content().contains("it did not end within");
+        assertThat(run(2).resolve("result.json")).exists();
+    }
+
+    @Test
+    void a_run_that_cannot_be_stopped_ends_the_hunt() throws Exception {
+        deadline = Duration.ofMillis(50);
+        grace = Duration.ofMillis(50);
+        var released = new Semaphore(0);
+        runner.behaviours.put(1L, (directory, seed) -> released.acquireUninterruptibly());
+        try {
+            assertThat(hunt(runs(2))).isEqualTo(255);
+        } finally {
+            released.release();
+        }
+        assertThat(run(2)).doesNotExist();
+        assertThat(printed()).contains("could not be stopped");
+    }
+
+    @Test
+    void a_verdict_that_comes_after_the_interruption_does_not_count() throws Exception {
+        var begun = new CountDownLatch(1);
+        runner.behaviours.put(2L, (directory, seed) -> {
+            begun.countDown();
+            try {
+                new CountDownLatch(1).await();
+            } catch (InterruptedException nodesAreStopped) {
+                violating("crash").perform(directory, seed);
+            }
+        });
+        try (Hunt hunt = open(runs(3))) {
+            var result = new FutureTask<>(hunt::perform);
+            new Thread(result).start();
+            begun.await();
+            hunt.stop();
+            assertThat(result.get()).isEmpty();
+        }
+        assertThat(run(2)).doesNotExist();
+        assertThat(json().path("ending").asText()).isEqualTo("valid");
+
+        runner.behaviours.clear();
+        assertThat(hunt(runs(3))).isZero();
+        assertThat(runner.performed).containsExactly(1L, 2L, 2L, 3L);
+    }
+
+    @Test
+    void after_a_kill_a_run_with_a_judgement_counts_and_one_without_is_done_again() throws Exception {
+        Path killed = root.resolve("killed");
+        runner.behaviours.put(1L, (directory, seed) -> FileTrees.copy(out, killed));
+        runner.behaviours.put(2L, (directory, seed) -> {
+            violating("gap").perform(directory, seed);
+            FileTrees.copy(out, killed);
+        });
+        hunt(runs(2));
+        runner.behaviours.clear();
+        runner.performed.clear();
+        out = killed;
+
+        assertThat(hunt(runs(2))).isEqualTo(1);
+
+        assertThat(runner.performed).containsExactly(1L);
+        assertThat(json().at("/faultsByWorkload/kill/register").asInt()).isEqualTo(2);
+    }
+
+    @Test
+    void a_violation_stays_on_record_when_its_run_is_deleted() throws Exception {
+        runner.behaviours.put(1L, violating("gap"));
+        hunt(runs(1));
+        FileTrees.delete(run(1));
+
+        assertThat(hunt(runs(2))).isEqualTo(1);
+
+        assertThat(json().at("/findings/0/fingerprints/0").asText()).isEqualTo("watch/none/gap");
+    }
+
+    @Test
+    void only_the_first_run_of_a_finding_keeps_data_and_only_the_first_ten_their_history() throws Exception {
+        LongStream.rangeClosed(1, 11).forEach(seed -> runner.behaviours.put(seed, violating("gap")));
+
+        hunt(runs(12));
+
+        assertThat(run(1).resolve("nodes/n1.data")).exists();
+        assertThat(run(10).resolve("nodes").toFile().list()).containsExactly("n1.log");
+        assertThat(run(10).resolve("history.jsonl")).exists();
+        for (long seed : List.of(11L, 12L)) {
+            assertThat(run(seed).toFile().list()).containsExactlyInAnyOrder("scenario.yaml", "result.json",
+                    "report.html", "timeline.html", "hunt-run.json");
+            assertThat(run(seed).resolve("timeline.html")).content().contains("deleted the history");
+        }
+    }
+
+    @Test
+    void a_stores_text_stays_text_in_the_page_and_in_the_name_of_a_directory() throws Exception {
+        runner.behaviours.put(1L, violating("../<script>"));
+
+        hunt(minutes(3, 1));
+
+        assertThat(out.resolve("hunt.html")).content().contains("&lt;script").doesNotContain("<script");
+        assertThat(out.resolve("findings").toFile().list()).singleElement().asString().matches("[\\w-]+");
+    }
+
+    @Test
+    void merged_shards_have_all_runs_findings_and_time_once() throws Exception {
+        runner.behaviours.put(1L, violating("gap"));
+        runner.behaviours.put(2L, violating("gap"));
+        for (int index = 1; index <= 2; index++) {
+            shard = new Shard(index, 3);
+            out = root.resolve("shards/" + index);
+            hunt(new HuntLimits(Optional.empty(), 2, Duration.ofMinutes(1), false));
+        }
+        out = root.resolve("whole");
+
+        merge(root.resolve("shards/2"));
+        merge(root.resolve("shards/1"));
+        HuntResult result = merge(root.resolve("shards"));
+
+        assertThat(result.exitCode()).isEqualTo(1);
+        assertThat(result.lines()).contains("not counted: Shard 3/3 is missing.");
+        assertThat(json().path("findings")).hasSize(1);
+        assertThat(json().at("/findings/0/runs")).hasSize(2);
+        assertThat(json().at("/findings/0/shrunk/files/draft").asText()).isEqualTo("draft.md");
+        assertThat(json().path("spentMillis").asLong()).isEqualTo(4 * 20_000 + 60_000);
+        assertThat(out.resolve("runs").toFile().list()).containsExactlyInAnyOrder("hunt-1", "hunt-2", "hunt-4", "hunt-5");
+    }
+
+    private HuntResult merge(Path hunts) throws IOException {
+        return HuntMerge.complete(out, Merge.into(out, List.of(hunts)), List.of(hunts));
+    }
+}
