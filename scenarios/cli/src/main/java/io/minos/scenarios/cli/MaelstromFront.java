@@ -3,6 +3,7 @@ package io.minos.scenarios.cli;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.reports.RunFacts;
 import io.minos.scenarios.installation.Launcher;
+import io.minos.scenarios.maelstrom.cluster.MaelstromFile;
 import io.minos.scenarios.maelstrom.cluster.MaelstromProgram;
 import io.minos.scenarios.maelstrom.cluster.MaelstromScenario;
 import io.minos.scenarios.maelstrom.cluster.RandomPartitions;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
 /**
@@ -46,7 +48,8 @@ record MaelstromFront(MaelstromProgram program, int concurrency, double rate, Du
             Scenario scenario = MaelstromScenario.scenario(program, concurrency, rate, load, timeout,
                     partitions.map(drawn -> drawn.schedule(seed)).orElse(List.of()));
             return new MaelstromSession(MaelstromScenario.of(scenario, program, partitions), seed, again(command, seed),
-                    false, scenario, logging);
+                    false, scenario, logging, Optional.of(MaelstromFile.text(scenario, program,
+                            command.getParseResult().<@Nullable Object>matchedOptionValue("--topology", null), seed)));
         } catch (IllegalArgumentException e) {
             throw new ScenarioException(e.getMessage());
         }

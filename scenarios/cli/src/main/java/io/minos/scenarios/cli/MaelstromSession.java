@@ -11,6 +11,7 @@ import io.minos.scenarios.maelstrom.run.NodeLogFollower;
 import io.minos.scenarios.runner.Options;
 import io.minos.scenarios.runner.Progress;
 import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.shrink.SavedScenario;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -26,9 +28,10 @@ import java.util.function.Consumer;
  * @param again the command line that does it again
  * @param keep the nodes' data, even when the verdict is VALID
  * @param written the scenario as its file has it
+ * @param file the text of a scenario file for a run that a command line describes
  */
 record MaelstromSession(MaelstromScenario scenario, long seed, String again, boolean keep, Scenario written,
-        Logging logging) implements RunSeries.Part {
+        Logging logging, Optional<String> file) implements RunSeries.Part {
 
     /** What is printed while the run goes on. */
     record Logging(boolean sent, boolean received, boolean stderr) {
@@ -72,6 +75,11 @@ record MaelstromSession(MaelstromScenario scenario, long seed, String again, boo
     }
 
     private Judgement run(Options options, PrintWriter terminal) throws Exception {
+        if (file.isPresent()) {
+            SavedScenario.write(options.directory(), file.get());
+        } else {
+            SavedScenario.write(options.directory(), options.scenario(), seed);
+        }
         var progress = new Progress();
         List<String> followed = logging.stderr() ? scenario.program().names() : List.of();
         try (var follower = new NodeLogFollower(options.directory().resolve(RunLogs.NODES), followed, terminal::println);

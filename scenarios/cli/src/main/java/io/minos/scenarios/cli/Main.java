@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
 @Command(name = "minos",
         mixinStandardHelpOptions = true,
         versionProvider = Main.MinosVersion.class,
-        subcommands = {RunCommand.class, CampaignCommand.class, HuntCommand.class, SimCommand.class, ScenariosCommand.class, FaultsCommand.class, TargetsCommand.class, InitCommand.class, DoctorCommand.class, MergeCommand.class, RecheckCommand.class, CheckCommand.class, MaelstromCommand.class, CompareCommand.class, GateCommand.class, ServeCommand.class, BenchCommand.class, CommandLine.HelpCommand.class},
+        subcommands = {RunCommand.class, CampaignCommand.class, HuntCommand.class, SimCommand.class, ScenariosCommand.class, FaultsCommand.class, TargetsCommand.class, InitCommand.class, DoctorCommand.class, MergeCommand.class, RecheckCommand.class, ShrinkRunCommand.class, CheckCommand.class, MaelstromCommand.class, CompareCommand.class, GateCommand.class, ServeCommand.class, BenchCommand.class, CommandLine.HelpCommand.class},
         synopsisSubcommandLabel = "COMMAND",
         description = "Drives a cluster, breaks things, and decides from the recorded history whether the store kept its promises.",
         footerHeading = "%nExamples:%n",

@@ -10,6 +10,7 @@ import io.minos.scenarios.runner.Options;
 import io.minos.scenarios.runner.Progress;
 import io.minos.scenarios.runner.Run;
 import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.shrink.SavedScenario;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -47,7 +48,9 @@ record PlannedRun(Plan plan, long seed, String again, StoreProgram program, Opti
         PrintWriter narration = RootlessRun.isChild() ? new PrintWriter(Writer.nullWriter()) : terminal;
         return ToldRun.perform(options, program.name(), String.join("\n", plan.differences()), narration, told -> {
             try (var interruption = new Interruption(narration, () -> "the nodes are stopped, and what was recorded is in " + directory)) {
-                return perform(told, terminal);
+                Judgement judgement = perform(told, terminal);
+                SavedScenario.write(directory, plan.scenario(), seed); // not before: a second JVM needs an empty directory
+                return judgement;
             }
         });
     }

@@ -100,6 +100,7 @@ final class RootlessRun {
         List<String> words = new ArrayList<>(List.of("sh", "-c", "exec \"$@\" " + arguments, "minos",
                 Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         words.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        Launcher.mutant().ifPresent(bug -> words.add("-D" + Launcher.MUTANT_PROPERTY + "=" + bug));
         words.addAll(List.of("-D" + LauncherProcess.PROPERTY + "=" + ProcessHandle.current().pid(),
                 "-D" + PROPERTY + "=" + bypass,
                 "-cp", System.getProperty("java.class.path"), Main.class.getName()));

@@ -185,6 +185,16 @@ final class RunCommand extends Subcommand {
         return runs;
     }
 
+    /** Returns the plan of the first scenario that the command line names, and starts nothing. */
+    Plan firstPlan() {
+        return plan(scenarios.get(0), chosen(scenarios.get(0))).plan();
+    }
+
+    /** Returns the first scenario that the command line names, as its file has it. */
+    Scenario firstScenario() {
+        return Catalogue.find(scenarios.get(0));
+    }
+
     /** A dry run logs in to no host. */
     private RunPlanner.Planned plan(String name, Scenario chosen) {
         if (chosen.cluster().isMaelstrom() && !(workloads.isEmpty() && upgrades.isEmpty())) {

@@ -79,7 +79,8 @@ final class RunPlanner {
             throw new ScenarioException(chosen.name() + ": " + missing);
         });
         return new Planned(scenario.plan(), (seed, again) ->
-                new MaelstromSession(scenario, seed, again, keep, written, MaelstromSession.Logging.NONE));
+                new MaelstromSession(scenario, seed, again, keep, written, MaelstromSession.Logging.NONE,
+                        Optional.empty()));
     }
 
     /** Lets a refusal name the line of the scenario's file. */

@@ -126,7 +126,8 @@ final class NodeLifecycle implements Processes {
 
     void launch(Member member) throws IOException {
         if (member.process().start()) {
-            record(member.name(), "started", member.process().pid().isPresent() ? "pid " + member.process().pid().getAsLong() : "");
+            record(member.name(), "started", member.process().pid().isPresent() ? "pid " + member.process().pid().getAsLong() : "",
+                    member.start().described());
         }
     }
 
@@ -167,9 +168,16 @@ final class NodeLifecycle implements Processes {
     }
 
     private @Nullable Event record(String node, String state, String detail) {
+        return record(node, state, detail, "");
+    }
+
+    private @Nullable Event record(String node, String state, String detail, String command) {
         Recorder to = recorder;
         if (to != null) {
             var value = JsonNodeFactory.instance.objectNode().put("node", node).put("state", state).put("detail", detail);
+            if (!command.isEmpty()) {
+                value.put("command", command);
+            }
             return to.record(Event.RUNNER, null, Event.Type.INFO, F.NODE_STATE, value, null, null);
         }
         return null;

@@ -1,12 +1,15 @@
 package io.minos.scenarios.cluster;
 
+import io.minos.reports.RunFacts;
 import io.minos.scenarios.process.Tether;
+import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreProgram;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The command line that starts a node, with what faults and operators change between two starts of it. Thread-safe. */
 final class StartLine {
@@ -14,6 +17,7 @@ final class StartLine {
     private final Map<String, String> flags;
     private StoreProgram program;
     private boolean joins;
+    private List<String> lastCommand = List.of();
 
     /** @param flags the scenario's */
     StartLine(NodePlace place, StoreProgram program, Map<String, String> flags) {
@@ -63,7 +67,14 @@ final class StartLine {
             words.add("env");
             variables.forEach((name, value) -> words.add(name + "=" + value));
         }
-        words.addAll(joins ? program.commandToJoin(place, all) : program.command(place, all));
+        lastCommand = joins ? program.commandToJoin(place, all) : program.command(place, all);
+        words.addAll(lastCommand);
         return words;
+    }
+
+    /** Returns the store's last command without passwords; empty if it is a shell script, which tells a reader little. */
+    synchronized String described() {
+        return lastCommand.indexOf("-c") == 1 ? ""
+                : Passwords.masked(lastCommand.stream().map(RunFacts::quoted).collect(Collectors.joining(" ")));
     }
 }

@@ -32,7 +32,7 @@ public final class ScenarioFile {
     private static final int FILE_BYTES_MAX = 1 << 20;
 
     /** More than any run writes; a file system in memory takes no more than what is written. */
-    private static final long DISK_BYTES = 1L << 30;
+    static final long DISK_BYTES = 1L << 30;
 
     /** What only the simulator is told; real runs do without. */
     public static final String SIMULATION = "simulation";

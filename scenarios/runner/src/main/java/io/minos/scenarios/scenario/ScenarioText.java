@@ -14,16 +14,33 @@ public final class ScenarioText {
 
     /** A whole file, to which sections may be added. */
     public static YamlText of(Scenario s) {
+        return of(s, false);
+    }
+
+    /** Returns a file for people to read, which has the options of workloads and the like only where they differ. */
+    public static YamlText withoutDefaults(Scenario s) {
+        return of(s, true);
+    }
+
+    private static YamlText of(Scenario s, boolean brief) {
         YamlText text = new YamlText();
         text.field("name", s.name());
-        text.field("description", s.description());
-        text.mapping("cluster", cluster(s.cluster()));
-        text.list("workloads", s.workloads().stream().map(ScenarioText::workload).toList());
+        if (!brief || !s.description().isEmpty()) {
+            text.field("description", s.description());
+        }
+        Map<String, Object> cluster = cluster(s.cluster());
+        if (brief) {
+            cluster.remove("disk", YamlText.size(ScenarioFile.DISK_BYTES));
+        }
+        text.mapping("cluster", cluster);
+        text.list("workloads", s.workloads().stream().map(brief ? WorkloadForm::withoutDefaults : ScenarioText::workload).toList());
         text.field("duration", YamlText.duration(s.duration()));
         text.field("rate", Rate.text(s.rate()));
         text.field("concurrency", Integer.toString(s.concurrency()));
         text.field("timeout", YamlText.duration(s.timeout()));
-        text.field("compactEvery", YamlText.duration(s.compactEvery()));
+        if (!brief || !s.compactEvery().isZero()) {
+            text.field("compactEvery", YamlText.duration(s.compactEvery()));
+        }
         if (!s.checks().isEmpty()) {
             text.field("checks", s.checks());
         }

@@ -65,6 +65,14 @@ final class WorkloadForm {
         return byDefault instanceof Boolean truth ? fields.truth(name, truth) : fields.duration(name, (Duration) byDefault);
     }
 
+    /** Returns the kind, and the fields that differ from their defaults. */
+    static Map<String, Object> withoutDefaults(Workload workload) {
+        Map<String, Object> fields = written(workload);
+        DEFAULTS.stream().filter(workload.getClass()::isInstance).map(WorkloadForm::written).forEach(defaults ->
+                fields.entrySet().removeIf(field -> !field.getKey().equals(KIND) && defaults.entrySet().contains(field)));
+        return fields;
+    }
+
     /** What {@link #read} reads. */
     static Map<String, Object> written(Workload workload) {
         Map<String, Object> fields = new LinkedHashMap<>();

@@ -7,6 +7,7 @@ import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.node.sim.WorldOptions;
 import io.minos.scenarios.scenario.Workload;
+import io.minos.scenarios.shrink.ScenarioReductions;
 import io.minos.scenarios.sim.Played;
 import io.minos.scenarios.sim.SimulatedScenario;
 import io.minos.scenarios.sim.Violation;
@@ -55,8 +56,8 @@ class ScenarioShrinkerTest {
     void a_fault_of_a_node_that_is_gone_goes_with_it() {
         Played failing = new PlantedBug((scenario, seed) -> true).play(PlantedBug.large(), SEED);
 
-        assertThat(WorldReductions.fewerNodes(failing)).extracting(scenario -> scenario.world().members()).containsExactly(1, 3);
-        assertThat(WorldReductions.fewerNodes(failing)).allSatisfy(scenario ->
+        assertThat(Reduction.shared(ScenarioReductions::fewerNodes).smaller(failing)).extracting(scenario -> scenario.world().members()).containsExactly(1, 3);
+        assertThat(Reduction.shared(ScenarioReductions::fewerNodes).smaller(failing)).allSatisfy(scenario ->
                 assertThat(scenario.scenario().faults()).hasSize(11).noneMatch(fault -> fault.target().toString().contains("n5")));
     }
 

@@ -7,12 +7,14 @@ import java.util.Optional;
 public final class Launcher {
     /** Property with the directory of the checkout or the package. */
     public static final String HOME_PROPERTY = "minos.home";
+    /** Property with the bug that is planted in the reference node. */
+    public static final String MUTANT_PROPERTY = "minos.mutant";
 
     private Launcher() {}
 
     /** The bug that the reference node has, here and in its processes: {@code ./minos --mutant ID}. */
     public static Optional<String> mutant() {
-        return Optional.ofNullable(System.getProperty("minos.mutant"));
+        return Optional.ofNullable(System.getProperty(MUTANT_PROPERTY));
     }
 
     /** The beginning of a command line: {@code ./minos run}. */

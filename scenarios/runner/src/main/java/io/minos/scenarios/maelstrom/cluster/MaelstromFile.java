@@ -6,16 +6,24 @@ import io.minos.scenarios.maelstrom.workload.Topology;
 import io.minos.scenarios.maelstrom.workload.WorkloadOptions;
 import io.minos.scenarios.maelstrom.workload.Workloads;
 import io.minos.scenarios.scenario.Fields;
+import io.minos.scenarios.scenario.Rate;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.scenario.Template;
+import io.minos.scenarios.scenario.YamlText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the section {@code cluster.maelstrom} of a scenario file. */
 public final class MaelstromFile {
@@ -45,6 +53,41 @@ public final class MaelstromFile {
                             fields.number("duplication", 0)),
                     fields.duration("recovery", MaelstromProgram.RECOVERY), test(fields)));
         });
+    }
+
+    /**
+     * Returns a scenario file for a run that a command line describes. Its nodes are n1, n2 and so on, and its
+     * partitions cut off one node.
+     *
+     * @param topology null for the default
+     */
+    public static String text(Scenario scenario, MaelstromProgram program, @Nullable Object topology, long seed) {
+        MaelstromProgram.Test test = program.test();
+        Map<String, Object> section = new LinkedHashMap<>();
+        section.put("command", Stream.concat(Stream.of("env", "-C", program.directory().toString()), program.command().stream())
+                .map(word -> word.matches("[\\w./=:-]+") ? word : "'" + word.replace("'", "'\"'\"'") + "'")
+                .collect(Collectors.joining(" ")));
+        section.put("workload", test.name());
+        if (topology != null && test.name().equals(Workloads.BROADCAST)) {
+            section.put("topology", topology.toString().toLowerCase(Locale.ROOT));
+        }
+        if (!test.consistency().isEmpty() && test.name().startsWith("txn-")) {
+            section.put("consistencyModels", test.consistency());
+        }
+        section.put("availability", YamlText.number(test.availability()));
+        section.put("latency", YamlText.duration(program.network().latency()));
+        section.put("loss", YamlText.number(program.network().loss()));
+        section.put("duplication", YamlText.number(program.network().duplication()));
+        section.put("recovery", YamlText.duration(program.recovery()));
+        YamlText text = new YamlText();
+        text.field("name", scenario.name());
+        text.block("cluster", new TreeMap<>(Map.of("nodes", scenario.cluster().nodes(), "maelstrom", section)));
+        text.field("duration", YamlText.duration(scenario.duration()));
+        text.field("rate", Rate.text(scenario.rate()));
+        text.field("concurrency", scenario.concurrency());
+        text.field("timeout", YamlText.duration(scenario.timeout()));
+        text.field("seed", seed);
+        return text + ScenarioText.faults(scenario.faults());
     }
 
     private static List<String> command(Fields fields) {

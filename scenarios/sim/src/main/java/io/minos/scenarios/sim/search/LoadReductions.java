@@ -1,6 +1,5 @@
 package io.minos.scenarios.sim.search;
 
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.sim.Played;
 import io.minos.scenarios.sim.SimulatedScenario;
 import java.time.Duration;
@@ -9,25 +8,9 @@ import java.util.stream.Stream;
 
 /** Less to do, for fewer clients, for a shorter time. */
 final class LoadReductions {
-    private static final double RATE_MIN = 1;
     private static final Duration DURATION_MIN = Duration.ofMillis(100);
 
     private LoadReductions() {}
-
-    static List<SimulatedScenario> fewerWorkloads(Played failing) {
-        List<Workload> workloads = failing.scenario().scenario().workloads();
-        return ScenarioCopies.with(failing, "workloads", workloads.stream().map(left -> workloads.stream().filter(workload -> workload != left).toList()));
-    }
-
-    static List<SimulatedScenario> smallerWorkloads(Played failing) {
-        List<Workload> workloads = failing.scenario().scenario().workloads();
-        return ScenarioCopies.with(failing, "workloads", workloads.stream().map(less -> workloads.stream().map(workload -> workload == less ? less.smaller() : workload).toList()));
-    }
-
-    static List<SimulatedScenario> fewerClients(Played failing) {
-        int clients = failing.scenario().scenario().concurrency();
-        return ScenarioCopies.with(failing, "concurrency", Stream.of(1, clients / 2, clients - 1).filter(fewer -> fewer >= 1).distinct());
-    }
 
     static List<SimulatedScenario> fewerLeases(Played failing) {
         return ScenarioCopies.with(failing, "leases", Stream.of(0, failing.scenario().leases() / 2).distinct());
@@ -53,14 +36,5 @@ final class LoadReductions {
         long broken = Math.min(load, failing.simulatedNanos() / 1_000_000 + 1);
         return ScenarioCopies.with(failing, "duration", Stream.of(broken, load / 2, load * 3 / 4, load * 15 / 16)
                 .filter(shorter -> shorter < load && shorter >= DURATION_MIN.toMillis()).sorted().distinct().map(Duration::ofMillis));
-    }
-
-    static List<SimulatedScenario> lowerRate(Played failing) {
-        double rate = failing.scenario().scenario().rate();
-        return ScenarioCopies.with(failing, "rate", Stream.of(Math.max(RATE_MIN, Math.floor(rate / 2))).filter(half -> half < rate));
-    }
-
-    static List<SimulatedScenario> noCompaction(Played failing) {
-        return ScenarioCopies.with(failing, "compactEvery", Stream.of(Duration.ZERO));
     }
 }

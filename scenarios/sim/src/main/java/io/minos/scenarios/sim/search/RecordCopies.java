@@ -1,6 +1,7 @@
 package io.minos.scenarios.sim.search;
 
 import io.minos.scenarios.scenario.Components;
+import io.minos.scenarios.shrink.ScenarioReductions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,14 +21,7 @@ final class RecordCopies {
 
     /** For parts that must agree. */
     static <R extends Record> Optional<R> with(R record, Map<String, Object> changes) {
-        if (!Components.of(record).keySet().containsAll(changes.keySet())) {
-            throw new IllegalArgumentException(record.getClass().getSimpleName() + " has not all of " + changes.keySet());
-        }
-        try {
-            return Optional.of(Components.changed(record, changes::getOrDefault));
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
-        }
+        return ScenarioReductions.copy(record, changes);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.minos.scenarios.sim.search;
 
+import io.minos.scenarios.shrink.ScenarioReductions;
 import io.minos.scenarios.sim.Played;
 import io.minos.scenarios.sim.SimulatedScenario;
 import java.util.HashSet;
@@ -11,6 +12,7 @@ import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Makes a failing scenario smaller as long as the same promise is broken. The same player, scenario and seed give the same
@@ -50,20 +52,23 @@ public final class ScenarioShrinker {
         Map<String, Reduction> reductions = new LinkedHashMap<>();
         reductions.put("only faults that began", FaultReductions::onlyThoseThatBegan);
         reductions.put("shorter", LoadReductions::shorterTime);
-        reductions.put("fewer faults", FaultReductions::fewer);
-        reductions.put("fewer nodes", WorldReductions::fewerNodes);
-        reductions.put("fewer workloads", LoadReductions::fewerWorkloads);
+        reductions.put("fewer faults", Reduction.shared(ScenarioReductions::fewerFaults));
+        reductions.put("fewer nodes", Reduction.shared(ScenarioReductions::fewerNodes));
+        reductions.put("fewer workloads", Reduction.shared(ScenarioReductions::fewerWorkloads));
         reductions.put("no leases", LoadReductions::fewerLeases);
         reductions.put("no users", LoadReductions::fewerUsers);
         reductions.put("nobody asks for progress", LoadReductions::nobodyAsksForProgress);
-        reductions.put("no compaction", LoadReductions::noCompaction);
-        reductions.put("fewer clients", LoadReductions::fewerClients);
-        reductions.put("smaller workloads", LoadReductions::smallerWorkloads);
+        reductions.put("no compaction", Reduction.shared(ScenarioReductions::noCompaction));
+        reductions.put("fewer clients", Reduction.shared(ScenarioReductions::fewerClients));
+        reductions.put("smaller workloads", Reduction.shared(
+                scenario -> ScenarioReductions.otherWorkloads(scenario, workload -> Stream.of(workload.smaller()))));
         reductions.put("plainer world", WorldReductions::plainer);
-        reductions.put("no flags", WorldReductions::noFlags);
+        reductions.put("no flags", Reduction.shared(
+                scenario -> ScenarioReductions.withoutFlags(scenario, scenario.cluster().flags().keySet())));
         reductions.put("fewer operations", LoadReductions::fewerOperations);
-        reductions.put("lower rate", LoadReductions::lowerRate);
-        reductions.put("shorter faults", FaultReductions::shorter);
+        reductions.put("lower rate", Reduction.shared(ScenarioReductions::lowerRate));
+        reductions.put("shorter faults", Reduction.shared(
+                scenario -> ScenarioReductions.shorterFaults(scenario, FaultReductions.SHORT)));
         return reductions;
     }
 

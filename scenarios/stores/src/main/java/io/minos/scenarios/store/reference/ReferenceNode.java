@@ -2,6 +2,7 @@ package io.minos.scenarios.store.reference;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.nemesis.cluster.Capability;
+import io.minos.scenarios.installation.Launcher;
 import io.minos.scenarios.installation.Version;
 import io.minos.scenarios.process.Question;
 import io.minos.scenarios.store.Journal;
@@ -84,10 +85,10 @@ public record ReferenceNode(List<String> command) implements EtcdProgram {
         return RenamedFlags.named(flags, flag -> !RenamedFlags.isNewName(flag));
     }
 
-    /** Its launcher then starts it for a short life. */
+    /** Its launcher then starts it for a short life, and with the planted bug of this JVM. */
     @Override
     public Map<String, String> environment(NodePlace node) {
-        return Map.of("MINOS_JUDGED", "1");
+        return Launcher.mutant().map(bug -> Map.of("MINOS_JUDGED", "1", "MINOS_MUTANT", bug)).orElse(Map.of("MINOS_JUDGED", "1"));
     }
 
     @Override

@@ -1,0 +1,150 @@
+package io.minos.scenarios.cli;
+
+import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.verdict.Fingerprint;
+import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Verdict;
+import io.minos.checker.verdict.Violations;
+import io.minos.reports.RunFacts;
+import io.minos.reports.runs.Provenance;
+import io.minos.scenarios.files.Sha256;
+import io.minos.scenarios.plan.Plan;
+import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioContent;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.Template;
+import io.minos.scenarios.shrink.SavedScenario;
+import io.minos.scenarios.shrink.ScenarioSize;
+import io.minos.scenarios.shrink.ShrinkResult;
+import io.minos.scenarios.shrink.Shrinking;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "shrink",
+        description = "Shrinks an INVALID run on real processes to a small scenario, measures how often that fails, and"
+                + " drafts a bug report.",
+        footer = {
+            "  minos shrink runs/20260101-120000-default-7",
+            "  minos shrink runs/mine --fingerprint set/read/lost --time-limit 5m --out lost-write",
+            "",
+            "Exit codes: 1 the violation recurred, 2 it did not, 254 usage, 255 the harness failed."
+        })
+final class ShrinkRunCommand extends Subcommand {
+    @Parameters(index = "0", paramLabel = "RUN", description = "The directory of an INVALID run.")
+    private Path run;
+
+    @Option(names = "--fingerprint", paramLabel = "TEXT",
+            description = "The violation to keep, or the beginning of its fingerprint (default: the run's first).")
+    private String wanted = "";
+
+    @Option(names = "--time-limit", paramLabel = "TIME", defaultValue = "10m",
+            description = "Time for all runs, those for the repeat rate included (default: ${DEFAULT-VALUE}).")
+    private String timeLimit;
+
+    @Option(names = "--out", paramLabel = "DIR",
+            description = "The directory for the result; new or empty (default: runs/<time>-shrink-<scenario>).")
+    private @Nullable Path out;
+
+    @Option(names = "--classpath", paramLabel = "JAR[:JAR...]", description = "Jars with stores of your own, as for run.")
+    private String classpath = "";
+
+    @Override
+    public Integer call() throws Exception {
+        try (var stores = new ClassPath(classpath); var bug = PlantedBugOfRun.of(Shrinking.judgement(run))) {
+            return shrink(Shrinking.judgement(run));
+        }
+    }
+
+    private int shrink(Judgement judgement) {
+        Duration budget = Overrides.duration(timeLimit);
+        List<Violations> all = Shrinking.violations(judgement);
+        Fingerprint fingerprint = chosen(all);
+        Scenario scenario = scenario(judgement);
+        Shrinking shrinking = Shrinking.of(run, fingerprint, scenario);
+        ShrinkRuns.requireRunnable(scenario, judgement);
+        Path directory = RunSeries.directory("shrink-" + scenario.name(), out);
+        PrintWriter terminal = terminal();
+        terminal.println("shrinking " + fingerprint + " for up to " + timeLimit + ": " + ScenarioSize.of(scenario).line());
+        if (all.size() > 1 && !fingerprint.toString().equals(wanted)) {
+            terminal.println("--fingerprint chooses among the run's violations:");
+            all.forEach(each -> terminal.printf(Locale.ROOT, "%,8d  %s%n", each.count(), each.fingerprint()));
+        }
+        ShrinkResult result;
+        try (var interruption = new Interruption(terminal, () -> "the smallest scenario so far is in " + directory)) {
+            result = shrinking.within(budget).reportingTo(terminal::println).into(directory, new ShrinkRuns());
+        }
+        conclude(result, terminal);
+        if (result.failure().isPresent()) {
+            throw new HarnessFailure("shrinking ended early, since its runs failed: " + result.failure().get());
+        }
+        return (result.repeated() ? Verdict.INVALID : Verdict.UNKNOWN).exitCode();
+    }
+
+    private Fingerprint chosen(List<Violations> violations) {
+        List<Fingerprint> all = violations.stream().map(Violations::fingerprint).toList();
+        if (all.isEmpty()) {
+            throw new ScenarioException(run + " lists no fingerprints; 'minos recheck' adds them");
+        }
+        return all.stream().filter(each -> each.toString().equals(wanted)).findFirst()
+                .or(() -> all.stream().filter(each -> each.toString().startsWith(wanted)).findFirst())
+                .orElseThrow(() -> new ScenarioException(run + " has no violation " + wanted + "; it has "
+                        + all.stream().map(Fingerprint::toString).collect(Collectors.joining(", "))));
+    }
+
+    /** A run that has no scenario in its directory may still name it in its command, with a digest to check it by. */
+    private Scenario scenario(Judgement judgement) {
+        Path file = run.resolve(SavedScenario.FILE);
+        if (Files.exists(file)) {
+            return ScenarioFile.read(file);
+        }
+        var provenance = new Provenance(judgement.run());
+        String refusal = run + " has no " + SavedScenario.FILE + ", and ";
+        String remedy = "; repeat the run with this version of Minos, and shrink that";
+        var command = new RunCommand();
+        Scenario scenario;
+        try {
+            List<String> words = Template.words(provenance.fact("command"));
+            int verb = words.size() > 1 && words.get(1).equals("--mutant") ? 3 : 1;
+            if (words.size() <= verb || !words.get(verb).equals("run")) {
+                throw new IllegalArgumentException("it was not made by 'minos run'");
+            }
+            new CommandLine(command).setExpandAtFiles(false)
+                    .parseArgs(words.subList(verb + 1, words.size()).toArray(String[]::new));
+            Plan plan = command.firstPlan();
+            scenario = plan.scenario();
+            String digest = Sha256.ofText(ScenarioContent.of(command.firstScenario(), scenario.with(plan.asked().workloads())));
+            if (!provenance.scenarioSha256().isEmpty() && !provenance.scenarioSha256().equals(digest)) {
+                throw new IllegalArgumentException("the scenario " + scenario.name() + " has changed since");
+            }
+        } catch (IllegalArgumentException | CommandLine.ParameterException | ScenarioException e) {
+            throw new ScenarioException(refusal + "its command does not lead to it (" + e.getMessage() + ")" + remedy);
+        }
+        return scenario;
+    }
+
+    private static void conclude(ShrinkResult result, PrintWriter terminal) {
+        terminal.println();
+        terminal.println("before    " + result.before().line());
+        terminal.println("after     " + result.line());
+        if (result.repeated() && !result.finished()) {
+            terminal.println("          The time ended before all was tried; 'minos shrink " + RunFacts.quoted(
+                    result.failingRun().toString()) + "' goes on from here.");
+        }
+        result.knownBug().ifPresent(bug -> terminal.println("          " + bug.sentence()));
+        terminal.println("scenario  " + result.scenario());
+        terminal.println("report    " + result.report());
+        terminal.println("draft     " + result.issue());
+    }
+}

@@ -1,0 +1,53 @@
+package io.minos.scenarios.shrink;
+
+import io.minos.reports.Summary;
+import io.minos.reports.plot.Markup;
+import io.minos.scenarios.scenario.Passwords;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Puts the text of a store or a user into Markdown for a tracker: it stays text, and has no passwords. */
+final class DraftText {
+    /** A tracker makes mentions, references, links, formulas and emoji of these, whatever is escaped. */
+    private static final Pattern ACTIVE = Pattern.compile("[@&$]|#\\d|://|www\\.|:\\w+:|GH-\\d|^\\s*(?:[-+=]|\\d+[.)])");
+    /** {@code password: x} of YAML and JSON, and {@code requirepass x} of configuration files. */
+    private static final Pattern SECRET_SETTING = Pattern.compile(
+            "(?i)((?:pass(?:word|wd|phrase)|requirepass|masterauth|secret|token)\"?: ++|(?:password|secret|token)\":"
+                    + "|(?:requirepass|masterauth) ++)(?!\\*\\*\\*)(?:\"(?:\\\\.|[^\"\\\\\\n])*+\"|'[^'\\n]*+'|[^\\s,}\"']++)");
+
+    private DraftText() {}
+
+    static String masked(String text) {
+        return SECRET_SETTING.matcher(Passwords.masked(text)).replaceAll("$1***");
+    }
+
+    static String code(String text) {
+        return Summary.code(masked(text));
+    }
+
+    /** Returns running text, or a code span if the tracker would act on something in it. */
+    static String prose(String text) {
+        return ACTIVE.matcher(text).find() ? code(text) : Summary.escaped(masked(text));
+    }
+
+    /** Returns a fenced block, whose fence is longer than any run of backticks in it. */
+    static String block(String language, String text) {
+        String plain = masked(text).lines().map(Markup::visible).collect(Collectors.joining("\n"));
+        String fence = "```";
+        while (plain.contains(fence)) {
+            fence += "`";
+        }
+        return fence + language + "\n" + plain + "\n" + fence;
+    }
+
+    static String cut(String text, int length) {
+        String safe = masked(text); // first, since a cut may remove what marks a password
+        return safe.length() <= length ? safe : safe.substring(0, length - 1) + "…";
+    }
+
+    static String list(List<String> items) {
+        int last = items.size() - 1;
+        return last < 1 ? String.join("", items) : String.join(", ", items.subList(0, last)) + " and " + items.get(last);
+    }
+}

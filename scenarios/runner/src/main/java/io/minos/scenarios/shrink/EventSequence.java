@@ -1,0 +1,181 @@
+package io.minos.scenarios.shrink;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
+import io.minos.checker.history.Quantity;
+import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.Call;
+import io.minos.checker.verdict.Impossible;
+import io.minos.checker.verdict.Judgement.FaultRecord;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.LongPredicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The numbered steps that lead to a violation: faults, elections, and the requests and responses that show it. */
+final class EventSequence {
+    private static final int CALLS_MAX = 12;
+    private static final int FAULTS_MAX = 6;
+    private static final int TEXT_MAX = 600;
+    private static final Pattern REFERENCE = Pattern.compile("(?:[Rr]esponse )?#(\\d{1,18})( process \\S+ on [\\w.-]+)?");
+
+    /** @param line the index in the history by which the anomaly's texts refer to it; -1 if they do not */
+    private record Step(long nanos, long line, String text) {}
+
+    private final FailingRun run;
+    private final StoreTerms terms;
+    private final long seenNanos;
+    private final List<Step> steps = new ArrayList<>();
+    private final List<String> omissions = new ArrayList<>();
+
+    EventSequence(FailingRun run) {
+        this.run = run;
+        this.terms = StoreTerms.of(run.fact("target"));
+        this.seenNanos = run.seenNanos(run.example()).orElse(run.events().lastNanos());
+        addCalls();
+        addFaults();
+        long from = steps.stream().mapToLong(Step::nanos).min().orElse(run.events().loadNanos());
+        addCluster(from);
+        steps.sort(Comparator.comparingLong(Step::nanos));
+    }
+
+    long seenNanos() {
+        return seenNanos;
+    }
+
+    /** Returns the times of the steps. */
+    List<Long> nanos() {
+        return steps.stream().map(Step::nanos).toList();
+    }
+
+    String markdown() {
+        return Stream.concat(IntStream.range(0, steps.size())
+                .mapToObj(i -> (i + 1) + ". **" + time(steps.get(i).nanos()) + "** " + steps.get(i).text()),
+                omissions.stream().map("\n"::concat)).collect(Collectors.joining("\n"));
+    }
+
+    /** Returns a text of the anomaly with steps in place of the numbers of the history's lines. */
+    String withSteps(String text) {
+        return REFERENCE.matcher(text).replaceAll(found -> {
+            long line = Long.parseLong(found.group(1));
+            return IntStream.range(0, steps.size()).filter(i -> steps.get(i).line() == line)
+                    .mapToObj(i -> (found.start() == 0 ? "Step " : "step ") + (i + 1)).findFirst()
+                    .orElse("event " + line + " of the history");
+        });
+    }
+
+    String time(long nanos) {
+        return String.format(Locale.ROOT, "%.3f s", (nanos - run.events().loadNanos()) / 1e9);
+    }
+
+    private void addCalls() {
+        Anomaly anomaly = run.example();
+        List<Call> calls = anomaly.calls();
+        Impossible impossible = anomaly.impossible();
+        for (int i = 0; i < calls.size(); i++) {
+            Call call = calls.get(i);
+            boolean isWrong = impossible != null && impossible.operation() == call.index();
+            if (isWrong || i >= calls.size() - CALLS_MAX) {
+                steps.add(new Step(call.invokedNanos(), call.index(),
+                        call(call) + (isWrong && impossible.line() == null ? wrong(impossible) : "")));
+            }
+        }
+        if (calls.size() > CALLS_MAX) {
+            omissions.add("Earlier requests that take part in the contradiction are in the report.");
+        }
+        if (impossible != null) {
+            run.events().line(impossible.line()).ifPresent(event ->
+                    steps.add(new Step(event.timeNanos(), event.index(), response(event) + wrong(impossible))));
+        }
+    }
+
+    private static String wrong(Impossible impossible) {
+        return " **This is the wrong response**"
+                + (impossible.possible() == null ? "." : " (expected: " + DraftText.prose(impossible.possible()) + ").");
+    }
+
+    private String call(Call call) {
+        String f = run.events().line(call.index()).map(Event::f).orElse("");
+        String request = Optional.ofNullable(terms.requests().get(f)).map(name -> " (" + name + ")").orElse("");
+        String[] says = call.says().split(" → ", -1);
+        boolean splits = says.length == 2 && !says[0].contains("[") || says.length == 2 && says[0].matches(".*[)}\\]]");
+        String sent = "Client " + DraftText.prose(call.process()) + " sends "
+                + DraftText.code(DraftText.cut(splits ? says[0] : call.says(), TEXT_MAX)) + request
+                + (call.node().isEmpty() ? "" : " to " + DraftText.prose(call.node())) + ".";
+        if (f.equals(F.WATCH)) {
+            return sent;
+        }
+        String error = run.events().line(call.completed()).map(Event::error).map(name -> " with " + DraftText.code(name))
+                .orElse("");
+        String when = call.completedNanos() == null ? "" : " at " + time(call.completedNanos());
+        return sent + switch (call.outcome()) {
+            case OK -> (splits ? " The response" + when + " is " + DraftText.code(DraftText.cut(says[1], TEXT_MAX))
+                    : " It succeeds" + when) + (call.revision() == 0 ? "" : ", " + terms.revision() + " " + call.revision()) + ".";
+            case FAIL -> " It fails" + when + error + ".";
+            case INFO -> " It gets no definite response" + error + ", so it may or may not have taken effect.";
+        };
+    }
+
+    private String response(Event event) {
+        JsonNode value = event.value();
+        String from = event.node() == null ? "" : " from " + DraftText.prose(event.node());
+        if (!event.f().equals(F.WATCH_RESPONSE) || value == null) {
+            return "A response arrives" + from + ": " + DraftText.code(DraftText.cut(String.valueOf(value), TEXT_MAX)) + ".";
+        }
+        List<String> events = new ArrayList<>();
+        value.path("events").forEach(each -> events.add(each.path("type").asText() + " " + each.at("/kv/key").asText()
+                + (each.at("/kv/value").asText("").isEmpty() ? "" : "=" + DraftText.cut(each.at("/kv/value").asText(), 40))
+                + " (mod " + each.at("/kv/mod").asText() + ")"));
+        String what = value.path("canceled").asBoolean() ? "a cancellation" : value.path("created").asBoolean()
+                ? "its confirmation" : events.isEmpty() ? "a progress notification"
+                : DraftText.code(DraftText.cut(String.join(", ", events), TEXT_MAX));
+        return "The watch receives " + what + from + ", " + terms.revision() + " " + value.path("revision").asLong() + ".";
+    }
+
+    private void addFaults() {
+        List<FaultRecord> before = run.injected().stream().filter(fault -> fault.injectedNanos() <= seenNanos).toList();
+        if (before.size() > FAULTS_MAX) {
+            omissions.add("The list omits " + Quantity.of(before.size() - FAULTS_MAX, "earlier fault") + ".");
+        }
+        for (FaultRecord fault : before.subList(Math.max(0, before.size() - FAULTS_MAX), before.size())) {
+            String who = DraftText.prose(DraftText.list(fault.target()));
+            String role = fault.target().size() == 1 && run.leaderAt(fault.injectedNanos()).filter(fault.target()::contains).isPresent()
+                    ? " (the " + terms.leader() + ")" : "";
+            steps.add(new Step(fault.injectedNanos(), -1, FaultWords.injected(fault, who + role)
+                    + (fault.effective() ? "" : " There is no evidence that this had an effect.")));
+            run.events().faultNanos(F.FAULT_HEAL, fault.id()).stream().filter(nanos -> nanos <= seenNanos)
+                    .forEach(nanos -> steps.add(new Step(nanos, -1, FaultWords.healed(fault, who))));
+        }
+    }
+
+    private void addCluster(long fromNanos) {
+        LongPredicate between = nanos -> nanos >= fromNanos && nanos <= seenNanos;
+        run.judgement().availability().leaderChanges().stream().skip(1).filter(change -> between.test(change.timeNanos()))
+                .forEach(change -> steps.add(new Step(change.timeNanos(), -1,
+                        DraftText.prose(change.node()) + " is first seen as the new " + terms.leader() + ".")));
+        run.events().notes(F.NODE_STATE)
+                .filter(note -> RunEvents.text(note, "detail").startsWith("unexpected") && note.timeNanos() >= fromNanos
+                        && (note.timeNanos() <= seenNanos || run.example().calls().isEmpty()))
+                .limit(FAULTS_MAX).forEach(note -> steps.add(new Step(note.timeNanos(), -1,
+                        DraftText.prose(RunEvents.text(note, "node") + " exits by itself ("
+                                + RunEvents.text(note, "detail").replace("unexpected, ", "") + ")."))));
+        Stream.ofNullable(run.example().prelude()).flatMap(prelude -> prelude.events().stream())
+                .filter(entry -> entry.what().endsWith("installed a snapshot from the leader") && between.test(entry.timeNanos()))
+                .forEach(entry -> steps.add(new Step(entry.timeNanos(), -1, DraftText.prose(entry.what()
+                        .replace("installed", "installs").replace("leader", terms.leader())) + ", as its log says.")));
+        // A compaction is rarely among a violation's operations, but often its cause.
+        run.events().compactions().stream().filter(done -> done.timeNanos() <= seenNanos).reduce((earlier, later) -> later)
+                .filter(done -> run.example().calls().stream()
+                        .noneMatch(call -> Objects.equals(call.completed(), done.index())))
+                .ifPresent(done -> steps.add(new Step(done.timeNanos(), -1, "A compaction at revision "
+                        + DraftText.prose(RunEvents.text(done, "revision")) + " succeeds, the last one so far.")));
+    }
+}

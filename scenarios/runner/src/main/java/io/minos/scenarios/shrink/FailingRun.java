@@ -1,0 +1,171 @@
+package io.minos.scenarios.shrink;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
+import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.Call;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Fingerprint;
+import io.minos.checker.verdict.Impossible;
+import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Judgement.FaultRecord;
+import io.minos.checker.verdict.Verdict;
+import io.minos.checker.verdict.Violations;
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.reports.Reports;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.Workload;
+import io.minos.scenarios.shrink.Observation.Injection;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A run that shows the violation.
+ *
+ * @param example the violation with the fewest operations among those with the fingerprint
+ */
+record FailingRun(Path directory, Scenario scenario, Judgement judgement, Fingerprint fingerprint, CheckResult check,
+        Anomaly example, RunEvents events) implements ShrinkSearch.Failure {
+    /** The history ends before the nodes are stopped and the run is judged. */
+    private static final Duration JUDGING = Duration.ofSeconds(3);
+    private static final Pattern WORD = Pattern.compile("[\\w.]+");
+
+    /** Returns nothing if the judgement has no violation with this fingerprint. */
+    static Optional<FailingRun> of(Path directory, Scenario scenario, Judgement judgement, Fingerprint fingerprint) {
+        for (CheckResult check : judgement.checks()) {
+            for (Violations violations : check.violations()) {
+                if (check.verdict() == Verdict.INVALID && violations.fingerprint().equals(fingerprint)) {
+                    Anomaly example = check.anomalies().get(violations.smallest());
+                    Set<Long> lines = check.anomalies().stream().flatMap(FailingRun::lines).collect(Collectors.toSet());
+                    return Optional.of(new FailingRun(directory, scenario, judgement, fingerprint, check, example,
+                            RunEvents.read(directory.resolve(Reports.HISTORY), lines)));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Stream<Long> lines(Anomaly anomaly) {
+        Stream<Long> responses = anomaly.calls().stream().map(Call::completed);
+        Stream<Long> shown = Stream.ofNullable(anomaly.impossible()).map(Impossible::line);
+        return Stream.of(anomaly.operations().stream(), anomaly.calls().stream().map(Call::index), responses, shown)
+                .flatMap(indexes -> indexes).filter(Objects::nonNull);
+    }
+
+    /** Returns a fact of the run, or an empty text. */
+    String fact(String name) {
+        return String.valueOf(judgement.run().getOrDefault(name, ""));
+    }
+
+    /** Returns the faults that were injected, in order. */
+    List<FaultRecord> injected() {
+        return judgement.faults().stream().filter(fault -> events.faultNanos(F.FAULT_ACTIVE, fault.id()).isPresent()
+                || fault.effective()).sorted(Comparator.comparingLong(FaultRecord::injectedNanos)).toList();
+    }
+
+    Optional<String> leaderAt(long nanos) {
+        return judgement.availability().leaderChanges().stream().filter(change -> change.timeNanos() <= nanos)
+                .reduce((earlier, later) -> later).map(Judgement.LeaderChange::node);
+    }
+
+    OptionalLong seenNanos(Anomaly anomaly) {
+        if (anomaly.prelude() != null) {
+            return OptionalLong.of(anomaly.prelude().seenNanos());
+        }
+        Optional<Event> line = events.line(anomaly.impossible() == null ? null : anomaly.impossible().line());
+        return line.isPresent() ? OptionalLong.of(line.get().timeNanos()) : anomaly.calls().stream()
+                .mapToLong(call -> Objects.requireNonNullElse(call.completedNanos(), call.invokedNanos())).max();
+    }
+
+    @Override
+    public Duration overhead() {
+        return ObservedFaults.max(Duration.ZERO, Duration.ofNanos(events.lastNanos() - loadNanos())).plus(JUDGING);
+    }
+
+    /** Returns how long the load ran by the scenario's clock, which is less than planned after fail-fast. */
+    private long loadNanos() {
+        return Math.min(scenario.duration().toNanos(), events.scenarioTime(events.phaseNanos("heal").orElse(0)).toNanos());
+    }
+
+    @Override
+    public Observation observation() {
+        Anomaly first = check.anomalies().stream()
+                .filter(other -> other.kind().equals(example.kind()) && Objects.equals(other.shape(), example.shape()))
+                .min(Comparator.comparingLong(other -> seenNanos(other).orElse(Long.MAX_VALUE))).orElse(example);
+        OptionalLong seen = seenNanos(first);
+        boolean isFirst = seen.isPresent() && judgement.checks().stream()
+                .filter(other -> other.verdict() == Verdict.INVALID).flatMap(other -> other.anomalies().stream())
+                .allMatch(other -> seenNanos(other).orElse(Long.MAX_VALUE) >= seen.getAsLong());
+        // A watch is invoked long before what goes wrong with it.
+        OptionalLong began = first.calls().stream().filter(call -> !is(call.index(), F.WATCH))
+                .mapToLong(Call::invokedNanos).min();
+        return new Observation(injected().stream().filter(FaultRecord::effective).flatMap(this::injection).toList(),
+                scenarioTime(began), scenarioTime(seen), workloads(first), isFirst);
+    }
+
+    private boolean is(long operation, String f) {
+        return events.line(operation).filter(event -> event.f().equals(f)).isPresent();
+    }
+
+    private Optional<Duration> scenarioTime(OptionalLong nanos) {
+        return nanos.stream().mapToObj(events::scenarioTime).findFirst();
+    }
+
+    private Stream<Injection> injection(FaultRecord fault) {
+        Map<String, String> parameters = new TreeMap<>();
+        fault.parameters().forEach((name, value) -> parameters.put(name,
+                name.equals("links") || name.equals("groups") ? renamed(value.toString()) : value.toString()));
+        long healNanos = events.faultNanos(F.FAULT_HEAL, fault.id()).orElse(events.lastNanos());
+        return Stream.of(FaultKind.values()).filter(kind -> kind.text().equals(fault.kind()))
+                .map(kind -> new Injection(kind, fault.target().stream().map(this::renamed).toList(), parameters,
+                        events.scenarioTime(fault.injectedNanos()), events.scenarioTime(healNanos),
+                        leaderAt(fault.injectedNanos()).map(this::renamed)));
+    }
+
+    /** The nodes of {@code minos maelstrom} may have any names, and those of a scenario are n1, n2 and so on. */
+    private String renamed(String text) {
+        List<?> nodes = judgement.run().get("nodes") instanceof List<?> names ? names : List.of();
+        return WORD.matcher(text).replaceAll(word ->
+                nodes.contains(word.group()) ? "n" + (nodes.indexOf(word.group()) + 1) : word.group());
+    }
+
+    /** Returns the workloads whose keys the anomaly names, and those without keys whose requests it has. */
+    private Set<String> workloads(Anomaly anomaly) {
+        List<String> texts = new ArrayList<>(Stream.ofNullable(anomaly.key()).toList());
+        lines(anomaly).flatMap(index -> events.line(index).stream()).filter(event -> event.type() == Event.Type.INVOKE)
+                .forEach(event -> collectTexts(event.value(), texts));
+        Set<String> kinds = scenario.workloads(Workload.Writing.class)
+                .filter(workload -> texts.stream().anyMatch(text -> text.startsWith(workload.prefix())))
+                .map(Workload::kind).collect(Collectors.toCollection(TreeSet::new));
+        if (!kinds.isEmpty() && anomaly.operations().stream().anyMatch(index -> is(index, F.WATCH))) {
+            scenario.workloads(Workload.Watch.class).forEach(watch -> kinds.add(watch.kind()));
+        }
+        if (kinds.contains("register") && fingerprint.operation().equals("read")) {
+            scenario.workloads(Workload.Readers.class).forEach(readers -> kinds.add(readers.kind()));
+        }
+        return kinds;
+    }
+
+    private static void collectTexts(@Nullable JsonNode value, List<String> texts) {
+        if (value != null && value.isTextual()) {
+            texts.add(value.asText());
+        } else if (value != null) {
+            value.forEach(part -> collectTexts(part, texts));
+        }
+    }
+}

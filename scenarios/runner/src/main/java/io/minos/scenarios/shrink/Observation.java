@@ -1,0 +1,29 @@
+package io.minos.scenarios.shrink;
+
+import io.minos.nemesis.fault.FaultKind;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What a failing run shows about the cause of its violation. All times are those of a scenario file: they count from the
+ * start of the load, and leave out how long Minos took to inject and heal faults.
+ *
+ * @param injections the faults that took effect, in order
+ * @param began when the first operation of the violation was invoked; empty if that is not known
+ * @param seen when the violation showed, which may be after the load; empty if that is not known
+ * @param workloads the kinds of the workloads that the violation involves; empty if that is not known
+ * @param isFirst whether no other violation showed before it, so that fail-fast would not have hidden it
+ */
+record Observation(List<Injection> injections, Optional<Duration> began, Optional<Duration> seen,
+        Set<String> workloads, boolean isFirst) {
+
+    /**
+     * @param targets named as in a scenario file
+     * @param leader the node that was last seen to lead before the injection
+     */
+    record Injection(FaultKind kind, List<String> targets, Map<String, String> parameters, Duration at, Duration end,
+            Optional<String> leader) {}
+}

@@ -1,0 +1,98 @@
+package io.minos.scenarios.shrink;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
+import io.minos.checker.history.HistoryReader;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The few events of a history that explain a violation: what Minos did, compactions, and some chosen lines. */
+final class RunEvents {
+    private final List<Event> notes = new ArrayList<>();
+    private final List<Event> compactions = new ArrayList<>();
+    private final Map<Long, Event> chosen = new HashMap<>();
+    private long lastNanos;
+
+    private RunEvents() {}
+
+    /** Reads the history without holding it in memory, and keeps the lines with these indexes. */
+    static RunEvents read(Path history, Set<Long> indexes) {
+        var events = new RunEvents();
+        HistoryReader.forEach(history, event -> {
+            events.lastNanos = event.timeNanos();
+            if (indexes.contains(event.index())) {
+                events.chosen.put(event.index(), event);
+            }
+            if (event.process().equals(Event.NEMESIS) || event.f().equals(F.PHASE) || event.f().equals(F.NODE_STATE)
+                    || event.f().equals(F.FAIL_FAST)) {
+                events.notes.add(event);
+            } else if (event.f().equals(F.COMPACT) && event.type() == Event.Type.OK) {
+                events.compactions.add(event);
+            }
+        });
+        return events;
+    }
+
+    Optional<Event> line(@Nullable Long index) {
+        return Optional.ofNullable(chosen.get(index));
+    }
+
+    Stream<Event> notes(String f) {
+        return notes.stream().filter(note -> note.f().equals(f));
+    }
+
+    /** Returns the responses of the compactions that succeeded. */
+    List<Event> compactions() {
+        return compactions;
+    }
+
+    long lastNanos() {
+        return lastNanos;
+    }
+
+    OptionalLong phaseNanos(String name) {
+        return notes(F.PHASE).filter(note -> text(note, "name").equals(name)).mapToLong(Event::timeNanos).findFirst();
+    }
+
+    /** Returns when the load began, or zero if the cluster did not get that far. */
+    long loadNanos() {
+        return phaseNanos("load").orElse(0);
+    }
+
+    /** Returns the time of the first event {@code f} of a fault. */
+    OptionalLong faultNanos(String f, String id) {
+        return notes(f).filter(note -> text(note, "id").equals(id)).mapToLong(Event::timeNanos).findFirst();
+    }
+
+    /** Converts a time of the history to one of the scenario, whose clock stops while a fault is injected or healed. */
+    Duration scenarioTime(long nanos) {
+        long stopped = 0;
+        Event begun = null;
+        for (Event note : notes) {
+            if (begun != null && note.process().equals(Event.NEMESIS)) {
+                stopped += Math.max(0, Math.min(nanos, note.timeNanos()) - begun.timeNanos());
+                begun = null;
+            }
+            if (note.f().equals(F.FAULT_INJECT) || note.f().equals(F.FAULT_HEAL)) {
+                begun = note;
+            }
+        }
+        return Duration.ofNanos(Math.max(0, nanos - loadNanos() - stopped));
+    }
+
+    /** Returns a field of the event's value, or an empty text. */
+    static String text(Event event, String field) {
+        JsonNode value = event.value();
+        return value == null ? "" : value.path(field).asText();
+    }
+}

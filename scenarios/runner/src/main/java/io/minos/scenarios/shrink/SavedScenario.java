@@ -1,0 +1,45 @@
+package io.minos.scenarios.shrink;
+
+import io.minos.reports.Reports;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioText;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.OptionalLong;
+
+/** The scenario in a run's directory: as it was run, after the command line and the plan, and with its seed. */
+public final class SavedScenario {
+    public static final String FILE = "scenario.yaml";
+
+    private SavedScenario() {}
+
+    /** Writes it, unless the directory has one or it holds a password: run directories are passed around. */
+    public static void write(Path directory, Scenario scenario, long seed) throws IOException {
+        write(directory, text(portable(scenario, seed)));
+    }
+
+    /** As {@link #write(Path, Scenario, long)}, for the text of a scenario file. */
+    public static void write(Path directory, String text) throws IOException {
+        if (!Files.exists(directory.resolve(FILE)) && DraftText.masked(text).equals(text)) {
+            Reports.replace(directory.resolve(FILE), text);
+        }
+    }
+
+    static String text(Scenario scenario) {
+        return ScenarioText.withoutDefaults(scenario).toString();
+    }
+
+    /** Returns the scenario with this seed, and with a target that does not depend on the working directory. */
+    static Scenario portable(Scenario scenario, long seed) {
+        String[] target = scenario.cluster().target().split(":", 2);
+        Scenario.Cluster cluster = scenario.cluster();
+        if (target.length == 2 && new File(target[1]).exists()) {
+            String absolute = target[0] + ":" + Path.of(target[1]).toAbsolutePath().normalize();
+            cluster = ScenarioReductions.changed(cluster, Map.of("target", absolute));
+        }
+        return ScenarioReductions.changed(scenario, Map.of("cluster", cluster, "seed", OptionalLong.of(seed)));
+    }
+}

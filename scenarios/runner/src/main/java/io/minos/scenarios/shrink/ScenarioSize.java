@@ -1,0 +1,60 @@
+package io.minos.scenarios.shrink;
+
+import io.minos.checker.history.Quantity;
+import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.fault.Target;
+import io.minos.scenarios.scenario.Connections;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.Workload;
+import io.minos.scenarios.scenario.YamlText;
+import java.time.Duration;
+import java.util.stream.Stream;
+
+/**
+ * How large a scenario is.
+ *
+ * @param faults planned injections; a repeated fault counts as often as it is due during the load
+ * @param settings the number of {@code cluster.flags}
+ */
+public record ScenarioSize(long faults, long loadMillis, int nodes, int workloads, int clients, int settings) {
+    public static ScenarioSize of(Scenario scenario) {
+        return new ScenarioSize(scenario.faults().stream().mapToLong(fault -> injections(fault, scenario)).sum(),
+                scenario.duration().toMillis(), scenario.cluster().nodes(),
+                scenario.cluster().isMaelstrom() ? 1 : scenario.workloads().size(), scenario.concurrency(),
+                scenario.cluster().flags().size());
+    }
+
+    private static long injections(FaultSpec fault, Scenario scenario) {
+        double left = scenario.duration().minus(fault.trigger().first()).toNanos();
+        return fault.trigger().repetition()
+                .map(every -> (long) Math.max(0, Math.ceil(left / every.period().toNanos()))).orElse(1L);
+    }
+
+    /** Returns how much a reader has to understand. Every step of the search lowers this, so the search ends. */
+    static double weight(Scenario scenario) {
+        Scenario.Cluster cluster = scenario.cluster();
+        double weight = 0.5 * seconds(scenario.duration()) + 0.75 * cluster.nodes() + cluster.flags().size()
+                + 0.15 * scenario.concurrency() + scenario.limits().size();
+        for (FaultSpec fault : scenario.faults()) {
+            boolean drawn = fault.target() instanceof Target.Any || fault.target() instanceof Target.OneOf
+                    || fault.trigger().repetition().isPresent();
+            weight += 0.5 + injections(fault, scenario) * (4 + (drawn ? 1 : 0) + 0.3 * seconds(fault.duration()));
+        }
+        for (Workload workload : scenario.workloads()) {
+            weight += 2 + 0.4 * PlainWorkloads.extras(workload).size();
+        }
+        return weight + Stream.of(!scenario.compactEvery().isZero(), scenario.rate() > ShrinkCandidates.USUAL_RATE,
+                !cluster.connections().equals(Connections.DEFAULT)).filter(extra -> extra).count();
+    }
+
+    private static double seconds(Duration duration) {
+        return duration.toMillis() / 1e3;
+    }
+
+    /** Returns a line such as {@code 1 fault, 8 s, 3 nodes, 1 workload, 4 clients, 0 settings}. */
+    public String line() {
+        return String.join(", ", Quantity.of(faults, "fault"), YamlText.number(loadMillis / 1e3) + " s",
+                Quantity.of(nodes, "node"), Quantity.of(workloads, "workload"), Quantity.of(clients, "client"),
+                Quantity.of(settings, "setting"));
+    }
+}

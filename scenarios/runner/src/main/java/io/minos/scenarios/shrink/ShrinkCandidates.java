@@ -1,0 +1,198 @@
+package io.minos.scenarios.shrink;
+
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.fault.Target;
+import io.minos.nemesis.fault.Trigger;
+import io.minos.scenarios.scenario.Connections;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.ScenarioValidator;
+import io.minos.scenarios.scenario.Workload;
+import io.minos.scenarios.shrink.Observation.Injection;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Lists the smaller scenarios that are worth a real run, each with a guess of how likely it keeps the violation. */
+final class ShrinkCandidates {
+    /** A lower rate than the default would only make a race rarer. */
+    static final double USUAL_RATE = 200;
+
+    private static final Duration LOAD_MIN = Duration.ofSeconds(3);
+    private static final Duration FAULT_MIN = Duration.ofMillis(500);
+    /** The load that is left before, between and after the faults. */
+    private static final Duration MARGIN = Duration.ofSeconds(2);
+
+    /**
+     * @param step what it leaves out, in words
+     * @param chance that it still has the violation's cause, from 0 to 1; a guess that only orders the attempts
+     * @param gain by how much its {@linkplain ScenarioSize#weight weight} is lower
+     */
+    record Candidate(String step, Scenario scenario, double chance, double gain) {}
+
+    private final Scenario scenario;
+    private final double weight;
+    private final Observation observed;
+    private final Map<Scenario, Candidate> candidates = new LinkedHashMap<>();
+
+    private ShrinkCandidates(Scenario scenario, Observation observed) {
+        this.scenario = scenario;
+        this.weight = ScenarioSize.weight(scenario);
+        this.observed = observed;
+    }
+
+    /** @param observed a failing run of the scenario */
+    static List<Candidate> of(Scenario scenario, Observation observed) {
+        var all = new ShrinkCandidates(scenario, observed);
+        all.addFromEvidence();
+        all.addBlind();
+        return List.copyOf(all.candidates.values());
+    }
+
+    private void addFromEvidence() {
+        Optional<Scenario> involved = withInvolvedWorkloads();
+        involved.ifPresent(fewer -> add("only the workloads involved", 0.8, List.of(fewer)));
+        addTimelines(scenario, "", involved.isPresent() ? 0.9 : 1);
+        involved.ifPresent(fewer -> addTimelines(fewer, ", and the workloads involved", 0.8));
+    }
+
+    private Optional<Scenario> withInvolvedWorkloads() {
+        List<Workload> involved = scenario.workloads().stream()
+                .filter(workload -> observed.workloads().contains(workload.kind())).toList();
+        return ScenarioReductions.with(scenario, "workloads", Stream.of(involved)).stream().findFirst();
+    }
+
+    /** Adds the faults as they happened until the violation, and the few of them that were nearest to it. */
+    private void addTimelines(Scenario base, String also, double chance) {
+        Duration seen = observed.seen().orElse(scenario.duration());
+        List<Injection> before = observed.injections().stream().filter(each -> each.at().compareTo(seen) <= 0).toList();
+        add("only the time until the violation" + also, 0.9 * chance, lasting(base, seen.plus(MARGIN)));
+        if (before.isEmpty()) {
+            add("no faults" + also, 0.9 * chance, lasting(base.withFaults(List.of()), seen.plus(MARGIN)));
+            return;
+        }
+        Duration from = observed.began().orElse(seen).minus(MARGIN);
+        int last = before.size() - 1;
+        int first = IntStream.range(0, last).filter(i -> before.get(i).end().compareTo(from) >= 0).findFirst().orElse(last);
+        for (boolean byRole : List.of(true, false)) {
+            List<FaultSpec> faults = ObservedFaults.of(scenario, before, byRole);
+            double pinned = chance * (byRole ? 1 : 0.5);
+            add("only the faults that happened" + also, 0.8 * pinned, lasting(base.withFaults(faults), seen.plus(MARGIN)));
+            String nearest = "only the faults nearest to the violation" + also;
+            addMoved(nearest, 0.6 * pinned, base, faults.subList(first, last + 1), seen);
+            addMoved(nearest, 0.5 * pinned, base, faults.subList(first, first + 1), seen);
+            addMoved(nearest, 0.4 * pinned, base, faults.subList(last, last + 1), seen);
+            addMoved(nearest, 0.4 * pinned, base, faults.subList(Math.max(0, first - 1), first + 1), seen);
+            addMoved(nearest, 0.4 * pinned, base, faults.subList(Math.max(0, last - 2), last + 1), seen);
+        }
+    }
+
+    /** Adds these faults without the quiet time around them, and with the time that the violation took to show. */
+    private void addMoved(String step, double chance, Scenario base, List<FaultSpec> faults, Duration seen) {
+        List<FaultSpec> moved = ObservedFaults.withGapsOf(MARGIN, faults);
+        Duration end = ObservedFaults.end(moved).plus(MARGIN);
+        Duration delay = seen.minus(ObservedFaults.end(faults));
+        add(step, chance, lasting(base.withFaults(moved), end));
+        if (delay.compareTo(MARGIN) > 0 && seen.compareTo(scenario.duration()) < 0) {
+            add(step, chance * 0.6, lasting(base.withFaults(moved), end.plus(delay)));
+        }
+    }
+
+    private void addBlind() {
+        for (Scenario fewer : ScenarioReductions.fewerFaults(scenario)) {
+            double kept = (double) fewer.faults().size() / scenario.faults().size();
+            add(kept == 0 ? "no faults" : "fewer faults", 0.2 + 0.4 * kept, List.of(fewer));
+        }
+        for (Scenario fewer : ScenarioReductions.fewerWorkloads(scenario)) {
+            boolean keepsInvolved = fewer.workloads().stream().map(Workload::kind).toList().containsAll(observed.workloads());
+            add("fewer workloads", keepsInvolved ? 0.6 : 0.2, List.of(fewer));
+        }
+        add("a single workload", observed.workloads().isEmpty() ? 0.3 : 0, ScenarioReductions.with(scenario, "workloads",
+                scenario.workloads().stream().map(List::of)));
+        add("fewer nodes", 0.35, ScenarioReductions.fewerNodes(scenario).stream().flatMap(ShrinkCandidates::aimed).toList());
+        addShorter();
+        List<String> flags = GuaranteeBounds.optionalFlags(scenario);
+        add("no settings", 0.6, ScenarioReductions.withoutFlags(scenario, flags));
+        ScenarioReductions.complements(flags).forEach(kept -> add("fewer settings", 0.5, ScenarioReductions
+                .withoutFlags(scenario, flags.stream().filter(flag -> !kept.contains(flag)).toList())));
+        add("no compaction", 0.6, ScenarioReductions.noCompaction(scenario));
+        add("plain connections", 0.8, ScenarioReductions.withCluster(scenario, "connections", Connections.DEFAULT));
+        add("plainer workloads", 0.5, ScenarioReductions.otherWorkloads(scenario, PlainWorkloads::variants));
+        add("the usual rate", 0.5, ScenarioReductions.with(scenario, "rate", Stream.of(USUAL_RATE)));
+        // With fewer clients than nodes, it would be luck whether the node that matters has one.
+        add("fewer clients", 0.5, ScenarioReductions.with(scenario, "concurrency",
+                Stream.of(scenario.cluster().nodes(), Math.max(scenario.cluster().nodes(), scenario.concurrency() / 2))));
+    }
+
+    private void addShorter() {
+        add("a shorter load", 0.4, lasting(scenario, scenario.duration().dividedBy(2)).stream()
+                .filter(shorter -> shorter.faults().equals(scenario.faults())).toList());
+        add("a shorter load", 0.3, lasting(scenario, scenario.duration().dividedBy(4)).stream()
+                .filter(shorter -> shorter.faults().equals(scenario.faults())).toList());
+        if (scenario.faults().isEmpty()) {
+            return;
+        } else if (!ObservedFaults.areTimed(scenario.faults())) {
+            add("shorter faults", 0.3, ScenarioReductions.shorterFaults(scenario, FAULT_MIN));
+            return;
+        }
+        add("less time around the faults", 0.6, tight(scenario, MARGIN));
+        add("less time around the faults", 0.4, tight(scenario, MARGIN.dividedBy(2)));
+        for (Scenario shorter : ScenarioReductions.shorterFaults(scenario, FAULT_MIN)) {
+            add("shorter faults", 0.3, List.of(shorter));
+            add("shorter faults", 0.25, tight(shorter, MARGIN));
+        }
+    }
+
+    private static List<Scenario> tight(Scenario scenario, Duration margin) {
+        List<FaultSpec> moved = ObservedFaults.withGapsOf(margin, scenario.faults());
+        return lasting(scenario.withFaults(moved), ObservedFaults.end(moved).plus(margin));
+    }
+
+    /** A single node has no peers and no followers, so the faults that are left hit that node. */
+    private static Stream<Scenario> aimed(Scenario scenario) {
+        if (scenario.cluster().nodes() > 1) {
+            return Stream.of(scenario);
+        }
+        boolean needsPeers = scenario.faultKinds().stream()
+                .anyMatch(kind -> kind.isBetweenNodes() || kind == FaultKind.TRANSFER_LEADER);
+        return needsPeers ? Stream.empty() : Stream.of(scenario.withFaults(scenario.faults().stream()
+                .map(fault -> ScenarioReductions.changed(fault, Map.of("target", new Target.All()))).toList()));
+    }
+
+    /** Returns the scenario with a load of whole seconds, never a longer one, whose faults end with it. */
+    private static List<Scenario> lasting(Scenario scenario, Duration time) {
+        Duration whole = ObservedFaults.max(LOAD_MIN, Duration.ofSeconds(time.plusMillis(999).toSeconds()));
+        Duration load = whole.compareTo(scenario.duration()) < 0 ? whole : scenario.duration();
+        List<FaultSpec> faults = scenario.faults().stream()
+                .filter(fault -> fault.trigger().first().compareTo(load) < 0)
+                .map(fault -> fault.trigger() instanceof Trigger.After after
+                        && after.delay().plus(fault.duration()).compareTo(load) > 0
+                        ? ScenarioReductions.changed(fault, Map.of("duration", load.minus(after.delay()))) : fault)
+                .toList();
+        return ScenarioReductions.copy(scenario, Map.of("duration", load, "faults", faults)).stream().toList();
+    }
+
+    private void add(String step, double chance, List<Scenario> scenarios) {
+        for (Scenario smaller : scenarios) {
+            double gain = weight - ScenarioSize.weight(smaller);
+            if (chance > 0 && gain > 0 && isValid(smaller) && GuaranteeBounds.hold(scenario, smaller)) {
+                candidates.merge(smaller, new Candidate(step, smaller, chance, gain),
+                        (one, other) -> other.chance() > one.chance() ? other : one);
+            }
+        }
+    }
+
+    private static boolean isValid(Scenario scenario) {
+        try {
+            ScenarioValidator.checked(scenario, scenario.name());
+            return true;
+        } catch (ScenarioException contradiction) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,222 @@
+package io.minos.scenarios.shrink;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Verdict;
+import io.minos.reports.Reports;
+import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.scenario.Passwords;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.shrink.ShrinkSearch.Attempt;
+import io.minos.scenarios.shrink.ShrinkSearch.Outcome;
+import io.minos.scenarios.shrink.ShrinkSearch.Purpose;
+import io.minos.scenarios.shrink.ShrinkSearch.State;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/** Performs the runs of a search in {@code runs/}, and keeps the files of its result up to date. */
+final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoCloseable {
+    private static final int FORMAT_VERSION = 1;
+    private static final int FAILURES_IN_ROW_MAX = 3;
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final Path directory;
+    private final FailingRun original;
+    private final ScenarioRunner runner;
+    private final Duration budget;
+    private final LongSupplier nanos;
+    private final long startNanos;
+    private final Consumer<String> progress;
+    private final ArrayNode attempts = JSON.createArrayNode();
+    private final List<Path> failingRuns = new ArrayList<>();
+    private final Thread atShutdown = new Thread(this::stop, "shrink-shutdown");
+    private State<FailingRun> state;
+    private Optional<String> failure = Optional.empty();
+    private int failuresInRow;
+    private int begun;
+    private int judged;
+    private volatile boolean stopped;
+
+    ShrinkDirectory(Path directory, FailingRun original, ScenarioRunner runner, Duration budget, LongSupplier nanos,
+            Consumer<String> progress) {
+        this.directory = directory;
+        this.original = original;
+        this.runner = runner;
+        this.budget = budget;
+        this.nanos = nanos;
+        this.startNanos = nanos.getAsLong();
+        this.progress = progress;
+        this.state = new State<>(original.scenario(), original, RepeatRate.NONE, false, false);
+        Runtime.getRuntime().addShutdownHook(atShutdown);
+    }
+
+    /** The nodes are killed now, so the run under way must not count; and the files must be of one result. */
+    private void stop() {
+        stopped = true;
+        synchronized (this) {
+            // Holding the lock is enough: a save that had begun has ended.
+        }
+    }
+
+    private boolean isStopped() {
+        return stopped || Thread.currentThread().isInterrupted();
+    }
+
+    @Override
+    public Duration timeLeft() {
+        return isStopped() || failure.isPresent() ? Duration.ZERO : budget.minusNanos(nanos.getAsLong() - startNanos);
+    }
+
+    @Override
+    public Attempt<FailingRun> run(Scenario scenario, Purpose purpose, String step, boolean failFast) {
+        Path run = directory.resolve("runs").resolve(Integer.toString(++begun));
+        try {
+            Files.createDirectories(run);
+            // The report names the file that was run, so that file has to stay.
+            Path file = purpose == Purpose.MEASUREMENT ? result().scenario() : run.resolveSibling(begun + ".yaml");
+            if (purpose != Purpose.MEASUREMENT) {
+                Reports.replace(file, SavedScenario.text(scenario));
+            }
+            Attempt<FailingRun> attempt = attempt(scenario, file, run, purpose, failFast);
+            if (isStopped()) {
+                return new Attempt<>(Outcome.REFUSED, Optional.empty());
+            }
+            if (attempt.failure().isPresent()) {
+                failingRuns.add(run);
+            } else if (failuresInRow == 0 || attempt.outcome() == Outcome.REFUSED) {
+                FileTrees.delete(run);
+            }
+            note(scenario, purpose, step, attempt.outcome());
+            return attempt;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Attempt<FailingRun> attempt(Scenario scenario, Path file, Path run, Purpose purpose, boolean failFast) {
+        try {
+            Judgement judgement = runner.run(file, run, failFast);
+            Optional<FailingRun> failing = FailingRun.of(run, scenario, judgement, original.fingerprint());
+            failuresInRow = 0;
+            judged += isStopped() ? 0 : 1;
+            boolean endedByAnother = failFast && judgement.verdict() == Verdict.INVALID;
+            return new Attempt<>(failing.isPresent() ? Outcome.RECURRED
+                    : endedByAnother ? Outcome.INCONCLUSIVE : Outcome.MISSED, failing);
+        } catch (RuntimeException e) {
+            boolean refused = e instanceof ScenarioException;
+            if (!isStopped() && (refused ? purpose != Purpose.CANDIDATE : ++failuresInRow >= FAILURES_IN_ROW_MAX)) {
+                failure = Optional.of(Passwords.masked(String.valueOf(e.getMessage()).lines().findFirst().orElse("")));
+            }
+            return new Attempt<>(refused ? Outcome.REFUSED : Outcome.INCONCLUSIVE, Optional.empty());
+        }
+    }
+
+    private void note(Scenario scenario, Purpose purpose, String step, Outcome outcome) throws IOException {
+        ScenarioSize size = ScenarioSize.of(scenario);
+        String word = outcome.name().toLowerCase(Locale.ROOT);
+        attempts.addObject().put("run", begun).put("purpose", purpose.name().toLowerCase(Locale.ROOT)).put("step", step)
+                .put("outcome", word).set("size", JSON.valueToTree(size));
+        long seconds = Duration.ofNanos(nanos.getAsLong() - startNanos).toSeconds();
+        progress.accept(String.format(Locale.ROOT, "%3d:%02d  run %-3d %-12s  %s: %s", seconds / 60, seconds % 60, begun,
+                word, step, size.line()));
+        if (outcome != Outcome.RECURRED && purpose != Purpose.MEASUREMENT) {
+            save(state); // the number of runs has changed, which the search does not count
+        }
+    }
+
+    @Override
+    public synchronized void save(State<FailingRun> newState) {
+        if (stopped) {
+            return;
+        }
+        state = newState;
+        ShrinkResult result = result();
+        // An interrupt would close the files that are being written.
+        boolean interrupted = Thread.interrupted();
+        try {
+            Files.createDirectories(directory);
+            Reports.replace(result.scenario(), "# Violates " + original.fingerprint().toString().replaceAll("\\R", " ")
+                    + "\n" + SavedScenario.text(state.scenario()));
+            for (String page : List.of(Reports.HTML, Reports.TIMELINE)) {
+                copy(state.failure().directory().resolve(page), directory.resolve(page));
+            }
+            Reports.replace(result.issue(), IssueDraft.of(state.failure(), result));
+            Reports.replace(directory.resolve(ShrinkResult.FILE), json(result).toPrettyString() + "\n");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        if (Files.exists(from)) {
+            Files.copy(from, to, StandardCopyOption.REPLACE_EXISTING);
+        } else {
+            Files.deleteIfExists(to);
+        }
+    }
+
+    private ShrinkResult result() {
+        return new ShrinkResult(original.fingerprint(), ScenarioSize.of(original.scenario()),
+                ScenarioSize.of(state.scenario()), state.repeated(), state.finished(), state.rate(), judged,
+                Optional.ofNullable(state.failure().example().looksLike()), failure, directory,
+                state.failure().directory());
+    }
+
+    private ObjectNode json(ShrinkResult result) {
+        ObjectNode json = JSON.createObjectNode().put("formatVersion", FORMAT_VERSION)
+                .put("fingerprint", result.fingerprint().toString()).put("run", relative(original.directory()))
+                .put("failingRun", relative(result.failingRun())).put("repeated", result.repeated())
+                .put("finished", result.finished()).put("runs", result.runs());
+        json.set("repeatRate", JSON.valueToTree(result.repeatRate()));
+        json.set("before", JSON.valueToTree(result.before()));
+        json.set("after", JSON.valueToTree(result.after()));
+        result.knownBug().ifPresent(bug -> json.set("looksLike", JSON.valueToTree(bug)));
+        result.failure().ifPresent(reason -> json.put("failure", reason));
+        return json.set("attempts", attempts);
+    }
+
+    private String relative(Path path) {
+        return directory.toAbsolutePath().normalize().relativize(path.toAbsolutePath().normalize()).toString();
+    }
+
+    /** Deletes the failing runs other than the result's, and returns the result. */
+    ShrinkResult finish() {
+        save(state);
+        try {
+            for (Path run : failingRuns) {
+                if (!stopped && !run.equals(state.failure().directory())) {
+                    FileTrees.delete(run);
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return result();
+    }
+
+    @Override
+    public void close() {
+        try {
+            Runtime.getRuntime().removeShutdownHook(atShutdown);
+        } catch (IllegalStateException e) {
+            // The hook is running.
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package io.minos.scenarios.shrink;
+
+import io.minos.checker.history.Quantity;
+import io.minos.checker.verdict.Fingerprint;
+import io.minos.checker.verdict.KnownBug;
+import io.minos.reports.Reports;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * What shrinking has found.
+ *
+ * @param repeated whether the violation showed in any run besides the original one
+ * @param finished whether the search had tried all that was worth a run, and was not ended by the time limit
+ * @param repeatRate of runs of {@link #scenario} that took no part in choosing it
+ * @param runs how many runs were performed in all
+ * @param knownBug what the violation looks like in {@code failingRun}
+ * @param failure why the runs ended early, if Minos could not perform them
+ * @param failingRun the directory of a failing run of the scenario; the original one if no other failed
+ */
+public record ShrinkResult(Fingerprint fingerprint, ScenarioSize before, ScenarioSize after, boolean repeated,
+        boolean finished, RepeatRate repeatRate, int runs, Optional<KnownBug> knownBug, Optional<String> failure,
+        Path directory, Path failingRun) {
+    /** The name of the file that has the result as data. */
+    public static final String FILE = "shrink.json";
+
+    public Path scenario() {
+        return directory.resolve(SavedScenario.FILE);
+    }
+
+    public Path report() {
+        return directory.resolve(Reports.HTML);
+    }
+
+    /** Returns the draft for the store's tracker. */
+    public Path issue() {
+        return directory.resolve("issue.md");
+    }
+
+    /** Returns one line, such as {@code 1 fault, 8 s, …; fails in 4 of 5 runs}. */
+    public String line() {
+        if (!repeated) {
+            return runs == 0 ? "not repeated: no run fitted into the time" : "did not recur in " + Quantity.of(runs, "run");
+        }
+        return after.line() + (repeatRate.runs() == 0 ? "; repeat rate not measured" : "; fails in " + repeatRate.text());
+    }
+}

@@ -1,0 +1,137 @@
+package io.minos.scenarios.shrink;
+
+import io.minos.checker.check.AvailabilityCheck;
+import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.judge.JudgementFile;
+import io.minos.checker.verdict.Fingerprint;
+import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Verdict;
+import io.minos.checker.verdict.Violations;
+import io.minos.reports.Reports;
+import io.minos.reports.runs.Provenance;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.ScenarioFile;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * Shrinks one violation of a run on real processes, and measures how often the result fails.
+ *
+ * <pre>{@code
+ * ShrinkResult result = Shrinking.of(run, fingerprint).within(Duration.ofMinutes(5)).into(directory, runner);
+ * }</pre>
+ *
+ * The directory holds a usable result from the start, and after every step. The search ends early if its thread is
+ * interrupted or the JVM shuts down.
+ */
+public final class Shrinking {
+    private static final Duration DEFAULT_BUDGET = Duration.ofMinutes(10);
+
+    private final FailingRun original;
+    private Duration budget = DEFAULT_BUDGET;
+    private Consumer<String> progress = line -> { };
+    private LongSupplier nanos = System::nanoTime;
+
+    private Shrinking(FailingRun original) {
+        this.original = original;
+    }
+
+    /**
+     * Shrinks the scenario that the run's directory holds.
+     *
+     * @throws ScenarioException if the directory has no such violation or no scenario, or its run cannot be repeated
+     */
+    public static Shrinking of(Path run, Fingerprint fingerprint) {
+        return of(run, fingerprint, ScenarioFile.read(run.resolve(SavedScenario.FILE)));
+    }
+
+    /** As {@link #of(Path, Fingerprint)}, for a run whose scenario is known from elsewhere. */
+    public static Shrinking of(Path run, Fingerprint fingerprint, Scenario scenario) {
+        Judgement judgement = judgement(run);
+        long seed = judgement.run().get("seed") instanceof Number number ? number.longValue() : scenario.seed().orElse(0);
+        try {
+            return FailingRun.of(run, focused(SavedScenario.portable(scenario, seed), fingerprint), judgement, fingerprint)
+                    .map(Shrinking::new).orElseThrow(() -> new ScenarioException(run + " has no violation " + fingerprint));
+        } catch (HarnessFailure damaged) {
+            throw new ScenarioException(damaged.getMessage());
+        }
+    }
+
+    /**
+     * Returns the judgement of a run that can be shrunk.
+     *
+     * @throws ScenarioException if there is none, it is not INVALID, or Minos did not start the run's nodes
+     */
+    public static Judgement judgement(Path run) {
+        if (!Files.isRegularFile(run.resolve(Reports.RESULT))) {
+            throw new ScenarioException(run + " has no " + Reports.RESULT + "; give the directory of one run"
+                    + (Files.exists(run.resolve(Reports.HISTORY)) ? ", after 'minos recheck' has judged it" : ""));
+        }
+        Judgement judgement;
+        try {
+            judgement = JudgementFile.read(run.resolve(Reports.RESULT));
+        } catch (HarnessFailure damaged) {
+            throw new ScenarioException(damaged.getMessage());
+        }
+        var provenance = new Provenance(judgement.run());
+        if (judgement.verdict() != Verdict.INVALID) {
+            throw new ScenarioException(run + " is " + judgement.verdict() + "; only an INVALID run can be shrunk");
+        } else if (provenance.isSimulated()) {
+            throw new ScenarioException(run + " is a simulation; shrink it with 'minos sim shrink'");
+        } else if (provenance.isAttached()) {
+            throw new ScenarioException(run + " ran on an existing cluster, which shrinking would break again and"
+                    + " again; repeat the run with --target, and shrink that");
+        }
+        return judgement;
+    }
+
+    /** Returns the violations of a judgement, in the order of its checks. */
+    public static List<Violations> violations(Judgement judgement) {
+        return judgement.checks().stream().filter(check -> check.verdict() == Verdict.INVALID)
+                .flatMap(check -> check.violations().stream()).toList();
+    }
+
+    /** Drops what only judges other things, and the texts that would be wrong of a smaller scenario. */
+    private static Scenario focused(Scenario scenario, Fingerprint fingerprint) {
+        boolean isOutage = fingerprint.promise().equals(AvailabilityCheck.NAME);
+        return ScenarioReductions.changed(scenario, Map.of("description", "", "limits", isOutage ? scenario.limits() : Map.of(),
+                "checks", scenario.checks().contains(fingerprint.promise()) ? List.of(fingerprint.promise()) : scenario.checks()));
+    }
+
+    /** Sets the time for all runs, 10 minutes by default. No run starts that is not expected to end within it. */
+    public Shrinking within(Duration time) {
+        budget = time;
+        return this;
+    }
+
+    /** Sets who gets a line after each run. */
+    public Shrinking reportingTo(Consumer<String> lines) {
+        progress = lines;
+        return this;
+    }
+
+    Shrinking withClock(LongSupplier nanoTime) {
+        nanos = nanoTime;
+        return this;
+    }
+
+    /**
+     * Performs the runs, one at a time.
+     *
+     * @param directory new or empty
+     * @throws UncheckedIOException if the result cannot be written
+     */
+    public ShrinkResult into(Path directory, ScenarioRunner runner) {
+        try (var runs = new ShrinkDirectory(directory, original, runner, budget, nanos, progress)) {
+            new ShrinkSearch<>(original.scenario(), original, runs).search();
+            return runs.finish();
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package io.minos.scenarios.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minos.checker.verdict.Verdict;
+import io.minos.scenarios.installation.Launcher;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.shrink.LostWriteRun;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@code minos shrink} does before its first run, for which a second leaves no time. */
+class ShrinkRunCommandTest {
+    @TempDir
+    private Path temporary;
+    private final StringWriter printed = new StringWriter();
+
+    private int shrink(boolean lost, String facts, String... options) {
+        LostWriteRun.write(temporary.resolve("run"), lost, "e1", facts);
+        String[] words = Stream.concat(Stream.of("shrink", temporary.resolve("run").toString(), "--time-limit", "1s",
+                "--out", temporary.resolve("out").toString()), Stream.of(options)).toArray(String[]::new);
+        return Main.execute(words, new PrintWriter(printed, true), new PrintWriter(printed, true));
+    }
+
+    private void assertRefused(int code, String reason) {
+        assertThat(code).isEqualTo(Main.USAGE);
+        assertThat(printed.toString()).hasLineCount(1).contains(reason);
+        assertThat(temporary.resolve("out")).doesNotExist();
+    }
+
+    @Test
+    void a_run_without_its_scenario_is_found_again_by_its_command_with_its_planted_bug() throws IOException {
+        int code = shrink(true, ",\"command\":\"./minos --mutant quorum-is-half run kills --nodes 5 --time-limit 21s --seed 7\"",
+                "--fingerprint", "set");
+        assertThat(code).as(printed.toString()).isEqualTo(Verdict.UNKNOWN.exitCode());
+        Scenario scenario = ScenarioFile.read(temporary.resolve("out/scenario.yaml"));
+        assertThat(scenario.cluster().nodes()).isEqualTo(5);
+        assertThat(scenario.duration()).hasSeconds(21);
+        assertThat(Files.readString(temporary.resolve("out/issue.md"))).contains("minos --mutant quorum-is-half run");
+        assertThat(Launcher.mutant()).isEmpty();
+    }
+
+    @Test
+    void a_scenario_that_has_changed_since_the_run_is_refused() {
+        assertRefused(shrink(true, ",\"command\":\"./minos run kills\",\"scenarioSha256\":\"00\""), "kills has changed since");
+    }
+
+    @Test
+    void a_run_whose_scenario_is_gone_is_refused() {
+        assertRefused(shrink(true, ",\"command\":\"./minos run gone.yaml\""), "has no scenario.yaml");
+    }
+
+    @Test
+    void a_run_without_a_violation_is_refused() {
+        assertRefused(shrink(false, ""), "only an INVALID run can be shrunk");
+    }
+
+    @Test
+    void an_unknown_fingerprint_is_refused_with_those_that_the_run_has() {
+        assertRefused(shrink(true, "", "--fingerprint", "watch"), "set/read/lost");
+    }
+}

@@ -1,0 +1,159 @@
+package io.minos.scenarios.shrink;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.minos.checker.verdict.Judgement;
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.fault.Target;
+import io.minos.reports.Reports;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.Workload;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** From a recorded run to the files of the result, with a runner that writes histories and starts nothing. */
+class ShrinkingTest {
+    @TempDir
+    private Path temporary;
+    private final AtomicLong nanos = new AtomicLong();
+
+    private Path original(String value, String scenario) throws IOException {
+        Path run = temporary.resolve("run");
+        LostWriteRun.write(run, true, value, "");
+        Files.writeString(run.resolve(SavedScenario.FILE), scenario);
+        return run;
+    }
+
+    private ShrinkResult shrink(Path run, Duration budget, ScenarioRunner runner) {
+        return Shrinking.of(run, LostWriteRun.LOST).within(budget).withClock(nanos::get).into(temporary.resolve("out"),
+                (file, directory, failFast) -> {
+                    nanos.addAndGet(ScenarioFile.read(file).duration().plusSeconds(3).toNanos());
+                    return runner.run(file, directory, failFast);
+                });
+    }
+
+    private ShrinkResult shrink(ScenarioRunner runner) throws IOException {
+        return shrink(original("e1", LostWriteRun.SCENARIO), Duration.ofMinutes(3), runner);
+    }
+
+    private static Judgement losesUnderPartitions(Path file, Path directory, boolean failFast) {
+        Scenario scenario = ScenarioFile.read(file);
+        return LostWriteRun.write(directory, scenario.faultKinds().contains(FaultKind.PARTITION)
+                && scenario.workloads(Workload.Set.class).findAny().isPresent(), "e1", "");
+    }
+
+    private String draft(String value, String scenario) throws IOException {
+        return Files.readString(shrink(original(value, scenario), Duration.ZERO, ShrinkingTest::losesUnderPartitions).issue());
+    }
+
+    @Test
+    void a_run_shows_its_faults_on_the_clock_of_the_scenario_and_the_workloads_involved() throws IOException {
+        Path run = original("e1", LostWriteRun.SCENARIO);
+        Observation observed = FailingRun.of(run, ScenarioFile.read(run.resolve(SavedScenario.FILE)),
+                Shrinking.judgement(run), LostWriteRun.LOST).orElseThrow().observation();
+        assertThat(observed.injections()).extracting(each -> each.kind() + " " + each.at() + " " + each.end())
+                .containsExactly("PAUSE PT1S PT2S", "PARTITION PT10S PT14S");
+        assertThat(observed.seen()).contains(Duration.ofMillis(13_100));
+        assertThat(observed.workloads()).containsExactly("set");
+    }
+
+    @Test
+    void the_result_has_the_scenario_one_failing_run_of_it_and_the_repeat_rate() throws IOException {
+        ShrinkResult result = shrink(ShrinkingTest::losesUnderPartitions);
+        Scenario small = ScenarioFile.read(result.scenario());
+        assertThat(small.faults()).singleElement().extracting(FaultSpec::target).isEqualTo(new Target.Leader());
+        assertThat(small.workloads()).extracting(Workload::kind).containsExactly("set");
+        assertThat(result.after()).isEqualTo(ScenarioSize.of(small));
+        assertThat(result.repeatRate().failed()).isEqualTo(result.repeatRate().runs()).isGreaterThanOrEqualTo(5);
+        assertThat(result.report()).hasContent("the report of " + result.failingRun());
+        try (Stream<Path> runs = Files.list(result.directory().resolve("runs"))) {
+            assertThat(runs.filter(Files::isDirectory)).containsExactly(result.failingRun());
+        }
+        JsonNode json = new ObjectMapper().readTree(result.directory().resolve(ShrinkResult.FILE).toFile());
+        assertThat(json.at("/repeatRate/runs").asInt()).isEqualTo(result.repeatRate().runs());
+        assertThat(json.at("/before/faults").asInt()).isEqualTo(3);
+        assertThat(json.path("attempts")).hasSize(result.runs());
+        assertThat(Files.readString(result.issue())).contains("recurred in **" + result.repeatRate().text() + "**");
+    }
+
+    @Test
+    void a_violation_that_never_recurs_is_reported_as_such() throws IOException {
+        ShrinkResult result = shrink((file, directory, failFast) -> LostWriteRun.write(directory, false, "e1", ""));
+        assertThat(result.repeated()).isFalse();
+        assertThat(result.after()).isEqualTo(result.before());
+        assertThat(result.failingRun().resolve(Reports.HISTORY)).exists();
+        assertThat(Files.readString(result.issue())).contains("**did not recur** in " + result.runs() + " further runs");
+    }
+
+    @Test
+    void an_interrupted_run_does_not_count_and_the_step_before_it_is_kept() throws IOException {
+        var runs = new AtomicInteger();
+        ShrinkResult result;
+        try {
+            result = shrink((file, directory, failFast) -> {
+                Judgement judgement = losesUnderPartitions(file, directory, failFast);
+                if (runs.incrementAndGet() == 2) {
+                    Thread.currentThread().interrupt();
+                }
+                return judgement;
+            });
+        } finally {
+            assertThat(Thread.interrupted()).isTrue();
+        }
+        assertThat(runs).hasValue(2);
+        assertThat(result.runs()).isEqualTo(1);
+        assertThat(ScenarioFile.read(result.scenario()).faults()).hasSize(1);
+        assertThat(Files.readString(result.issue())).contains("how often it recurs was not measured");
+    }
+
+    @Test
+    void failures_of_the_harness_end_the_search_and_are_no_runs_without_the_violation() throws IOException {
+        ShrinkResult result = shrink((file, directory, failFast) -> {
+            throw new IllegalStateException("no port is free");
+        });
+        assertThat(result.failure()).contains("no port is free");
+        assertThat(result.repeatRate().runs()).isZero();
+        assertThat(result.runs()).isZero();
+    }
+
+    @Test
+    void the_draft_tells_the_events_in_the_words_of_the_store() throws IOException {
+        assertThat(draft("e1", LostWriteRun.SCENARIO)).startsWith("# etcd 3.6.1: an acknowledged write is lost after")
+                .contains("""
+                        3. **12.000 s** n1 (the leader) is cut off from the other nodes; clients still reach it.
+                        4. **12.500 s** Client 0 sends `write s/0/1=e1` (Put) to n1. It succeeds at 12.600 s.
+                        5. **14.000 s** n2 is first seen as the new leader.
+                        6. **15.000 s** Client 1 sends `range s/0/*` (Range) to n2.""")
+                .contains("`snapshot-count=200`", "etcd \\\n  --name=n1", "became follower at term 2", "minos run scenario.yaml")
+                .containsOnlyOnce("failed to reach").doesNotContain("before the load", "nobody asks", "SIGKILL")
+                .doesNotContainPattern("#\\d");
+    }
+
+    @Test
+    void the_text_of_a_store_stays_text_and_passwords_stay_out() throws IOException {
+        String draft = draft("`<b>@all</b>\n# x", LostWriteRun.SCENARIO.replace("target: etcd", "target: redis, flags: {requirepass: hunter2}"));
+        assertThat(draft).contains("`` write s/0/1=`<b>@all</b>", "````text\n", "requirepass: ***")
+                .doesNotContain("hunter2", "\n# x");
+        assertThat(DraftText.prose("ask @all about #12")).isEqualTo("`ask @all about #12`");
+        assertThat(DraftText.prose("[a](b) <i>")).isEqualTo("\\[a\\](b) \\<i\\>");
+    }
+
+    @Test
+    void a_scenario_with_a_password_is_not_saved_in_the_directory_of_its_run() throws IOException {
+        SavedScenario.write(temporary, ScenarioFile.parse("f", LostWriteRun.SCENARIO.replace("etcd", "redis, flags: {requirepass: x}")), 1);
+        assertThat(temporary.resolve(SavedScenario.FILE)).doesNotExist();
+        SavedScenario.write(temporary, ScenarioFile.parse("f", LostWriteRun.SCENARIO), 1);
+        assertThat(ScenarioFile.read(temporary.resolve(SavedScenario.FILE)).seed()).hasValue(1);
+    }
+}
