@@ -49,15 +49,26 @@ public final class Circumstances {
     }
 
     /** Returns whether one of the members whose responses make up the anomaly had met the circumstance by then. */
+    boolean precedesAtSameMember(Circumstance circumstance, Anomaly anomaly) {
+        Map<String, Long> members = members(circumstance);
+        return anomaly.calls().stream().anyMatch(call -> members.getOrDefault(call.node(), Long.MAX_VALUE) < seenNanos(anomaly));
+    }
+
+    /** Returns whether any member had met the circumstance when the anomaly was seen. */
     boolean precedes(Circumstance circumstance, Anomaly anomaly) {
+        return members(circumstance).values().stream().anyMatch(nanos -> nanos < seenNanos(anomaly));
+    }
+
+    private Map<String, Long> members(Circumstance circumstance) {
         if (firstNanos == null) {
             firstNanos = read(history.get());
         }
-        Map<String, Long> members = firstNanos.getOrDefault(circumstance, Map.of());
-        long seenNanos = anomaly.prelude() != null ? anomaly.prelude().seenNanos() : anomaly.calls().stream()
+        return firstNanos.getOrDefault(circumstance, Map.of());
+    }
+
+    private static long seenNanos(Anomaly anomaly) {
+        return anomaly.prelude() != null ? anomaly.prelude().seenNanos() : anomaly.calls().stream()
                 .mapToLong(call -> Objects.requireNonNullElse(call.completedNanos(), call.invokedNanos())).max().orElse(0);
-        return anomaly.calls().stream()
-                .anyMatch(call -> members.getOrDefault(call.node(), Long.MAX_VALUE) < seenNanos);
     }
 
     private Map<Circumstance, Map<String, Long>> read(History run) {

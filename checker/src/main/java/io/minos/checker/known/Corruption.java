@@ -8,7 +8,8 @@ import java.util.Set;
 /**
  * How a bug shows that damages one member's data. Such damage violates many checks, in ways that say nothing about its
  * cause. So the bug is recognised only by a telling symptom at a member that has met the circumstance, and only then
- * are the other wrong responses of that member taken for its consequences.
+ * are later anomalies of keys and revisions taken for its consequences. These may show at any member, whose responses
+ * contradict what the damaged one has acknowledged.
  *
  * @param symptoms names of checks, or {@code check/what} for the anomalies of one shape or kind
  */
@@ -22,15 +23,16 @@ record Corruption(Circumstance circumstance, Set<String> symptoms) {
     /** Returns whether the run has a symptom. */
     boolean showsIn(List<CheckResult> results, Circumstances run) {
         return results.stream().anyMatch(result -> result.anomalies().stream()
-                .anyMatch(anomaly -> isSymptom(result.check(), anomaly) && run.precedes(circumstance, anomaly)));
+                .anyMatch(anomaly -> isSymptom(result.check(), anomaly, run)));
     }
 
     /** Returns whether the anomaly is a symptom or a consequence, given that the bug {@linkplain #showsIn shows}. */
     boolean explains(String check, Anomaly anomaly, Circumstances run) {
-        return (isSymptom(check, anomaly) || CONSEQUENCES.contains(check)) && run.precedes(circumstance, anomaly);
+        return isSymptom(check, anomaly, run) || (CONSEQUENCES.contains(check) && run.precedes(circumstance, anomaly));
     }
 
-    private boolean isSymptom(String check, Anomaly anomaly) {
-        return symptoms.contains(check) || symptoms.contains(check + "/" + KnownBugs.looks(anomaly));
+    private boolean isSymptom(String check, Anomaly anomaly, Circumstances run) {
+        return (symptoms.contains(check) || symptoms.contains(check + "/" + KnownBugs.looks(anomaly)))
+                && run.precedesAtSameMember(circumstance, anomaly);
     }
 }

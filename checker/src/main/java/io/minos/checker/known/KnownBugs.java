@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,13 +28,23 @@ public final class KnownBugs {
      * @param affected the versions that have it
      * @param checks whose anomalies look like it
      * @param looks the shapes of these anomalies, or their kinds, where kinds have no shapes
+     * @param words a regular expression for a part of the anomaly's summary or steps; empty if any words fit
      * @param corruption how it shows if no single anomaly tells; {@code checks} and {@code looks} are empty then
      */
     private record Row(String store, KnownBug bug, List<Span> affected, Set<String> checks, Set<String> looks,
-            @Nullable Corruption corruption) {
+            String words, @Nullable Corruption corruption) {
+        Row saying(String regex) {
+            return new Row(store, bug, affected, checks, looks, regex, corruption);
+        }
+
+        boolean fits(String check, Anomaly anomaly) {
+            return checks.contains(check) && looks.contains(KnownBugs.looks(anomaly)) && (words.isEmpty()
+                    || Pattern.compile(words).matcher(anomaly.summary() + "\n" + String.join("\n", anomaly.steps())).find());
+        }
+
         boolean showsLike(Row other) {
             return store.equals(other.store) && checks.equals(other.checks) && looks.equals(other.looks)
-                    && Objects.equals(corruption, other.corruption);
+                    && words.equals(other.words) && Objects.equals(corruption, other.corruption);
         }
     }
 
@@ -103,6 +114,11 @@ public final class KnownBugs {
                     Set.of("linearizable-register", "linearizable-txn"), Set.of(Shapes.STALE_READ), "3.4.20 until 3.4.42", "3.5 until 3.5.28", "3.6 until 3.6.9"),
             etcd(21694, "after MemberUpdate, a learner is listed as a voter",
                     Set.of("responses"), Set.of(Shapes.PROMOTED_BY_UPDATE), "3.4 to 3.4.99", "3.5 until 3.5.31", "3.6 until 3.6.12"),
+            etcd(12385, "a watch with a token that is no longer valid is refused with \"permission denied\"",
+                    Set.of("auth"), Set.of("wrongly-denied"), "3.4 until 3.4.22", "3.5 until 3.5.6").saying(": Watch .*, failed\\.\n"),
+            row("etcd", "etcd pull request 14296", "https://github.com/etcd-io/etcd/pull/14296",
+                    "a refused watch gets the id 0, so that clients close the watch that has this id",
+                    Set.of("watch"), Set.of("watch-id"), "3.4 until 3.4.22", "3.5 until 3.5.6").saying("refuses the watch, and gives it the id"),
             advisory("CVE-2023-32082", "GHSA-3p4g-rcw5-8298", "the keys of a lease are listed for a user who may not read them",
                     Shapes.LISTED_LEASE_KEYS, "3.4 until 3.4.26", "3.5 until 3.5.9"),
             advisory("CVE-2026-33343", "GHSA-rfx7-8w68-q57q", "a transaction inside a transaction needs no permission",
@@ -185,17 +201,29 @@ public final class KnownBugs {
 
     /**
      * Returns the results of all checks of a run, each anomaly with the bug that it looks like in that run, or with
-     * none. A bug that has damaged a member explains that member's anomalies before any other bug does.
+     * none. A bug that has damaged a member explains the later anomalies, except those whose very words
+     * identify another bug.
      */
     public List<CheckResult> namedIn(List<CheckResult> results, Circumstances run) {
-        List<Row> damaging = rows.stream().filter(row -> row.corruption != null && row.corruption.showsIn(results, run)).toList();
-        return results.stream().map(result -> result.with(result.anomalies().stream().map(anomaly -> damaging.stream()
-                .filter(row -> Objects.requireNonNull(row.corruption).explains(result.check(), anomaly, run)).findFirst()
-                .map(row -> anomaly.like(row.bug)).orElseGet(() -> named(result.check(), anomaly))).toList())).toList();
+        List<CheckResult> open = results.stream().map(result -> result.with(result.anomalies().stream()
+                .filter(anomaly -> !isRecognisedByWords(result.check(), anomaly)).toList())).toList();
+        List<Row> damaging = rows.stream().filter(row -> row.corruption != null && row.corruption.showsIn(open, run)).toList();
+        return results.stream().map(result -> result.with(result.anomalies().stream()
+                .map(anomaly -> named(result.check(), anomaly, damaging, run)).toList())).toList();
+    }
+
+    private boolean isRecognisedByWords(String check, Anomaly anomaly) {
+        return rows.stream().anyMatch(row -> !row.words.isEmpty() && row.fits(check, anomaly));
+    }
+
+    private Anomaly named(String check, Anomaly anomaly, List<Row> damaging, Circumstances run) {
+        return damaging.stream().filter(row -> row.corruption != null && row.corruption.explains(check, anomaly, run))
+                .filter(row -> !isRecognisedByWords(check, anomaly)).findFirst()
+                .map(row -> anomaly.like(row.bug)).orElseGet(() -> named(check, anomaly));
     }
 
     private Anomaly named(String check, Anomaly anomaly) {
-        return anomaly.like(rows.stream().filter(row -> row.checks.contains(check) && row.looks.contains(looks(anomaly)))
+        return anomaly.like(rows.stream().filter(row -> row.fits(check, anomaly))
                 .findFirst().map(row -> row.bug).orElse(null));
     }
 
@@ -206,7 +234,7 @@ public final class KnownBugs {
 
     private static Row corruption(int issue, String what, Circumstance circumstance, Set<String> symptoms, String... affected) {
         Row row = etcd(issue, what, Set.of(), Set.of(), affected);
-        return new Row(row.store, row.bug, row.affected, row.checks, row.looks, new Corruption(circumstance, symptoms));
+        return new Row(row.store, row.bug, row.affected, row.checks, row.looks, "", new Corruption(circumstance, symptoms));
     }
 
     private static Row etcd(int issue, String what, Set<String> checks, Set<String> looks, String... affected) {
@@ -226,6 +254,6 @@ public final class KnownBugs {
     private static Row row(String store, String name, String link, String what, Set<String> checks, Set<String> looks, String... affected) {
         List<Span> spans = Arrays.stream(affected).map(Span::of).toList();
         List<String> mendedIn = spans.stream().filter(Span::isMended).map(span -> span.end.toString()).toList();
-        return new Row(store, new KnownBug(name, what, mendedIn, link), spans, checks, looks, null);
+        return new Row(store, new KnownBug(name, what, mendedIn, link), spans, checks, looks, "", null);
     }
 }

@@ -2,19 +2,25 @@ package io.minos.checker.known;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.Convergence;
 import io.minos.checker.check.Durability;
 import io.minos.checker.check.LinearizableRegister;
+import io.minos.checker.history.AuthCall;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Notation;
 import io.minos.checker.judge.Judge;
+import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.KnownBug;
+import io.minos.checker.verdict.Verdict;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +80,31 @@ class CorruptionTest {
         assertThat(issues(new Run("3.5.5", N2_CRASHES + STALE_READ, 137, "defrag@4990").judged())).isEqualTo("20418");
         assertThat(issues(new Run("3.5.5", N2_CRASHES + STALE_READ + " | " + DIVERGED, 137, "defrag@4990").judged()))
                 .isEqualTo("14685");
+    }
+
+    @Test
+    void what_was_seen_before_the_crash_is_no_consequence() {
+        String line = "nodes n1 n2 n3 | " + STALE_READ + " | +5000 | node n2 exited | +5000 | " + DIVERGED;
+
+        assertThat(issues(new Run("3.5.5", line, 137, "defrag@4990").judged())).isEqualTo("20418 14685");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.5.5, Range, snapshot@2000, 14571", "3.5.5, Range, defrag@2000, -", "3.5.6, Range, snapshot@2000, -",
+        "3.5.5, Watch, snapshot@2000, 12385", "3.5.0, Watch, defrag@2000, 12385"})
+    void a_wrong_denial_is_told_by_its_request_and_by_a_snapshot_before_it(String version, String rpc, String log, String issues) {
+        Run run = new Run(version, "nodes n1 n2 n3", 0, log);
+        List<Event> events = new ArrayList<>(run.history().events());
+        ObjectNode change = JsonNodeFactory.instance.objectNode().put("rpc", "AuthEnable");
+        change.putObject("request");
+        events.add(new Event(1, 1_000_000_000, "0", "n1", Event.Type.INVOKE, AuthCall.CHANGE, change, null, null));
+        Anomaly denied = new Anomaly("wrongly-denied", "#9 was denied by n2.", null, List.of(9L),
+                List.of("#9 process 1 on n2: as ann: " + rpc + " key=a, failed.", "The rights of ann were then at least: read a."))
+                .with(List.of(new Call(9, 10L, "1", "n2", rpc, Call.Outcome.FAIL, 3_000_000_000L, 3_100_000_000L, 0)));
+        CheckResult auth = new CheckResult("auth", "", Verdict.INVALID, "", List.of(denied), 1, Map.of(), 0);
+
+        assertThat(issues(KnownBugs.of("etcd", version).namedIn(List.of(auth), new Circumstances(() -> History.of(events), run.logs()))))
+                .isEqualTo(issues);
     }
 
     @ParameterizedTest
