@@ -37,6 +37,8 @@ final class FaultDraw {
     /** The chance that an outage is joined by another. */
     private final double overlap;
     private final List<FaultSpec> faults = new ArrayList<>();
+    /** The faults' clock stands still while one is injected or healed, so the load has to leave room for that. */
+    private long overheadMillis;
 
     private FaultDraw(Dice dice, Setup setup, List<FaultRecipe> allowed, Duration load) {
         this.dice = dice;
@@ -69,15 +71,16 @@ final class FaultDraw {
     }
 
     private List<FaultSpec> episodes() {
-        long exclusiveFrom = exclusive.isEmpty() ? Long.MAX_VALUE : dice.between(0, (int) loadMillis / 2);
+        long exclusiveFrom = exclusive.isEmpty() ? Long.MAX_VALUE : dice.oneOf(0, 2_000);
         long at = FIRST_MILLIS;
-        while (at < loadMillis - LAST_MILLIS) {
+        while (at + overheadMillis < loadMillis - LAST_MILLIS) {
             if (at >= exclusiveFrom) {
                 exclusiveFrom = Long.MAX_VALUE;
                 at += elections(100, 200); // The cluster has a leader again by then.
                 at = add(exclusive.get(0), at, dice.scaled(1_500, 3_000));
             } else {
-                at = episode(at);
+                // A fault that waits for a moment may come late, and must not meet the exclusive one.
+                at = episode(at, exclusiveFrom == Long.MAX_VALUE);
             }
             at += dice.chance(0.2) ? dice.scaled(1_500, 3_000) : elections(30, 200);
         }
@@ -86,31 +89,32 @@ final class FaultDraw {
     }
 
     /** Adds the faults of one episode, and returns when it ends. */
-    private long episode(long start) {
+    private long episode(long start, boolean mayWait) {
         List<InPlay> background = conditions.stream().filter(condition -> dice.chance(0.75)).toList();
         long at = background.isEmpty() ? start : start + dice.scaled(300, 800);
         if (!operations.isEmpty() && dice.chance(0.7)) {
             at = add(choose(operations), at, 100) + dice.oneOf(0, 0, 100, 500);
         }
-        long end = outages.isEmpty() ? at + elections(100, 400) : outages(at);
+        long end = outages.isEmpty() ? at + elections(100, 400) : outages(at, mayWait);
         long conditionsEnd = end + dice.oneOf(0L, elections(50, 200));
         background.forEach(condition -> add(condition, start, conditionsEnd - start));
         return background.isEmpty() ? end : conditionsEnd;
     }
 
     /** Adds an outage and those that begin with it, during it, as it ends, or at a moment that it causes. */
-    private long outages(long start) {
+    private long outages(long start, boolean mayWait) {
         InPlay first = choose(outages);
         long end = add(first, start, length());
         long at = start;
         List<InPlay> together = new ArrayList<>(List.of(first));
         while (together.size() < 3 && dice.chance(overlap)) {
             InPlay next = choose(outages);
-            at = together.contains(next) ? end : dice.oneOf(at, at, (at + end) / 2, Math.max(at, end - 100), end);
+            at = together.contains(next) ? end + elections(0, 150)
+                    : dice.oneOf(at, at, (at + end) / 2, Math.max(at, end - 100), end);
             end = Math.max(end, add(next, at, length()));
             together.add(next);
         }
-        if (!moments.isEmpty() && dice.chance(0.6)) {
+        if (mayWait && !moments.isEmpty() && dice.chance(0.6)) {
             MomentRecipe moment = dice.weighted(moments, MomentRecipe::weight);
             long from = dice.oneOf(start + 100, end);
             long length = length();
@@ -146,6 +150,7 @@ final class FaultDraw {
         Map<String, String> parameters = recipe.parameters().draw(dice, setup);
         for (Target target : aim.targets(setup)) {
             faults.add(new FaultSpec(recipe.kind(), target, parameters, trigger, Duration.ofMillis(length), true));
+            overheadMillis += recipe.overheadMillis();
         }
     }
 

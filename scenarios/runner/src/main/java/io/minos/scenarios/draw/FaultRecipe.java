@@ -38,6 +38,12 @@ record FaultRecipe(FaultKind kind, Role role, double weight, List<Aim> aims, Par
         this(kind, role, weight, List.of(aims), Parameters.NONE, setup -> true);
     }
 
+    /** Returns about how long it takes to inject and to heal. */
+    long overheadMillis() {
+        boolean restarts = kind == FaultKind.KILL || kind == FaultKind.POWER_CUT || kind == FaultKind.DISK_ERROR;
+        return role == Role.EXCLUSIVE ? 2_500 : restarts ? 1_000 : 300;
+    }
+
     FaultRecipe with(Parameters others) {
         return new FaultRecipe(kind, role, weight, aims, others, applies);
     }
