@@ -26,7 +26,8 @@ class ShrinkCandidatesTest {
     }
 
     private static List<Scenario> smaller(String rest) {
-        return ShrinkCandidates.of(scenario(rest), NOTHING).stream().map(Candidate::scenario).toList();
+        return ShrinkCandidates.of(scenario(rest), NOTHING, GuaranteeBounds.optionalFlags(scenario(rest))).stream()
+                .map(Candidate::scenario).toList();
     }
 
     private static List<Integer> nodesUnder(String rest) {
@@ -57,8 +58,8 @@ class ShrinkCandidatesTest {
 
     @Test
     void a_setting_on_which_a_guarantee_may_rest_stays() {
-        assertThat(smaller("cluster: {target: redis, flags: {appendfsync: always}}")).isNotEmpty()
-                .allMatch(each -> each.cluster().flags().containsKey("appendfsync"));
+        assertThat(smaller("cluster: {target: redis, flags: {min-replicas-to-write: 1}}")).isNotEmpty()
+                .allMatch(each -> each.cluster().flags().containsKey("min-replicas-to-write"));
         assertThat(smaller("cluster: {target: etcd, flags: {snapshot-count: 5}}"))
                 .anyMatch(each -> each.cluster().flags().isEmpty());
     }

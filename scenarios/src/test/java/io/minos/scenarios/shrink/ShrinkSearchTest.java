@@ -28,7 +28,7 @@ class ShrinkSearchTest {
     private static final Duration OVERHEAD = Duration.ofSeconds(6);
     private static final Scenario LARGE = ScenarioFile.parse("large.yaml", """
             name: large
-            cluster: {target: etcd, nodes: 5, flags: {snapshot-count: 50, max-txn-ops: 64, election-timeout: 500}}
+            cluster: {nodes: 5, flags: {snapshot-count: 50, max-txn-ops: 64, election-timeout: 500}}
             workloads: [{kind: register, keys: 9}, {kind: txn}, {kind: set}, {kind: lease}, {kind: watch}]
             concurrency: 12
             compactEvery: 5s

@@ -1,10 +1,12 @@
 package io.minos.scenarios.cli;
 
+import io.minos.checker.verdict.Fingerprint;
 import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.draw.DrawnScenario;
 import io.minos.scenarios.draw.ScenarioDraw;
 import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.hunt.HuntRunner;
+import io.minos.scenarios.hunt.HuntRunner.ShrinkOutput;
 import io.minos.scenarios.hunt.HuntSubject;
 import io.minos.scenarios.hunt.HuntSubject.UnsupportedFeature;
 import io.minos.scenarios.installation.Launcher;
@@ -16,12 +18,15 @@ import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioText;
+import io.minos.scenarios.shrink.ShrinkResult;
+import io.minos.scenarios.shrink.Shrinking;
 import io.minos.scenarios.store.Executables;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -122,6 +127,11 @@ final class DrawnRuns implements HuntRunner {
 
     @Override
     public ShrinkOutput shrink(Path run, String fingerprint, Path out, Duration budget) {
-        return new ShrinkOutput("This build of Minos cannot shrink real runs.", Map.of());
+        ShrinkResult result = Shrinking.of(run, Fingerprint.of(fingerprint)).within(budget).into(out, new ShrinkRuns());
+        Map<String, Path> files = new LinkedHashMap<>();
+        files.put("scenario", result.scenario());
+        files.put("report", result.report());
+        files.put("draft", result.issue());
+        return new ShrinkOutput(result.sentence(), files);
     }
 }

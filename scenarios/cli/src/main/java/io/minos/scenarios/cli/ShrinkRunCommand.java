@@ -62,8 +62,9 @@ final class ShrinkRunCommand extends Subcommand {
 
     @Override
     public Integer call() throws Exception {
-        try (var stores = new ClassPath(classpath); var bug = PlantedBugOfRun.of(Shrinking.judgement(run))) {
-            return shrink(Shrinking.judgement(run));
+        Judgement judgement = Shrinking.judgement(run);
+        try (var stores = new ClassPath(classpath); var bug = PlantedBugOfRun.of(judgement)) {
+            return shrink(judgement);
         }
     }
 
@@ -136,13 +137,12 @@ final class ShrinkRunCommand extends Subcommand {
 
     private static void conclude(ShrinkResult result, PrintWriter terminal) {
         terminal.println();
-        terminal.println("before    " + result.before().line());
-        terminal.println("after     " + result.line());
-        if (result.repeated() && !result.finished()) {
-            terminal.println("          The time ended before all was tried; 'minos shrink " + RunFacts.quoted(
+        terminal.println(result.sentence());
+        if (result.repeated() && !result.finished() && result.failure().isEmpty()) {
+            terminal.println("The time ended before all was tried; 'minos shrink " + RunFacts.quoted(
                     result.failingRun().toString()) + "' goes on from here.");
         }
-        result.knownBug().ifPresent(bug -> terminal.println("          " + bug.sentence()));
+        result.knownBug().ifPresent(bug -> terminal.println(bug.sentence()));
         terminal.println("scenario  " + result.scenario());
         terminal.println("report    " + result.report());
         terminal.println("draft     " + result.issue());

@@ -4,9 +4,16 @@ import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.scenario.BlastRadius;
 import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.store.SettingRange;
+import io.minos.scenarios.store.Stores;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Keeps a smaller scenario within what the store guarantees. Otherwise the search would find the same fingerprint for a
@@ -44,11 +51,34 @@ final class GuaranteeBounds {
     }
 
     /**
-     * Returns the flags that may be dropped. etcd keeps its guarantees with its defaults. Another store may keep them
-     * only because of a flag, as Redis does with {@code appendfsync}; and a limit on outages may rest on a timeout.
+     * Returns the flags that may be dropped, in groups that only go together. etcd keeps its guarantees with all its
+     * defaults. Another store may keep them only because of a flag, as Redis does with {@code appendfsync}, so only
+     * those go whose default it declares as a choice. A limit on outages may rest on any timeout.
      */
-    static List<String> optionalFlags(Scenario scenario) {
-        boolean safeByDefault = scenario.cluster().target().matches("(?s)(etcd|reference)(:.*)?");
-        return safeByDefault && scenario.limits().isEmpty() ? List.copyOf(scenario.cluster().flags().keySet()) : List.of();
+    static List<Set<String>> optionalFlags(Scenario scenario) {
+        Set<String> flags = new TreeSet<>(scenario.cluster().flags().keySet());
+        if (flags.isEmpty() || !scenario.limits().isEmpty()) {
+            return List.of();
+        }
+        List<Set<String>> groups = new ArrayList<>();
+        for (SettingRange range : ranges(scenario.cluster().target())) {
+            Set<String> group = range.choices().stream().flatMap(choice -> choice.keySet().stream())
+                    .filter(flags::contains).collect(Collectors.toSet());
+            if (range.choices().contains(Map.<String, String>of()) && flags.removeAll(group)) {
+                groups.add(group);
+            }
+        }
+        if (scenario.cluster().target().matches("(?s)(etcd|reference)(:.*)?")) {
+            flags.forEach(flag -> groups.add(Set.of(flag)));
+        }
+        return groups;
+    }
+
+    private static List<SettingRange> ranges(String target) {
+        try {
+            return Stores.program(target).settingRanges();
+        } catch (IOException notInstalled) {
+            return List.of(); // its runs will be refused, with the reason
+        }
     }
 }

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -46,11 +47,14 @@ final class ShrinkCandidates {
         this.observed = observed;
     }
 
-    /** @param observed a failing run of the scenario */
-    static List<Candidate> of(Scenario scenario, Observation observed) {
+    /**
+     * @param observed a failing run of the scenario
+     * @param optionalFlags see {@link GuaranteeBounds#optionalFlags}
+     */
+    static List<Candidate> of(Scenario scenario, Observation observed, List<Set<String>> optionalFlags) {
         var all = new ShrinkCandidates(scenario, observed);
         all.addFromEvidence();
-        all.addBlind();
+        all.addBlind(optionalFlags);
         return List.copyOf(all.candidates.values());
     }
 
@@ -78,6 +82,7 @@ final class ShrinkCandidates {
         }
         Duration from = observed.began().orElse(seen).minus(MARGIN);
         int last = before.size() - 1;
+        add("no faults" + also, chanceWithoutFaults() * chance, lasting(base.withFaults(List.of()), seen.dividedBy(2)));
         int first = IntStream.range(0, last).filter(i -> before.get(i).end().compareTo(from) >= 0).findFirst().orElse(last);
         for (boolean byRole : List.of(true, false)) {
             List<FaultSpec> faults = ObservedFaults.of(scenario, before, byRole);
@@ -92,6 +97,14 @@ final class ShrinkCandidates {
         }
     }
 
+    /** Damage can show long after its fault, but a violation during a fault seldom happens without it. */
+    private double chanceWithoutFaults() {
+        Duration seen = observed.seen().orElse(scenario.duration());
+        Duration from = observed.began().orElse(seen).minus(MARGIN);
+        return observed.injections().stream()
+                .anyMatch(each -> each.at().compareTo(seen) <= 0 && each.end().compareTo(from) >= 0) ? 0.16 : 0.45;
+    }
+
     /** Adds these faults without the quiet time around them, and with the time that the violation took to show. */
     private void addMoved(String step, double chance, Scenario base, List<FaultSpec> faults, Duration seen) {
         List<FaultSpec> moved = ObservedFaults.withGapsOf(MARGIN, faults);
@@ -103,10 +116,10 @@ final class ShrinkCandidates {
         }
     }
 
-    private void addBlind() {
+    private void addBlind(List<Set<String>> optionalFlags) {
         for (Scenario fewer : ScenarioReductions.fewerFaults(scenario)) {
             double kept = (double) fewer.faults().size() / scenario.faults().size();
-            add(kept == 0 ? "no faults" : "fewer faults", 0.2 + 0.4 * kept, List.of(fewer));
+            add(kept == 0 ? "no faults" : "fewer faults", kept == 0 ? chanceWithoutFaults() : 0.2 + 0.4 * kept, List.of(fewer));
         }
         for (Scenario fewer : ScenarioReductions.fewerWorkloads(scenario)) {
             boolean keepsInvolved = fewer.workloads().stream().map(Workload::kind).toList().containsAll(observed.workloads());
@@ -116,10 +129,8 @@ final class ShrinkCandidates {
                 scenario.workloads().stream().map(List::of)));
         add("fewer nodes", 0.35, ScenarioReductions.fewerNodes(scenario).stream().flatMap(ShrinkCandidates::aimed).toList());
         addShorter();
-        List<String> flags = GuaranteeBounds.optionalFlags(scenario);
-        add("no settings", 0.6, ScenarioReductions.withoutFlags(scenario, flags));
-        ScenarioReductions.complements(flags).forEach(kept -> add("fewer settings", 0.5, ScenarioReductions
-                .withoutFlags(scenario, flags.stream().filter(flag -> !kept.contains(flag)).toList())));
+        ScenarioReductions.complements(optionalFlags).forEach(kept -> add("fewer settings", 0.5, ScenarioReductions.withoutFlags(
+                scenario, optionalFlags.stream().filter(group -> !kept.contains(group)).flatMap(Set::stream).toList())));
         add("no compaction", 0.6, ScenarioReductions.noCompaction(scenario));
         add("plain connections", 0.8, ScenarioReductions.withCluster(scenario, "connections", Connections.DEFAULT));
         add("plainer workloads", 0.5, ScenarioReductions.otherWorkloads(scenario, PlainWorkloads::variants));

@@ -23,14 +23,17 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /** Performs the runs of a search in {@code runs/}, and keeps the files of its result up to date. */
 final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoCloseable {
     private static final int FORMAT_VERSION = 1;
     private static final int FAILURES_IN_ROW_MAX = 3;
+    private static final int CAUSES_MAX = 10;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Path directory;
@@ -116,6 +119,10 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
             return new Attempt<>(failing.isPresent() ? Outcome.RECURRED
                     : endedByAnother ? Outcome.INCONCLUSIVE : Outcome.MISSED, failing);
         } catch (RuntimeException e) {
+            if (Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause).limit(CAUSES_MAX)
+                    .anyMatch(InterruptedException.class::isInstance)) {
+                Thread.currentThread().interrupt();
+            }
             boolean refused = e instanceof ScenarioException;
             if (!isStopped() && (refused ? purpose != Purpose.CANDIDATE : ++failuresInRow >= FAILURES_IN_ROW_MAX)) {
                 failure = Optional.of(Passwords.masked(String.valueOf(e.getMessage()).lines().findFirst().orElse("")));

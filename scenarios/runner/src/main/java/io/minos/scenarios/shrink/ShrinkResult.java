@@ -37,11 +37,15 @@ public record ShrinkResult(Fingerprint fingerprint, ScenarioSize before, Scenari
         return directory.resolve("issue.md");
     }
 
-    /** Returns one line, such as {@code 1 fault, 8 s, …; fails in 4 of 5 runs}. */
-    public String line() {
+    /** Returns the outcome in words, with the size and the repeat rate. */
+    public String sentence() {
+        String ended = failure.map(reason -> " Shrinking ended early: " + reason).orElse("");
         if (!repeated) {
-            return runs == 0 ? "not repeated: no run fitted into the time" : "did not recur in " + Quantity.of(runs, "run");
+            return (runs > 0 ? "It did not recur in " + Quantity.of(runs, "run") + "."
+                    : failure.isPresent() ? "It was not repeated." : "It was not repeated, since no run fitted into the time.") + ended;
         }
-        return after.line() + (repeatRate.runs() == 0 ? "; repeat rate not measured" : "; fails in " + repeatRate.text());
+        return (after.equals(before) ? "It recurs with " : "Shrunk to ") + after.line()
+                + (repeatRate.runs() == 0 ? "; its repeat rate was not measured." : ", which fails in " + repeatRate.text() + ".")
+                + ended;
     }
 }

@@ -95,7 +95,8 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
         void learnFrom(R run) {
             failure = run;
             Set<String> parts = parts(scenario);
-            ShrinkCandidates.of(scenario, run.observation())
+            ShrinkCandidates.of(scenario, run.observation(), optionalFlags.stream()
+                            .filter(scenario.cluster().flags().keySet()::containsAll).toList())
                     .forEach(candidate -> candidates.computeIfAbsent(candidate, key -> change(parts, parts(key.scenario()))));
         }
 
@@ -106,6 +107,7 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
 
     private final Runs<R> runs;
     private final Duration budget;
+    private final List<Set<String>> optionalFlags;
     private final Deque<Step> steps = new ArrayDeque<>();
     /** By what a candidate changes, so that a cut that missed is not tried afresh after every other cut. */
     private final Map<Set<String>, Integer> misses = new HashMap<>();
@@ -120,6 +122,7 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
     ShrinkSearch(Scenario scenario, R failure, Runs<R> runs) {
         this.runs = runs;
         this.budget = runs.timeLeft();
+        this.optionalFlags = GuaranteeBounds.optionalFlags(scenario);
         steps.push(new Step(scenario, Set.of(), FIRST_GUESS_OF_RATE, failure, RepeatRate.NONE));
     }
 
