@@ -7,11 +7,11 @@ import java.util.Map;
 /** What a promise demands where it was broken, in the words of somebody who uses the store: one sentence. */
 public final class Demand {
     private static final String NOT_STALE = "A read must show every change that was acknowledged before it began.";
-    private static final String STAYS = "What was acknowledged must stay.";
-    private static final String IN_ORDER = "A watch must tell changes in the order of their revisions, each once.";
+    private static final String STAYS = "An acknowledged write must not be lost.";
+    private static final String IN_ORDER = "A watch must deliver changes in the order of their revisions, each once.";
     private static final String OWN_REVISION = "Every change must have a revision of its own.";
     private static final String REFUSED = "A request that was refused must have no effect on any member.";
-    private static final String COMPLETE = "A watch must tell every change, or be cancelled.";
+    private static final String COMPLETE = "A watch must deliver every change, or be cancelled.";
 
     /** By the anomaly's shape or kind; some kinds mean the same for every promise. */
     private static final Map<String, String> DEMANDS = Map.ofEntries(
@@ -21,20 +21,20 @@ public final class Demand {
             Map.entry("non-monotonic-read", "A client must keep seeing what it has seen."),
             Map.entry("lost-write", "A change that was acknowledged must be there for every later read."),
             Map.entry("real-time", "What was acknowledged before a request was asked must be known to its answer."),
-            Map.entry("event-before-start", "A watch must not tell what happened before the revision it starts from."),
+            Map.entry("event-before-start", "A watch must not deliver what happened before the revision it starts from."),
             Map.entry("progress-before-start", "The progress of a watch must not be below the revision it starts from."),
-            Map.entry("progress-out-of-step", "When a watch reports progress, it must have told everything up to that revision."),
+            Map.entry("progress-out-of-step", "When a watch reports progress, it must have delivered every event up to that revision."),
             Map.entry("back-in-time", IN_ORDER),
             Map.entry("ordered", IN_ORDER),
             Map.entry("unique", IN_ORDER),
-            Map.entry("atomic", "A watch must tell all changes of one revision together."),
+            Map.entry("atomic", "A watch must deliver all changes of one revision together."),
             Map.entry("prev-value", "A watch event must carry the value that the key had just before it."),
             Map.entry("create-flag", "A watch event must say rightly whether it created the key, and which change of it this is."),
             Map.entry("deletion-at-compaction", COMPLETE),
             Map.entry("gap-below-compaction", COMPLETE),
             Map.entry("reliable", COMPLETE),
-            Map.entry("resumable", "A watch must tell every change from the revision it starts from."),
-            Map.entry("live", "A watch must tell changes soon after they happened."),
+            Map.entry("resumable", "A watch must deliver every change from the revision it starts from."),
+            Map.entry("live", "A watch must deliver changes soon after they happened."),
             Map.entry("gone", "A key on a lease must stay while the lease is kept alive."),
             Map.entry("outlives", "A key on a lease must go when the lease has run out."),
             Map.entry("unrevoked", "A key on a lease must go when the lease is revoked."),

@@ -135,7 +135,8 @@ class ShrinkingTest {
                         4. **12.500 s** Client 0 sends `write s/0/1=e1` (Put) to n1. It succeeds at 12.600 s.
                         5. **14.000 s** n2 is first seen as the new leader.
                         6. **15.000 s** Client 1 sends `range s/0/*` (Range) to n2.""")
-                .contains("`snapshot-count=200`", "etcd \\\n  --name=n1", "became follower at term 2", "minos run scenario.yaml")
+                .contains("`snapshot-count=200`", "etcd \\\n  --name=n1", "became follower at term 2", "n1 is `8e9e`",
+                        "minos run scenario.yaml")
                 .containsOnlyOnce("failed to reach").doesNotContain("before the load", "nobody asks", "SIGKILL")
                 .doesNotContainPattern("#\\d");
     }

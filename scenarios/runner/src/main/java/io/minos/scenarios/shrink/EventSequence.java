@@ -25,7 +25,7 @@ final class EventSequence {
     private static final int CALLS_MAX = 12;
     private static final int FAULTS_MAX = 6;
     private static final int TEXT_MAX = 600;
-    private static final Pattern REFERENCE = Pattern.compile("(?:[Rr]esponse )?#(\\d{1,18})( process \\S+ on [\\w.-]+)?");
+    private static final Pattern REFERENCE = Pattern.compile("(?:[Rr]esponse )?#(\\d{1,18})(?: process \\S+ on [\\w.-]+)?");
 
     /** @param line the index in the history by which the anomaly's texts refer to it; -1 if they do not */
     private record Step(long nanos, long line, String text) {}
@@ -69,7 +69,7 @@ final class EventSequence {
             return IntStream.range(0, steps.size()).filter(i -> steps.get(i).line() == line)
                     .mapToObj(i -> (found.start() == 0 ? "Step " : "step ") + (i + 1)).findFirst()
                     .orElse("event " + line + " of the history");
-        });
+        }).replaceAll("\\bprocess (?=\\d)", "client ");
     }
 
     String time(long nanos) {
@@ -98,15 +98,17 @@ final class EventSequence {
     }
 
     private static String wrong(Impossible impossible) {
-        return " **This is the wrong response**"
-                + (impossible.possible() == null ? "." : " (expected: " + DraftText.prose(impossible.possible()) + ").");
+        return " **This response shows the violation.**"
+                + (impossible.possible() == null ? "" : " Expected: " + DraftText.prose(impossible.possible()) + ".");
     }
 
     private String call(Call call) {
         String f = run.events().line(call.index()).map(Event::f).orElse("");
-        String request = Optional.ofNullable(terms.requests().get(f)).map(name -> " (" + name + ")").orElse("");
+        String request = run.events().line(call.index()).map(event -> RunEvents.text(event, "rpc"))
+                .filter(rpc -> rpc.matches("\\w+")).or(() -> Optional.ofNullable(terms.requests().get(f)))
+                .map(name -> " (" + name + ")").orElse("");
         String[] says = call.says().split(" → ", -1);
-        boolean splits = says.length == 2 && !says[0].contains("[") || says.length == 2 && says[0].matches(".*[)}\\]]");
+        boolean splits = says.length == 2 && !says[0].startsWith("txn ["); // such a transaction has its results inside
         String sent = "Client " + DraftText.prose(call.process()) + " sends "
                 + DraftText.code(DraftText.cut(splits ? says[0] : call.says(), TEXT_MAX)) + request
                 + (call.node().isEmpty() ? "" : " to " + DraftText.prose(call.node())) + ".";

@@ -7,6 +7,7 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.logs.LogClock;
 import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.KnownBug;
 import io.minos.checker.verdict.Violations;
@@ -19,9 +20,12 @@ import io.minos.reports.text.Sighting;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.scenario.Rate;
 import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.YamlText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -37,6 +41,7 @@ final class IssueDraft {
     private static final int TITLE_MAX = 110;
     private static final int EXPLANATIONS_MAX = 6;
     private static final int LOGS_MAX = 5;
+    private static final int DESCRIPTION_MAX = 4_000;
 
     /** By the last part of a fingerprint, what went wrong. */
     private static final Map<String, String> SYMPTOMS = Map.ofEntries(
@@ -90,14 +95,11 @@ final class IssueDraft {
     }
 
     private void summary() {
-        String symptom = SYMPTOMS.getOrDefault(run.fingerprint().what(),
-                DraftText.cut(Sighting.of(run.example()), TITLE_MAX).replaceAll("\\.$", ""));
-        List<String> faults = run.injected().stream().filter(fault -> fault.injectedNanos() <= sequence.seenNanos())
-                .map(fault -> FaultWords.brief(fault, role(fault))).distinct().toList();
-        // Faults that were never tried away are no known cause, so a title names them only if few are left.
+        List<String> faults = faultsBefore().map(fault -> FaultWords.brief(fault, role(fault))).distinct().toList();
+        // A reader takes what a title names for the cause, so it names faults only if few are left.
         String circumstances = faults.isEmpty() ? ", without any fault"
-                : faults.size() <= 2 ? " after " + DraftText.list(faults) : " under faults";
-        add("# " + DraftText.prose(store() + ": " + symptom + circumstances));
+                : faults.size() <= 2 ? " after " + DraftText.list(faults) : "";
+        add("# " + DraftText.prose(store() + ": " + symptom() + circumstances));
         add("Found by Minos, a Jepsen-style test that records the requests and responses of concurrent clients while it"
                 + " injects faults, and checks them afterwards. " + rate() + " The cause in the code has not been looked for.");
         KnownBug bug = run.example().looksLike();
@@ -105,6 +107,19 @@ final class IssueDraft {
                 : "**This may be a duplicate.** Its symptoms match " + DraftText.prose(bug.name()) + " (" + link(bug) + "), "
                         + (bug.mendedIn().isEmpty() ? "for which Minos knows of no fix"
                                 : "which is fixed in " + DraftText.prose(DraftText.list(bug.mendedIn()))) + ".");
+        add(run.scenario().promises().stated() ? "" : terms.caveat());
+    }
+
+    private Stream<FaultRecord> faultsBefore() {
+        return run.injected().stream().filter(fault -> fault.injectedNanos() <= sequence.seenNanos());
+    }
+
+    private String symptom() {
+        Fingerprint fingerprint = run.fingerprint();
+        String summary = Sighting.of(run.example()).replaceAll("\\.$", "");
+        // Where no request shows it, the summary quotes the log, and that is what people search for.
+        return SYMPTOMS.getOrDefault(fingerprint.what(), summary.length() <= TITLE_MAX || run.example().calls().isEmpty()
+                ? DraftText.cut(summary, TITLE_MAX) : fingerprint.what().replace('-', ' ') + " (" + fingerprint.promise() + ")");
     }
 
     private static String link(KnownBug bug) {
@@ -180,10 +195,12 @@ final class IssueDraft {
     private void events() {
         String steps = sequence.markdown();
         if (!steps.isEmpty()) {
-            String start = RunFacts.began(run.judgement().run()).map(began -> " at "
+            String start = RunFacts.began(run.judgement().run()).map(began -> " at about "
                     + began.plusNanos(run.events().loadNanos()).truncatedTo(ChronoUnit.MILLIS)).orElse("");
             add("## What happened", "These are the steps that matter in one failing run; other requests ran beside them."
-                    + " Times count from the start of the load" + start + ".", steps, terms.notation());
+                    + " Times count from the start of the load" + start + "."
+                    + (result.finished() || faultsBefore().count() == 0 ? "" : " Not every fault is known to be needed."),
+                    steps, run.example().calls().isEmpty() ? "" : terms.notation());
         }
     }
 
@@ -216,7 +233,25 @@ final class IssueDraft {
         });
         if (!excerpts.isEmpty()) {
             add("## Log lines", "Crashes, changes of role and warnings from the time of these steps, chosen by pattern."
-                    + " They need not be related.", String.join("\n\n", excerpts));
+                    + " They need not be related." + memberIds(String.join("\n", excerpts)), String.join("\n\n", excerpts));
+        }
+    }
+
+    private String memberIds(String excerpts) {
+        List<String> ids = run.events().nodesById().entrySet().stream().filter(member -> excerpts.contains(member.getKey()))
+                .map(member -> DraftText.prose(member.getValue()) + " is " + DraftText.code(member.getKey())).sorted().toList();
+        return ids.isEmpty() ? "" : " In them, " + DraftText.list(ids) + ".";
+    }
+
+    /** Returns the file that has the commands of a store behind an adapter, or of a Maelstrom program. */
+    private Optional<String> description() {
+        String[] target = run.scenario().cluster().target().split(":", 2);
+        try {
+            return List.of("program", "maelstrom").contains(target[0]) && target.length == 2
+                    ? Optional.of(ScenarioFile.text(Path.of(target[1]))).filter(text -> text.length() <= DESCRIPTION_MAX)
+                    : Optional.empty();
+        } catch (ScenarioException gone) {
+            return Optional.empty();
         }
     }
 
@@ -224,8 +259,10 @@ final class IssueDraft {
         String mutant = new Provenance(run.judgement().run()).plantedBug().map(bug -> "--mutant " + bug + " ").orElse("");
         add("## How to reproduce", "Save this as `scenario.yaml`"
                 + (run.scenario().cluster().target().contains(":") ? ", and adjust the path in `target`:" : ":"),
-                DraftText.block("yaml", SavedScenario.text(run.scenario())),
-                DraftText.block("sh", "minos " + mutant + "run scenario.yaml"),
+                DraftText.block("yaml", SavedScenario.text(run.scenario())));
+        description().ifPresent(text -> add("`target` names this file, whose `cluster` says how the nodes are started:",
+                DraftText.block("yaml", text)));
+        add(DraftText.block("sh", "minos " + mutant + "run scenario.yaml"),
                 "Minos " + DraftText.prose(run.fact("version")) + " starts the nodes, runs the load and the faults, and"
                         + " checks the responses. The bug has recurred if it ends with `INVALID`, and its `result.json` lists "
                         + DraftText.code(run.fingerprint().toString()) + ". Timing differs from run to run, so it may take several.");

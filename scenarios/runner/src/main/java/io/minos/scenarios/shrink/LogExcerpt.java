@@ -1,25 +1,29 @@
 package io.minos.scenarios.shrink;
 
 import io.minos.checker.logs.LogClock;
+import io.minos.checker.verdict.Call;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Chooses the lines of a node's log that a maintainer would look for: warnings and changes of state near the steps. */
 final class LogExcerpt {
-    private static final int LINES_MAX = 8;
+    private static final int CHANGES_MAX = 5;
+    private static final int WARNINGS_MAX = 3;
     private static final int CRASH_LINES_MAX = 20;
     private static final int LINE_MAX = 300;
     private static final int TEMPLATES_MAX = 1_000;
     private static final long BEFORE_NANOS = 500_000_000;
-    private static final long AFTER_NANOS = 500_000_000;
+    /** The clocks of a log and of the history agree only to some tenths of a second. */
+    private static final long AFTER_NANOS = 300_000_000;
     private static final Pattern CRASH = Pattern.compile("^panic: |^fatal error: |^Exception in thread|^Traceback "
             + "|\"level\":\"(?:panic|fatal)\"| C \\| |REDIS BUG REPORT START|\\bFATAL\\b");
     private static final Pattern CHANGE = Pattern.compile("(?i)became (?:leader|follower)|(?:elected|lost|changed) leader"
@@ -27,9 +31,11 @@ final class LogExcerpt {
             + "|(?:appl|restor|receiv|send)\\w* (?:\\w+ ){0,2}snapshot|corrupt|mismatch|truncat");
     private static final Pattern WARNING = Pattern.compile("(?i)\\b(?:warn(?:ing)?|error|failed)\\b| [WE] \\| |\\d # "
             + "|compact|defrag|revok");
+    /** Every partition and every kill fills etcd's log with these. */
+    private static final Pattern BROKEN_CONNECTION = Pattern.compile("rafthttp|cannot get the version|failed to reach the peer");
     private static final Pattern VARIABLE = Pattern.compile("[0-9a-f]*+(?<=\\d)|\\b[0-9a-f]{8,}\\b|\\d++");
 
-    private record Line(int number, int rank, long distanceNanos, String text) {}
+    private record Line(int number, boolean isChange, long distanceNanos, String text) {}
 
     private LogExcerpt() {}
 
@@ -49,31 +55,35 @@ final class LogExcerpt {
             }
         }
         long from = Math.max(run.events().loadNanos(), (stepNanos.isEmpty() ? 0 : stepNanos.get(0)) - BEFORE_NANOS);
-        // Of lines that differ only in numbers, the one nearest to the violation stands for all.
+        // A change of role may explain any step, and a warning rather a response.
+        List<Long> responseNanos = run.example().calls().stream().map(Call::completedNanos).filter(Objects::nonNull)
+                .map(nanos -> Math.min(nanos, seenNanos)).toList();
+        // Of lines that differ only in numbers, the one nearest to a step stands for all.
         Map<String, Line> byTemplate = new HashMap<>();
         try (Stream<String> lines = log.get()) {
             Iterator<String> all = lines.iterator();
             for (int number = 0; all.hasNext() && byTemplate.size() < TEMPLATES_MAX; number++) {
                 String text = all.next();
                 long nanos = clock.nanos(text).orElse(-1);
-                int rank = nanos < from || nanos > seenNanos + AFTER_NANOS ? -1 : rank(text, run.example().key());
-                if (rank >= 0) {
-                    var line = new Line(number, rank, Math.abs(seenNanos - nanos), DraftText.cut(text, LINE_MAX));
+                if (nanos < from || nanos > seenNanos + AFTER_NANOS) {
+                    continue;
+                }
+                boolean isChange = CRASH.matcher(text).find() || CHANGE.matcher(text).find();
+                if (isChange || (WARNING.matcher(text).find() && !BROKEN_CONNECTION.matcher(text).find())) {
+                    long distance = (isChange ? stepNanos : responseNanos).stream().mapToLong(step -> Math.abs(step - nanos))
+                            .min().orElse(seenNanos - nanos);
+                    var line = new Line(number, isChange, distance, DraftText.cut(text, LINE_MAX));
                     byTemplate.merge(VARIABLE.matcher(line.text()).replaceAll(""), line,
                             BinaryOperator.minBy(Comparator.comparingLong(Line::distanceNanos)));
                 }
             }
         }
-        return byTemplate.values().stream()
-                .sorted(Comparator.comparingInt(Line::rank).thenComparingLong(Line::distanceNanos).thenComparingInt(Line::number))
-                .limit(LINES_MAX).sorted(Comparator.comparingInt(Line::number)).map(Line::text).toList();
+        return Stream.concat(nearest(byTemplate.values(), true, CHANGES_MAX), nearest(byTemplate.values(), false, WARNINGS_MAX))
+                .sorted(Comparator.comparingInt(Line::number)).map(Line::text).toList();
     }
 
-    /** Returns 0 for the most telling lines, and -1 for those that tell nothing. */
-    private static int rank(String line, @Nullable String key) {
-        if (CRASH.matcher(line).find() || CHANGE.matcher(line).find()) {
-            return 0;
-        }
-        return key != null && line.contains(key + "\\\"") ? 1 : WARNING.matcher(line).find() ? 2 : -1;
+    private static Stream<Line> nearest(Collection<Line> lines, boolean changes, int count) {
+        return lines.stream().filter(line -> line.isChange() == changes)
+                .sorted(Comparator.comparingLong(Line::distanceNanos).thenComparingInt(Line::number)).limit(count);
     }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ final class RunEvents {
     private final List<Event> notes = new ArrayList<>();
     private final List<Event> compactions = new ArrayList<>();
     private final Map<Long, Event> chosen = new HashMap<>();
+    private final Map<String, String> nodesById = new LinkedHashMap<>();
     private long lastNanos;
 
     private RunEvents() {}
@@ -30,6 +32,10 @@ final class RunEvents {
         var events = new RunEvents();
         HistoryReader.forEach(history, event -> {
             events.lastNanos = event.timeNanos();
+            if (event.node() != null && event.facts() != null && event.facts().memberId() != null
+                    && !event.facts().memberId().equals("0")) {
+                events.nodesById.putIfAbsent(event.facts().memberId(), event.node());
+            }
             if (indexes.contains(event.index())) {
                 events.chosen.put(event.index(), event);
             }
@@ -54,6 +60,11 @@ final class RunEvents {
     /** Returns the responses of the compactions that succeeded. */
     List<Event> compactions() {
         return compactions;
+    }
+
+    /** Returns the nodes by the member ids in their responses. */
+    Map<String, String> nodesById() {
+        return nodesById;
     }
 
     long lastNanos() {

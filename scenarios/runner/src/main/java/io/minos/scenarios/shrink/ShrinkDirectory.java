@@ -95,6 +95,9 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
             }
             Attempt<FailingRun> attempt = attempt(scenario, file, run, purpose, failFast);
             if (isStopped()) {
+                if (!stopped) {
+                    FileTrees.delete(run); // at a shutdown, its nodes may still be stopping
+                }
                 return new Attempt<>(Outcome.REFUSED, Optional.empty());
             }
             if (attempt.failure().isPresent()) {

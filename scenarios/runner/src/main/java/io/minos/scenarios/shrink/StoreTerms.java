@@ -10,8 +10,9 @@ import java.util.Map;
  *
  * @param requests by the operation's name in the history, what the client sends
  * @param notation how to read the requests and responses
+ * @param caveat what the store documents that the strongest guarantees, by which a run is judged, do not allow
  */
-record StoreTerms(String leader, String revision, Map<String, String> requests, String notation) {
+record StoreTerms(String leader, String revision, Map<String, String> requests, String notation, String caveat) {
     private static final StoreTerms ETCD = new StoreTerms("leader", "header revision", Map.ofEntries(
             entry(F.READ, "Range"), entry(F.READ_AT, "Range"), entry(F.RANGE, "Range"), entry(F.MEMBERS, "Range"),
             entry(F.FINAL_READ, "Range"), entry(F.WRITE, "Put"), entry(F.ADD, "Put"), entry(F.LEASE_PUT, "Put"),
@@ -19,21 +20,21 @@ record StoreTerms(String leader, String revision, Map<String, String> requests, 
             entry(F.GUARDED_WRITE, "Txn"), entry(F.COMPACT, "Compact"), entry(F.WATCH, "Watch"),
             entry(F.LEASE_GRANT, "LeaseGrant"), entry(F.LEASE_KEEP_ALIVE, "LeaseKeepAlive"),
             entry(F.LEASE_REVOKE, "LeaseRevoke"), entry(F.LEASE_TIME_TO_LIVE, "LeaseTimeToLive")),
-            "`create` and `mod` are `create_revision` and `mod_revision`. Reads are linearizable unless they say otherwise.");
+            "Reads are linearizable unless they say otherwise, and `mod` stands for `mod_revision`.", "");
     private static final StoreTerms REDIS = new StoreTerms("master", "revision", Map.of(F.READ, "GET", F.WRITE, "SET",
             F.ADD, "SET", F.DELETE, "DEL", F.TXN, "MULTI … EXEC", F.RANGE, "a script with KEYS",
             F.MEMBERS, "a script with KEYS", F.FINAL_READ, "a script with KEYS"),
             "Each node is a server and a Sentinel, and a fault hits both. A client asks the Sentinel of its node for the"
-                    + " master and sends its command there, inside `MULTI` … `EXEC` and without `WAIT`. Redis documents"
-                    + " that its replication is asynchronous, so that a failover can lose acknowledged writes: check that"
-                    + " this report shows more than that.");
+                    + " master and sends its command there, inside `MULTI` … `EXEC` and without `WAIT`.",
+            "**This may be documented behaviour.** The run demanded linearizability, but Redis replicates"
+                    + " asynchronously, so a failover can lose acknowledged writes.");
     private static final StoreTerms ZOOKEEPER = new StoreTerms("leader", "zxid", Map.of(F.READ, "getData",
             F.WRITE, "setData or create", F.ADD, "create", F.CAS, "setData with a version", F.TXN, "multi",
             F.RANGE, "getChildren and getData", F.MEMBERS, "getChildren and getData",
             F.FINAL_READ, "getChildren and getData"),
             "The key `s/0/15` is the znode `/s:0/15`. Unless a read says that it is serializable, an empty `multi`"
-                    + " precedes it, so that it must see every earlier write.");
-    private static final StoreTerms OTHER = new StoreTerms("leader", "revision", Map.of(), "");
+                    + " precedes it, so that it must see every earlier write.", "");
+    private static final StoreTerms OTHER = new StoreTerms("leader", "revision", Map.of(), "", "");
 
     /** @param store as the run's fact {@code target} names it */
     static StoreTerms of(String store) {
