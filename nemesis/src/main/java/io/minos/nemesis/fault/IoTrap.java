@@ -20,11 +20,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class IoTrap {
     /** After this the trap stays set, but the activity is not repeated and other faults go on. */
-    private static final Duration REACHED_WITHIN = Duration.ofSeconds(2);
+    private static final Duration REACHED_WITHIN = Duration.ofSeconds(1);
     /** A store may answer a request first, and do its work afterwards. */
     private static final Duration AFTERMATH = Duration.ofMillis(300);
     /** Longer than a start or an operator's request can take. */
     private static final Duration ACTIVITY_WITHIN = Duration.ofSeconds(150);
+    private static final Duration ENDS_WITHIN = Duration.ofSeconds(3);
     private static final Duration LAUNCHED_WITHIN = Duration.ofSeconds(20);
 
     private final Injection injection;
@@ -136,6 +137,9 @@ final class IoTrap {
     private boolean accompany(CompletableFuture<?> activity, Consumer<Evidence> seen) throws IOException {
         Deadline.await(ACTIVITY_WITHIN, () -> activity.isDone() || hit().isPresent());
         awaitHit(AFTERMATH, seen);
+        if (callFailed && spec.activity() == IoActivity.START && !Deadline.await(ENDS_WITHIN, activity::isDone)) {
+            killSurvivor(seen); // a start that has failed may hang instead of ending
+        }
         Deadline.await(ACTIVITY_WITHIN, activity::isDone);
         Optional<String> failure = activity.handle((result, e) -> Optional.ofNullable(e).map(Throwable::getMessage))
                 .getNow(Optional.of("it did not end"));
@@ -214,13 +218,17 @@ final class IoTrap {
     }
 
     /** A store may keep an error and fail of it much later, so a node whose call has failed starts anew. */
-    void restart(Consumer<Evidence> seen) throws IOException {
-        if (callFailed && cluster.pid(node).isPresent()) {
+    private void killSurvivor(Consumer<Evidence> seen) throws IOException {
+        boolean survived = callFailed && cluster.pid(node).isPresent();
+        callFailed = false;
+        if (survived) {
             crash = new Kill(cluster, List.of(node));
-            callFailed = false;
             crash.inject(one -> seen.accept(Evidence.note(one.what(), "it outlived the error; " + one.detail())));
         }
-        callFailed = false;
+    }
+
+    void restart(Consumer<Evidence> seen) throws IOException {
+        killSurvivor(seen);
         if (crash != null) {
             crash.heal(seen);
         }

@@ -1,9 +1,13 @@
 package io.minos.scenarios.cli;
 
 import io.minos.checker.verdict.Fingerprint;
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.fault.IoPoints;
 import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.draw.DrawnScenario;
+import io.minos.scenarios.draw.Feature;
 import io.minos.scenarios.draw.ScenarioDraw;
+import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.hunt.HuntRunner;
 import io.minos.scenarios.hunt.HuntRunner.ShrinkOutput;
@@ -23,6 +27,7 @@ import io.minos.scenarios.shrink.Shrinking;
 import io.minos.scenarios.store.Executables;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +35,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -45,7 +51,7 @@ final class DrawnRuns implements HuntRunner {
     private final List<String> otherVersions;
     private final String classpath;
     private final boolean failFast;
-    private final ScenarioDraw draw;
+    private volatile ScenarioDraw draw;
 
     DrawnRuns(Scenario subject, List<String> otherVersions, String classpath, boolean failFast) {
         this.subject = subject;
@@ -103,6 +109,33 @@ final class DrawnRuns implements HuntRunner {
         return new HuntSubject(title, target, Sha256.ofText(identity), List.copyOf(draw.possible()),
                 draw.impossible().entrySet().stream()
                         .map(each -> new UnsupportedFeature(each.getKey(), each.getValue())).toList());
+    }
+
+    /** Aims the faults {@code io-point} at the store's points, which are learned once for a hunt's directory. */
+    void learnIoPoints(Path directory, Consumer<String> console) throws IOException {
+        if (!draw.possible().contains(Feature.of(FaultKind.IO_POINT))) {
+            return; // the hunt lists it among what it cannot reach, with the reason
+        }
+        if (!Files.exists(directory.resolve(IoPointLearning.FILE))) {
+            console.accept("Learning the store's I/O points, which takes about 15 s.");
+            try {
+                IoPointLearning.cached(subject, directory);
+                FileTrees.delete(directory.resolve(IoPointLearning.RUN)); // it is not one of the hunt's runs
+            } catch (IOException | RuntimeException e) {
+                console.accept("No I/O points were learned, so io-point aims at any call: " + FailureLog.line(e));
+            }
+        }
+        useIoPoints(directory);
+    }
+
+    /** Takes the points that a hunt in this directory has learned, if there are any. */
+    void useIoPoints(Path directory) {
+        Path file = directory.resolve(IoPointLearning.FILE);
+        try {
+            draw = Files.exists(file) ? draw.with(IoPoints.read(file)) : draw;
+        } catch (IOException e) {
+            throw new ScenarioException(FailureLog.line(e));
+        }
     }
 
     @Override

@@ -100,6 +100,7 @@ final class HuntCommand extends Subcommand {
                     Optional.ofNullable(hosts).map(text -> Hosts.parse("--hosts", text)), avoidKnownBugs),
                     targets.stream().skip(1).toList(), classpath, failFast);
             if (dryRun) {
+                Optional.ofNullable(out).ifPresent(given -> drawn.useIoPoints(CampaignCommand.directory(given, part)));
                 long first = Hunt.seeds(seed != null ? seed : RunCommand.freshSeed(), part).findFirst().orElseThrow();
                 terminal().println(drawn.draw(first).text().stripTrailing());
                 return 0;
@@ -129,6 +130,7 @@ final class HuntCommand extends Subcommand {
                         line -> print(line, terminal));
                 var interruption = new Interruption(terminal, () -> stopped(hunt) + goingOn);
                 var status = ProgressLine.onTerminal(hunt::status)) {
+            drawn.learnIoPoints(CampaignCommand.directory(given, part), line -> print(line, terminal));
             result = hunt.perform();
         }
         return result.map(ended -> concluded(ended, terminal)).orElse(Main.HARNESS_FAILED);

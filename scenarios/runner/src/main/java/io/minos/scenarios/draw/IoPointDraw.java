@@ -32,6 +32,8 @@ final class IoPointDraw {
     private static final String ANY_CALL = "any";
     /** A later call of the load is like an earlier one, and takes longer to reach. */
     private static final int COUNT_MAX = 30;
+    /** As repeated faults, those of a sweep wait for one another and do not lengthen the load. */
+    private static final Duration ONCE = Duration.ofMinutes(10);
     private static final long FIRST_MILLIS = 1_000;
     private static final long LAST_MILLIS = 1_500;
     private static final Map<IoAction, Double> WEIGHTS = Map.of(IoAction.KILL, 8.0, IoAction.POWER_CUT, 6.0,
@@ -74,7 +76,7 @@ final class IoPointDraw {
             long length = dice.oneOf(100, 200, 500);
             Map<String, String> parameters = parameters(dice, setup, dice.chance(0.6) ? favourite : activity(dice));
             faults.add(new FaultSpec(FaultKind.IO_POINT, aim.targets(setup).get(0), parameters,
-                    new Trigger.After(Duration.ofMillis(at)), Duration.ofMillis(length), true));
+                    new Trigger.Every(Duration.ofMillis(at), ONCE, false), Duration.ofMillis(length), true));
             at += length + pauseMillis;
         }
         return Optional.of(new Sweep(faults, dice.chance(LIGHT_SWEEPS) ? Optional.of(LIGHT_RATE) : Optional.empty()));
@@ -102,7 +104,7 @@ final class IoPointDraw {
         if (activity == IoActivity.COMPACTION) {
             parameters.put("keep", dice.oneOf("0", "0", "0", "10"));
         } else if (activity == IoActivity.START) {
-            parameters.put("down", dice.oneOf("0s", "300ms", "1s"));
+            parameters.put("down", dice.oneOf("0s", "0s", "300ms", "1s"));
         }
         return parameters;
     }
