@@ -5,6 +5,7 @@ import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.KnownBug;
 import io.minos.checker.verdict.Shapes;
 import java.lang.module.ModuleDescriptor.Version;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -65,6 +66,8 @@ public final class KnownBugs {
         }
     }
 
+    private static final String NODE_LOGS = "node-logs";
+
     /** The first that fits is named, so the narrower of two comes first. */
     private static final List<Row> ROWS = List.of(
             corruption(17780, "the revision goes back after a crash during a compaction, if the last revisions were deletions",
@@ -119,6 +122,9 @@ public final class KnownBugs {
             row("etcd", "etcd pull request 14296", "https://github.com/etcd-io/etcd/pull/14296",
                     "a refused watch gets the id 0, so that clients close the watch that has this id",
                     Set.of("watch"), Set.of("watch-id"), "3.4 until 3.4.22", "3.5 until 3.5.6").saying("refuses the watch, and gives it the id"),
+            etcd(14110, "a member panics if a read-only transaction is cancelled while it reads",
+                    Set.of(NODE_LOGS), Set.of("panic"), "3.5 until 3.5.5")
+                    .saying("\"unexpected error during txn\",\"error\":\"context "),
             advisory("CVE-2023-32082", "GHSA-3p4g-rcw5-8298", "the keys of a lease are listed for a user who may not read them",
                     Shapes.LISTED_LEASE_KEYS, "3.4 until 3.4.26", "3.5 until 3.5.9"),
             advisory("CVE-2026-33343", "GHSA-rfx7-8w68-q57q", "a transaction inside a transaction needs no permission",
@@ -209,7 +215,25 @@ public final class KnownBugs {
                 .filter(anomaly -> !isRecognisedByWords(result.check(), anomaly)).toList())).toList();
         List<Row> damaging = rows.stream().filter(row -> row.corruption != null && row.corruption.showsIn(open, run)).toList();
         return results.stream().map(result -> result.with(result.anomalies().stream()
-                .map(anomaly -> named(result.check(), anomaly, damaging, run)).toList())).toList();
+                .map(anomaly -> named(result.check(), anomaly, damaging, run)).toList()))
+                .map(result -> result.check().equals(NODE_LOGS) ? withTracesNamed(result) : result).toList();
+    }
+
+    /** After the entry with the cause, Go repeats the panic's message and prints a stack trace. These get its name. */
+    private static CheckResult withTracesNamed(CheckResult logs) {
+        List<Anomaly> anomalies = new ArrayList<>(logs.anomalies());
+        for (int i = 1; i < anomalies.size(); i++) {
+            Anomaly before = anomalies.get(i - 1);
+            Anomaly next = anomalies.get(i);
+            String[] nodeAndLine = next.summary().split(" logged: ", 2);
+            boolean goesOn = nodeAndLine.length == 2 && before.summary().startsWith(nodeAndLine[0] + " ")
+                    && (next.kind().equals("stack-trace")
+                            || before.summary().contains("\"msg\":\"" + nodeAndLine[1].replaceFirst("^panic: ", "") + "\""));
+            if (goesOn && next.looksLike() == null) {
+                anomalies.set(i, next.like(before.looksLike()));
+            }
+        }
+        return logs.with(anomalies);
     }
 
     private boolean isRecognisedByWords(String check, Anomaly anomaly) {

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minos.checker.check.Check;
 import io.minos.checker.check.LeaseCheck;
 import io.minos.checker.check.LinearizableRegister;
+import io.minos.checker.check.NodeLogs;
 import io.minos.checker.check.SetCheck;
 import io.minos.checker.check.WatchCheck;
+import io.minos.checker.history.History;
 import io.minos.checker.history.Notation;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
@@ -16,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -103,6 +106,20 @@ class KnownBugsTest {
     void a_write_that_zookeeper_lost_looks_like_a_bug_of_its_diff_sync(String version, String issues) {
         assertThat(named("zookeeper", version, new SetCheck(), "0 add s/a | 0 members s/")).isEqualTo(issues);
         assertThat(named("zookeeper", version, new LinearizableRegister(), "0 w x 1 | 1 r x 7")).as("a value that nobody wrote").isEqualTo("-");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.5.4, context canceled, 14110 14110 14110 - -", "3.5.4, lease not found, - - - - -",
+        "3.5.5, context canceled, - - - - -"})
+    void a_known_panic_names_its_own_lines_and_not_those_of_another_panic(String version, String error, String issues) {
+        List<String> log = List.of("{\"level\":\"panic\",\"msg\":\"unexpected error during txn\",\"error\":\"" + error + "\"}",
+                "panic: unexpected error during txn", "goroutine 55 [running]:", "panic: something else", "goroutine 7 [running]:");
+        History history = Notation.history("0 w x 1");
+        CheckResult found = new NodeLogs(Map.of("n1", log::stream)).check(history, budget());
+
+        assertThat(KnownBugs.of("etcd", version).namedIn(List.of(found), new Circumstances(() -> history, Map.of())).get(0).anomalies())
+                .map(anomaly -> anomaly.looksLike() == null ? "-" : anomaly.looksLike().name().replaceAll("\\D", ""))
+                .containsExactly(issues.split(" "));
     }
 
     @Test

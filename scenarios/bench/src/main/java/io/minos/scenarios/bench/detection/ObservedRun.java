@@ -6,6 +6,7 @@ import io.minos.checker.history.HistoryReader;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.known.Circumstances;
 import io.minos.checker.known.KnownBugs;
+import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Judgement;
@@ -20,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -78,7 +80,7 @@ record ObservedRun(String directory, long atMillis, Verdict verdict, List<Finger
                     .filter(check -> shows(check, bug)).findFirst().ifPresent(check -> symptoms.put(bug, check.check()));
         }
         List<Fingerprint> explained = named.stream().flatMap(check -> Exhibit.of(check).stream())
-                .filter(exhibit -> exhibit.anomaly().looksLike() != null).map(Exhibit::fingerprint).toList();
+                .filter(ObservedRun::isExplained).map(Exhibit::fingerprint).toList();
         return new ObservedRun(directory, atMillis, judgement.verdict(),
                 violations.stream().filter(fingerprint -> !explained.contains(fingerprint)).toList(), symptoms);
     }
@@ -98,6 +100,14 @@ record ObservedRun(String directory, long atMillis, Verdict verdict, List<Finger
                 return History.of(List.of());
             }
         }, logs);
+    }
+
+    /** All panics share one fingerprint, for example, so a known one must not stand for the others. */
+    private static boolean isExplained(Exhibit exhibit) {
+        Anomaly example = exhibit.anomaly();
+        return exhibit.check().anomalies().stream()
+                .filter(other -> other.kind().equals(example.kind()) && Objects.equals(other.shape(), example.shape()))
+                .allMatch(other -> other.looksLike() != null);
     }
 
     private static boolean shows(CheckResult check, String bug) {
