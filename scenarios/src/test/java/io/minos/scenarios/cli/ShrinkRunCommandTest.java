@@ -37,8 +37,8 @@ class ShrinkRunCommandTest {
 
     @Test
     void a_run_without_its_scenario_is_found_again_by_its_command_with_its_planted_bug() throws IOException {
-        int code = shrink(true, ",\"command\":\"./minos --mutant quorum-is-half run kills --nodes 5 --time-limit 21s --seed 7\"",
-                "--fingerprint", "set");
+        String command = "./minos --mutant quorum-is-half run kills --nodes 5 --time-limit 21s --seed 7";
+        int code = shrink(true, ",\"command\":\"" + command + "\"", "--fingerprint", "set");
         assertThat(code).as(printed.toString()).isEqualTo(Verdict.UNKNOWN.exitCode());
         Scenario scenario = ScenarioFile.read(temporary.resolve("out/scenario.yaml"));
         assertThat(scenario.cluster().nodes()).isEqualTo(5);
@@ -49,7 +49,8 @@ class ShrinkRunCommandTest {
 
     @Test
     void a_scenario_that_has_changed_since_the_run_is_refused() {
-        assertRefused(shrink(true, ",\"command\":\"./minos run kills\",\"scenarioSha256\":\"00\""), "kills has changed since");
+        assertRefused(shrink(true, ",\"command\":\"./minos run kills\",\"scenarioSha256\":\"00\""),
+                "kills has changed since");
     }
 
     @Test

@@ -44,8 +44,7 @@ public final class LostWriteRun {
             14000 "process":"nemesis","type":"info","f":"fault-inject","value":{"id":"f2","kind":"partition","target":["n1"],"parameters":{}}
             14000 "process":"nemesis","type":"info","f":"fault-active","value":{"id":"f2","evidence":[]}
             14500 "process":"0","node":"n1","type":"invoke","f":"add","value":{"key":"s/0/1","value":VALUE}
-            14600 "process":"0","node":"n1","type":"ok","f":"add","value":{"key":"s/0/1","value":VALUE},\
-            "facts":{"revision":0,"raftTerm":2,"memberId":"8e9e"}
+            14600 "process":"0","node":"n1","type":"ok","f":"add","value":{"key":"s/0/1","value":VALUE}HEADER
             16000 "process":"runner","type":"info","f":"leader","value":{"node":"n2","term":3}
             17000 "process":"1","node":"n2","type":"invoke","f":"members","value":{"prefix":"s/0/"}
             17100 "process":"1","node":"n2","type":"ok","f":"members","value":{"prefix":"s/0/","kvs":[KVS],"count":COUNT}
@@ -67,6 +66,7 @@ public final class LostWriteRun {
     public static Judgement write(Path directory, boolean lost, String value, String facts) {
         String json = TextNode.valueOf(value).toString();
         List<String> lines = HISTORY.replace("KVS", lost ? "" : "{\"key\":\"s/0/1\",\"value\":VALUE}")
+                .replace("HEADER", lost ? ",\"facts\":{\"revision\":2,\"raftTerm\":2,\"memberId\":\"8e9e\"}" : "")
                 .replace("COUNT", lost ? "0" : "1").replace("FACTS", facts).replace("VALUE", json).lines().toList();
         try {
             Files.createDirectories(directory.resolve(RunLogs.NODES));

@@ -19,7 +19,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ShrinkCandidatesTest {
-    private static final Observation NOTHING = new Observation(List.of(), Optional.empty(), Optional.empty(), Set.of(), false);
+    private static final Observation NOTHING = new Observation(List.of(), Optional.empty(), Optional.empty(), Set.of(),
+            false);
 
     private static Scenario scenario(String rest) {
         return ScenarioFile.parse("test.yaml", "name: test\nworkloads: [{kind: register}]\n" + rest);
@@ -43,8 +44,10 @@ class ShrinkCandidatesTest {
     @Test
     void fewer_nodes_never_turn_lost_files_of_a_minority_into_those_of_a_majority() {
         assertThat(nodesUnder("cluster: {nodes: 5}\nfaults: [{kind: wipe, at: 3s, for: 2s}]")).containsExactly(3, 5);
-        assertThat(nodesUnder("cluster: {nodes: 5}\nfaults: [{kind: wipe, target: 'n1,n2', at: 3s, for: 2s}]")).containsExactly(5);
-        assertThat(nodesUnder("faults: [{kind: io-point, at: 3s, for: 2s, parameters: {action: torn-write}}]")).containsExactly(3);
+        assertThat(nodesUnder("cluster: {nodes: 5}\nfaults: [{kind: wipe, target: 'n1,n2', at: 3s, for: 2s}]"))
+                .containsExactly(5);
+        assertThat(nodesUnder("faults: [{kind: io-point, at: 3s, for: 2s, parameters: {action: torn-write}}]"))
+                .containsExactly(3);
         assertThat(nodesUnder("faults: [{kind: kill, target: follower, at: 3s, for: 2s}]")).containsExactly(1, 3);
     }
 
@@ -68,19 +71,22 @@ class ShrinkCandidatesTest {
     void plainer_workloads_turn_no_switch_on() {
         var avoiding = new ApiWorkload(7, 3, true, false, false);
         assertThat(PlainWorkloads.variants(avoiding).map(ApiWorkload.class::cast))
-                .anyMatch(plain -> !plain.largeValues()).noneMatch(plain -> plain.revisionsInWrites() || plain.putAndDelete());
+                .anyMatch(plain -> !plain.largeValues())
+                .noneMatch(plain -> plain.revisionsInWrites() || plain.putAndDelete());
     }
 
     @Test
     void repeated_faults_become_those_that_happened_with_their_targets_and_without_new_overlaps() {
         Scenario scenario = scenario("faults: [{kind: kill, target: random, at: 1s, every: 2s, for: 2s}]");
-        List<Injection> happened = List.of(injection(FaultKind.KILL, "n1", 1_060, 3_010), injection(FaultKind.KILL, "n3", 3_020, 5_020));
+        List<Injection> happened = List.of(injection(FaultKind.KILL, "n1", 1_060, 3_010),
+                injection(FaultKind.KILL, "n3", 3_020, 5_020));
         assertThat(ScenarioText.faults(ObservedFaults.of(scenario, happened, true))).isEqualTo("""
                 faults:
                   - {kind: kill, target: leader, at: 1.1s, for: 2s}
                   - {kind: kill, target: follower, at: 3.2s, for: 2s}
                 """);
-        assertThat(ScenarioText.faults(ObservedFaults.of(scenario, happened, false))).contains("target: n1", "target: n3");
+        assertThat(ScenarioText.faults(ObservedFaults.of(scenario, happened, false)))
+                .contains("target: n1", "target: n3");
     }
 
     @Test

@@ -43,7 +43,8 @@ class ShrinkSearchTest {
 
     /** The bug needs a pause of 2 s, leases and a setting. */
     private static boolean hasCause(Scenario scenario) {
-        return scenario.faults().stream().anyMatch(fault -> fault.kind() == FaultKind.PAUSE && fault.duration().toSeconds() >= 2)
+        return scenario.faults().stream()
+                .anyMatch(fault -> fault.kind() == FaultKind.PAUSE && fault.duration().toSeconds() >= 2)
                 && scenario.workloads(Workload.Lease.class).findAny().isPresent()
                 && scenario.cluster().flags().containsKey("election-timeout") && scenario.cluster().nodes() >= 3;
     }
@@ -54,7 +55,8 @@ class ShrinkSearchTest {
             List<Injection> injections = new ArrayList<>();
             for (FaultSpec fault : scenario.faults()) {
                 Duration period = fault.trigger().repetition().map(Trigger.Every::period).orElse(scenario.duration());
-                for (Duration at = fault.trigger().first(); at.compareTo(scenario.duration()) < 0; at = at.plus(period)) {
+                Duration first = fault.trigger().first();
+                for (Duration at = first; at.compareTo(scenario.duration()) < 0; at = at.plus(period)) {
                     injections.add(new Injection(fault.kind(), List.of("n1"), fault.parameters(), at,
                             at.plus(fault.duration()), Optional.of("n1")));
                 }
@@ -124,7 +126,8 @@ class ShrinkSearchTest {
         assertThat(result.scenario().compactEvery()).isZero();
         assertThat(result.finished()).isTrue();
         assertThat(result.rate()).isEqualTo(new RepeatRate(10, 10));
-        assertThat(ScenarioSize.of(store.performed.get(0).scenario()).faults()).as("the first cut is bold").isEqualTo(1);
+        assertThat(ScenarioSize.of(store.performed.get(0).scenario()).faults()).as("the first cut is bold")
+                .isEqualTo(1);
     }
 
     @Test
@@ -145,9 +148,11 @@ class ShrinkSearchTest {
     void the_repeat_rate_counts_only_whole_runs_of_the_result_after_it_was_chosen() {
         var store = new FlakyStore(3, Duration.ofMinutes(10), scenario -> 0.6);
         State<FakeFailure> result = store.shrink();
-        List<Performed> last = store.performed.subList(store.performed.size() - result.rate().runs(), store.performed.size());
+        List<Performed> last = store.performed.subList(store.performed.size() - result.rate().runs(),
+                store.performed.size());
         assertThat(last).isNotEmpty()
-                .allMatch(run -> run.purpose() == Purpose.MEASUREMENT && !run.failFast() && run.scenario().equals(result.scenario()));
+                .allMatch(run -> run.purpose() == Purpose.MEASUREMENT && !run.failFast()
+                        && run.scenario().equals(result.scenario()));
         assertThat(last.stream().filter(Performed::failed)).hasSize(result.rate().failed());
         assertThat(store.performed.get(0).failFast()).isTrue();
     }
@@ -157,7 +162,8 @@ class ShrinkSearchTest {
         int keptByLuck = 0;
         int takenBack = 0;
         for (long seed = 1; seed <= 30; seed++) {
-            var store = new FlakyStore(seed, Duration.ofMinutes(20), scenario -> scenario.concurrency() < 12 ? 0.15 : 0.95);
+            var store = new FlakyStore(seed, Duration.ofMinutes(20),
+                    scenario -> scenario.concurrency() < 12 ? 0.15 : 0.95);
             boolean kept = store.shrink().scenario().concurrency() < 12;
             keptByLuck += kept ? 1 : 0;
             takenBack += !kept && store.saved.stream().anyMatch(state -> state.scenario().concurrency() < 12) ? 1 : 0;

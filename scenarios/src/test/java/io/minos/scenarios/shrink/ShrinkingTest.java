@@ -54,7 +54,8 @@ class ShrinkingTest {
     }
 
     private String draft(String value, String scenario) throws IOException {
-        return Files.readString(shrink(original(value, scenario), Duration.ZERO, ShrinkingTest::losesUnderPartitions).issue());
+        return Files.readString(shrink(original(value, scenario), Duration.ZERO, ShrinkingTest::losesUnderPartitions)
+                .issue());
     }
 
     @Test
@@ -93,7 +94,8 @@ class ShrinkingTest {
         assertThat(result.repeated()).isFalse();
         assertThat(result.after()).isEqualTo(result.before());
         assertThat(result.failingRun().resolve(Reports.HISTORY)).exists();
-        assertThat(Files.readString(result.issue())).contains("**did not recur** in " + result.runs() + " further runs");
+        assertThat(Files.readString(result.issue()))
+                .contains("**did not recur** in " + result.runs() + " further runs");
     }
 
     @Test
@@ -132,7 +134,8 @@ class ShrinkingTest {
         assertThat(draft("e1", LostWriteRun.SCENARIO)).startsWith("# etcd 3.6.1: an acknowledged write is lost after")
                 .contains("""
                         3. **12.000 s** n1 (the leader) is cut off from the other nodes; clients still reach it.
-                        4. **12.500 s** Client 0 sends `write s/0/1=e1` (Put) to n1. It succeeds at 12.600 s.
+                        4. **12.500 s** Client 0 sends `write s/0/1=e1` (Put) to n1. It succeeds at 12.600 s, \
+                        header revision 2.
                         5. **14.000 s** n2 is first seen as the new leader.
                         6. **15.000 s** Client 1 sends `range s/0/*` (Range) to n2.""")
                 .contains("`snapshot-count=200`", "etcd \\\n  --name=n1", "became follower at term 2", "n1 is `8e9e`",
@@ -143,7 +146,8 @@ class ShrinkingTest {
 
     @Test
     void the_text_of_a_store_stays_text_and_passwords_stay_out() throws IOException {
-        String draft = draft("`<b>@all</b>\n# x", LostWriteRun.SCENARIO.replace("target: etcd", "target: redis, flags: {requirepass: hunter2}"));
+        String draft = draft("`<b>@all</b>\n# x",
+                LostWriteRun.SCENARIO.replace("target: etcd", "target: redis, flags: {requirepass: hunter2}"));
         assertThat(draft).contains("`` write s/0/1=`<b>@all</b>", "````text\n", "requirepass: ***")
                 .doesNotContain("hunter2", "\n# x");
         assertThat(DraftText.prose("ask @all about #12")).isEqualTo("`ask @all about #12`");
@@ -152,7 +156,8 @@ class ShrinkingTest {
 
     @Test
     void a_scenario_with_a_password_is_not_saved_in_the_directory_of_its_run() throws IOException {
-        SavedScenario.write(temporary, ScenarioFile.parse("f", LostWriteRun.SCENARIO.replace("etcd", "redis, flags: {requirepass: x}")), 1);
+        SavedScenario.write(temporary,
+                ScenarioFile.parse("f", LostWriteRun.SCENARIO.replace("etcd", "redis, flags: {requirepass: x}")), 1);
         assertThat(temporary.resolve(SavedScenario.FILE)).doesNotExist();
         SavedScenario.write(temporary, ScenarioFile.parse("f", LostWriteRun.SCENARIO), 1);
         assertThat(ScenarioFile.read(temporary.resolve(SavedScenario.FILE)).seed()).hasValue(1);

@@ -57,7 +57,8 @@ final class ShrinkRunCommand extends Subcommand {
             description = "The directory for the result; new or empty (default: runs/<time>-shrink-<scenario>).")
     private @Nullable Path out;
 
-    @Option(names = "--classpath", paramLabel = "JAR[:JAR...]", description = "Jars with stores of your own, as for run.")
+    @Option(names = "--classpath", paramLabel = "JAR[:JAR...]",
+            description = "Jars with stores of your own, as for run.")
     private String classpath = "";
 
     @Override
@@ -77,7 +78,8 @@ final class ShrinkRunCommand extends Subcommand {
         ShrinkRuns.requireRunnable(scenario, judgement);
         Path directory = RunSeries.directory("shrink-" + scenario.name(), out);
         PrintWriter terminal = terminal();
-        terminal.println("shrinking " + fingerprint + " for up to " + timeLimit + ": " + ScenarioSize.of(scenario).line());
+        terminal.println("shrinking " + fingerprint + " for up to " + timeLimit + ": "
+                + ScenarioSize.of(scenario).line());
         if (all.size() > 1 && !fingerprint.toString().equals(wanted)) {
             terminal.println("--fingerprint chooses among the run's violations:");
             all.forEach(each -> terminal.printf(Locale.ROOT, "%,8d  %s%n", each.count(), each.fingerprint()));
@@ -116,7 +118,8 @@ final class ShrinkRunCommand extends Subcommand {
         var command = new RunCommand();
         Scenario scenario;
         try {
-            List<String> words = Template.words(provenance.fact("command"));
+            String line = provenance.fact("command");
+            List<String> words = line.isBlank() ? List.of() : Template.words(line);
             int verb = words.size() > 1 && words.get(1).equals("--mutant") ? 3 : 1;
             if (words.size() <= verb || !words.get(verb).equals("run")) {
                 throw new IllegalArgumentException("it was not made by 'minos run'");
@@ -125,7 +128,8 @@ final class ShrinkRunCommand extends Subcommand {
                     .parseArgs(words.subList(verb + 1, words.size()).toArray(String[]::new));
             Plan plan = command.firstPlan();
             scenario = plan.scenario();
-            String digest = Sha256.ofText(ScenarioContent.of(command.firstScenario(), scenario.with(plan.asked().workloads())));
+            String digest = Sha256.ofText(ScenarioContent.of(command.firstScenario(),
+                    scenario.with(plan.asked().workloads())));
             if (!provenance.scenarioSha256().isEmpty() && !provenance.scenarioSha256().equals(digest)) {
                 throw new IllegalArgumentException("the scenario " + scenario.name() + " has changed since");
             }

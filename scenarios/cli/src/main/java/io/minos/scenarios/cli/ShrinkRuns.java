@@ -22,7 +22,8 @@ final class ShrinkRuns implements ScenarioRunner {
     public Judgement run(Path file, Path directory, boolean failFast) {
         Scenario scenario = Catalogue.find(file.toString(), Overrides.none());
         long seed = scenario.seed().orElseThrow();
-        String again = new RunLine("run", file.toString()).flag("--fail-fast", failFast).with("--seed", seed).toString();
+        String again = new RunLine("run", file.toString()).flag("--fail-fast", failFast).with("--seed", seed)
+                .toString();
         return new RunPlanner(Optional.empty(), false, failFast, true).plan(file.toString(), scenario).run()
                 .with(seed, again).perform(directory, new PrintWriter(Writer.nullWriter()));
     }

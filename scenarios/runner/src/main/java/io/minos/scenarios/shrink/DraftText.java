@@ -10,7 +10,8 @@ import java.util.stream.Collectors;
 /** Puts the text of a store or a user into Markdown for a tracker: it stays text, and has no passwords. */
 final class DraftText {
     /** A tracker makes mentions, references, links, formulas and emoji of these, whatever is escaped. */
-    private static final Pattern ACTIVE = Pattern.compile("[@&$]|#\\d|://|www\\.|:\\w+:|GH-\\d|^\\s*(?:[-+=]|\\d+[.)](?!\\d))");
+    private static final Pattern ACTIVE =
+            Pattern.compile("[@&$]|#\\d|://|www\\.|:\\w+:|GH-\\d|^\\s*(?:[-+=]|\\d+[.)](?!\\d))");
     /** {@code password: x} of YAML and JSON, and {@code requirepass x} of configuration files. */
     private static final Pattern SECRET_SETTING = Pattern.compile(
             "(?i)((?:pass(?:word|wd|phrase)|requirepass|masterauth|secret|token)\"?: ++|(?:password|secret|token)\":"
@@ -48,6 +49,7 @@ final class DraftText {
 
     static String list(List<String> items) {
         int last = items.size() - 1;
-        return last < 1 ? String.join("", items) : String.join(", ", items.subList(0, last)) + " and " + items.get(last);
+        return last < 1 ? String.join("", items)
+                : String.join(", ", items.subList(0, last)) + " and " + items.get(last);
     }
 }

@@ -25,7 +25,8 @@ final class EventSequence {
     private static final int CALLS_MAX = 12;
     private static final int FAULTS_MAX = 6;
     private static final int TEXT_MAX = 600;
-    private static final Pattern REFERENCE = Pattern.compile("(?:[Rr]esponse )?#(\\d{1,18})(?: process \\S+ on [\\w.-]+)?");
+    private static final Pattern REFERENCE =
+            Pattern.compile("(?:[Rr]esponse )?#(\\d{1,18})(?: process \\S+ on [\\w.-]+)?");
 
     /** @param line the index in the history by which the anomaly's texts refer to it; -1 if they do not */
     private record Step(long nanos, long line, String text) {}
@@ -115,12 +116,14 @@ final class EventSequence {
         if (f.equals(F.WATCH)) {
             return sent;
         }
-        String error = run.events().line(call.completed()).map(Event::error).map(name -> " with " + DraftText.code(name))
+        String error = run.events().line(call.completed()).map(Event::error)
+                .map(name -> " with " + DraftText.code(name))
                 .orElse("");
         String when = call.completedNanos() == null ? "" : " at " + time(call.completedNanos());
+        String revision = call.revision() == 0 ? "" : ", " + terms.revision() + " " + call.revision();
         return sent + switch (call.outcome()) {
             case OK -> (splits ? " The response" + when + " is " + DraftText.code(DraftText.cut(says[1], TEXT_MAX))
-                    : " It succeeds" + when) + (call.revision() == 0 ? "" : ", " + terms.revision() + " " + call.revision()) + ".";
+                    : " It succeeds" + when) + revision + ".";
             case FAIL -> " It fails" + when + error + ".";
             case INFO -> " It gets no definite response" + error + ", so it may or may not have taken effect.";
         };
@@ -130,16 +133,19 @@ final class EventSequence {
         JsonNode value = event.value();
         String from = event.node() == null ? "" : " from " + DraftText.prose(event.node());
         if (!event.f().equals(F.WATCH_RESPONSE) || value == null) {
-            return "A response arrives" + from + ": " + DraftText.code(DraftText.cut(String.valueOf(value), TEXT_MAX)) + ".";
+            return "A response arrives" + from + ": " + DraftText.code(DraftText.cut(String.valueOf(value), TEXT_MAX))
+                    + ".";
         }
         List<String> events = new ArrayList<>();
         value.path("events").forEach(each -> events.add(each.path("type").asText() + " " + each.at("/kv/key").asText()
-                + (each.at("/kv/value").asText("").isEmpty() ? "" : "=" + DraftText.cut(each.at("/kv/value").asText(), 40))
+                + (each.at("/kv/value").asText("").isEmpty()
+                        ? "" : "=" + DraftText.cut(each.at("/kv/value").asText(), 40))
                 + " (mod " + each.at("/kv/mod").asText() + ")"));
         String what = value.path("canceled").asBoolean() ? "a cancellation" : value.path("created").asBoolean()
                 ? "its confirmation" : events.isEmpty() ? "a progress notification"
                 : DraftText.code(DraftText.cut(String.join(", ", events), TEXT_MAX));
-        return "The watch receives " + what + from + ", " + terms.revision() + " " + value.path("revision").asLong() + ".";
+        return "The watch receives " + what + from + ", " + terms.revision() + " " + value.path("revision").asLong()
+                + ".";
     }
 
     private void addFaults() {
@@ -149,7 +155,8 @@ final class EventSequence {
         }
         for (FaultRecord fault : before.subList(Math.max(0, before.size() - FAULTS_MAX), before.size())) {
             String who = DraftText.prose(DraftText.list(fault.target()));
-            String role = fault.target().size() == 1 && run.leaderAt(fault.injectedNanos()).filter(fault.target()::contains).isPresent()
+            String role = fault.target().size() == 1
+                    && run.leaderAt(fault.injectedNanos()).filter(fault.target()::contains).isPresent()
                     ? " (the " + terms.leader() + ")" : "";
             steps.add(new Step(fault.injectedNanos(), -1, FaultWords.injected(fault, who + role)
                     + (fault.effective() ? "" : " There is no evidence that this had an effect.")));
@@ -160,7 +167,8 @@ final class EventSequence {
 
     private void addCluster(long fromNanos) {
         LongPredicate between = nanos -> nanos >= fromNanos && nanos <= seenNanos;
-        run.judgement().availability().leaderChanges().stream().skip(1).filter(change -> between.test(change.timeNanos()))
+        run.judgement().availability().leaderChanges().stream().skip(1)
+                .filter(change -> between.test(change.timeNanos()))
                 .forEach(change -> steps.add(new Step(change.timeNanos(), -1,
                         DraftText.prose(change.node()) + " is first seen as the new " + terms.leader() + ".")));
         run.events().notes(F.NODE_STATE)
@@ -170,11 +178,13 @@ final class EventSequence {
                         DraftText.prose(RunEvents.text(note, "node") + " exits by itself ("
                                 + RunEvents.text(note, "detail").replace("unexpected, ", "") + ")."))));
         Stream.ofNullable(run.example().prelude()).flatMap(prelude -> prelude.events().stream())
-                .filter(entry -> entry.what().endsWith("installed a snapshot from the leader") && between.test(entry.timeNanos()))
+                .filter(entry -> entry.what().endsWith("installed a snapshot from the leader")
+                        && between.test(entry.timeNanos()))
                 .forEach(entry -> steps.add(new Step(entry.timeNanos(), -1, DraftText.prose(entry.what()
                         .replace("installed", "installs").replace("leader", terms.leader())) + ", as its log says.")));
         // A compaction is rarely among a violation's operations, but often its cause.
-        run.events().compactions().stream().filter(done -> done.timeNanos() <= seenNanos).reduce((earlier, later) -> later)
+        run.events().compactions().stream().filter(done -> done.timeNanos() <= seenNanos)
+                .reduce((earlier, later) -> later)
                 .filter(done -> run.example().calls().stream()
                         .noneMatch(call -> Objects.equals(call.completed(), done.index())))
                 .ifPresent(done -> steps.add(new Step(done.timeNanos(), -1, "A compaction at revision "

@@ -94,12 +94,14 @@ record FailingRun(Path directory, Scenario scenario, Judgement judgement, Finger
 
     @Override
     public Duration overhead() {
-        return ObservedFaults.max(Duration.ZERO, Duration.ofNanos(events.lastNanos() - loadLengthNanos())).plus(JUDGING);
+        return ObservedFaults.max(Duration.ZERO, Duration.ofNanos(events.lastNanos() - loadLengthNanos()))
+                .plus(JUDGING);
     }
 
     /** Returns how long the load ran by the scenario's clock, which is less than planned after fail-fast. */
     private long loadLengthNanos() {
-        return Math.min(scenario.duration().toNanos(), events.scenarioTime(events.phaseNanos("heal").orElse(0)).toNanos());
+        Duration untilHeal = events.scenarioTime(events.phaseNanos("heal").orElse(0));
+        return Math.min(scenario.duration().toNanos(), untilHeal.toNanos());
     }
 
     @Override

@@ -101,12 +101,11 @@ final class IssueDraft {
                 : faults.size() <= 2 ? " after " + DraftText.list(faults) : "";
         add("# " + DraftText.prose(store() + ": " + symptom() + circumstances));
         add("Found by Minos, a Jepsen-style test that records the requests and responses of concurrent clients while it"
-                + " injects faults, and checks them afterwards. " + rate() + " The cause in the code has not been looked for.");
+                + " injects faults, and checks them afterwards. " + rate()
+                + " The cause in the code has not been looked for.");
         KnownBug bug = run.example().looksLike();
-        add(bug == null ? "It matches none of the known bugs that Minos has on record; the tracker has not been searched."
-                : "**This may be a duplicate.** Its symptoms match " + DraftText.prose(bug.name()) + " (" + link(bug) + "), "
-                        + (bug.mendedIn().isEmpty() ? "for which Minos knows of no fix"
-                                : "which is fixed in " + DraftText.prose(DraftText.list(bug.mendedIn()))) + ".");
+        add(bug != null ? duplicate(bug)
+                : "It matches none of the known bugs that Minos has on record; the tracker has not been searched.");
         add(run.scenario().promises().stated() ? "" : terms.caveat());
     }
 
@@ -118,12 +117,17 @@ final class IssueDraft {
         Fingerprint fingerprint = run.fingerprint();
         String summary = Sighting.of(run.example()).replaceAll("\\.$", "");
         // Where no request shows it, the summary quotes the log, and that is what people search for.
-        return SYMPTOMS.getOrDefault(fingerprint.what(), summary.length() <= TITLE_MAX || run.example().calls().isEmpty()
-                ? DraftText.cut(summary, TITLE_MAX) : fingerprint.what().replace('-', ' ') + " (" + fingerprint.promise() + ")");
+        boolean quotes = summary.length() <= TITLE_MAX || run.example().calls().isEmpty();
+        return SYMPTOMS.getOrDefault(fingerprint.what(), quotes ? DraftText.cut(summary, TITLE_MAX)
+                : fingerprint.what().replace('-', ' ') + " (" + fingerprint.promise() + ")");
     }
 
-    private static String link(KnownBug bug) {
-        return bug.link().matches("https://[\\w./%-]+") ? "<" + bug.link() + ">" : DraftText.code(bug.link());
+    private static String duplicate(KnownBug bug) {
+        String link = bug.link().matches("https://[\\w./%-]+") ? "<" + bug.link() + ">" : DraftText.code(bug.link());
+        String fix = bug.mendedIn().isEmpty() ? "for which Minos knows of no fix"
+                : "which is fixed in " + DraftText.prose(DraftText.list(bug.mendedIn()));
+        return "**This may be a duplicate.** Its symptoms match " + DraftText.prose(bug.name()) + " (" + link + "), "
+                + fix + ".";
     }
 
     private String role(FaultRecord fault) {
@@ -150,11 +154,13 @@ final class IssueDraft {
         Scenario scenario = run.scenario();
         List<String> items = new ArrayList<>();
         items.add("Version: " + DraftText.prose(store())
-                + (run.fact(Provenance.SHA256).isEmpty() ? "" : ", SHA-256 " + DraftText.code(run.fact(Provenance.SHA256))));
+                + (run.fact(Provenance.SHA256).isEmpty()
+                        ? "" : ", SHA-256 " + DraftText.code(run.fact(Provenance.SHA256))));
         new Provenance(run.judgement().run()).upgradedTo()
                 .forEach(version -> items.add("Upgraded during the run to: " + DraftText.prose(version)));
         items.add("Cluster: " + Quantity.of(scenario.cluster().nodes(), "node") + ", started without data, "
-                + (scenario.cluster().hosts().filter(hosts -> !hosts.areNamespaces()).isPresent() ? "on a host each" : "on one machine")
+                + (scenario.cluster().hosts().filter(hosts -> !hosts.areNamespaces()).isPresent()
+                        ? "on a host each" : "on one machine")
                 + (run.fact("network").contains("Toxiproxy") ? "; all connections pass through TCP proxies" : "")
                 + (run.fact("disk").isEmpty() ? "" : "; data on " + DraftText.prose(run.fact("disk")))
                 + (run.fact("tls").isEmpty() ? "" : "; TLS " + DraftText.prose(run.fact("tls"))));
@@ -165,9 +171,11 @@ final class IssueDraft {
             items.add("Settings: " + settings.stream().map(DraftText::code).collect(Collectors.joining(", ")));
         }
         items.add("Load: " + Quantity.of(scenario.concurrency(), "client") + ", "
-                + (scenario.rate() == Rate.MAX ? "as fast as they can" : "up to " + Rate.text(scenario.rate()) + " requests a second in all")
+                + (scenario.rate() == Rate.MAX ? "as fast as they can"
+                        : "up to " + Rate.text(scenario.rate()) + " requests a second in all")
                 + (run.fact("protocol").isEmpty() ? "" : ", over " + DraftText.prose(run.fact("protocol")))
-                + (scenario.compactEvery().isZero() ? "" : "; a compaction every " + YamlText.duration(scenario.compactEvery())));
+                + (scenario.compactEvery().isZero()
+                        ? "" : "; a compaction every " + YamlText.duration(scenario.compactEvery())));
         add("## Version and setup", items.stream().map("- "::concat).collect(Collectors.joining("\n")));
         startCommand().ifPresent(command -> add("The first node was started as follows, and the others alike:",
                 DraftText.block("sh", command.replace(" --", " \\\n  --"))));
@@ -197,9 +205,11 @@ final class IssueDraft {
         if (!steps.isEmpty()) {
             String start = RunFacts.began(run.judgement().run()).map(began -> " at about "
                     + began.plusNanos(run.events().loadNanos()).truncatedTo(ChronoUnit.MILLIS)).orElse("");
-            add("## What happened", "These are the steps that matter in one failing run; other requests ran beside them."
-                    + " Times count from the start of the load" + start + "."
-                    + (result.finished() || faultsBefore().count() == 0 ? "" : " Not every fault is known to be needed."),
+            boolean allNeeded = result.finished() || faultsBefore().findAny().isEmpty();
+            add("## What happened",
+                    "These are the steps that matter in one failing run; other requests ran beside them."
+                            + " Times count from the start of the load" + start + "."
+                            + (allNeeded ? "" : " Not every fault is known to be needed."),
                     steps, run.example().calls().isEmpty() ? "" : terms.notation());
         }
     }
@@ -209,7 +219,8 @@ final class IssueDraft {
         add("## Expected", DraftText.prose(Demand.of(run.check(), anomaly)));
         add("## Observed", DraftText.prose(sequence.withSteps(anomaly.summary())));
         // Many checks repeat their operations as steps of the explanation, and those stand above.
-        List<String> explanation = anomaly.steps().stream().filter(step -> !step.matches("(?s)(Known by |Response )?#\\d+ (process|at) .*"))
+        List<String> explanation = anomaly.steps().stream()
+                .filter(step -> !step.matches("(?s)(Known by |Response )?#\\d+ (process|at) .*"))
                 .limit(EXPLANATIONS_MAX).map(step -> DraftText.cut(sequence.withSteps(step), 400)).toList();
         if (!explanation.isEmpty()) {
             add(anomaly.calls().isEmpty() ? DraftText.block("text", String.join("\n", explanation))
@@ -226,20 +237,24 @@ final class IssueDraft {
         nodeLogs().forEach((node, log) -> {
             long firstStart = run.events().notes(F.NODE_STATE).filter(note -> RunEvents.text(note, "node").equals(node))
                     .mapToLong(Event::timeNanos).findFirst().orElse(0);
-            List<String> lines = LogExcerpt.of(log, new LogClock(started, firstStart), run, sequence.nanos(), sequence.seenNanos());
+            List<String> lines = LogExcerpt.of(log, new LogClock(started, firstStart), run, sequence.nanos(),
+                    sequence.seenNanos());
             if (!lines.isEmpty() && excerpts.size() < LOGS_MAX) {
                 excerpts.add(DraftText.prose(node) + ":\n\n" + DraftText.block("text", String.join("\n", lines)));
             }
         });
         if (!excerpts.isEmpty()) {
             add("## Log lines", "Crashes, changes of role and warnings from the time of these steps, chosen by pattern."
-                    + " They need not be related." + memberIds(String.join("\n", excerpts)), String.join("\n\n", excerpts));
+                    + " They need not be related." + memberIds(String.join("\n", excerpts)));
+            paragraphs.addAll(excerpts);
         }
     }
 
     private String memberIds(String excerpts) {
-        List<String> ids = run.events().nodesById().entrySet().stream().filter(member -> excerpts.contains(member.getKey()))
-                .map(member -> DraftText.prose(member.getValue()) + " is " + DraftText.code(member.getKey())).sorted().toList();
+        List<String> ids = run.events().nodesById().entrySet().stream()
+                .filter(member -> excerpts.contains(member.getKey()))
+                .map(member -> DraftText.prose(member.getValue()) + " is " + DraftText.code(member.getKey())).sorted()
+                .toList();
         return ids.isEmpty() ? "" : " In them, " + DraftText.list(ids) + ".";
     }
 
@@ -248,7 +263,8 @@ final class IssueDraft {
         String[] target = run.scenario().cluster().target().split(":", 2);
         try {
             return List.of("program", "maelstrom").contains(target[0]) && target.length == 2
-                    ? Optional.of(ScenarioFile.text(Path.of(target[1]))).filter(text -> text.length() <= DESCRIPTION_MAX)
+                    ? Optional.of(ScenarioFile.text(Path.of(target[1])))
+                            .filter(text -> text.length() <= DESCRIPTION_MAX)
                     : Optional.empty();
         } catch (ScenarioException gone) {
             return Optional.empty();
@@ -256,7 +272,8 @@ final class IssueDraft {
     }
 
     private void reproduction() {
-        String mutant = new Provenance(run.judgement().run()).plantedBug().map(bug -> "--mutant " + bug + " ").orElse("");
+        String mutant = new Provenance(run.judgement().run()).plantedBug().map(bug -> "--mutant " + bug + " ")
+                .orElse("");
         add("## How to reproduce", "Save this as `scenario.yaml`"
                 + (run.scenario().cluster().target().contains(":") ? ", and adjust the path in `target`:" : ":"),
                 DraftText.block("yaml", SavedScenario.text(run.scenario())));
@@ -264,7 +281,8 @@ final class IssueDraft {
                 DraftText.block("yaml", text)));
         add(DraftText.block("sh", "minos " + mutant + "run scenario.yaml"),
                 "Minos " + DraftText.prose(run.fact("version")) + " starts the nodes, runs the load and the faults, and"
-                        + " checks the responses. The bug has recurred if it ends with `INVALID`, and its `result.json` lists "
-                        + DraftText.code(run.fingerprint().toString()) + ". Timing differs from run to run, so it may take several.");
+                        + " checks the responses. The bug has recurred if it ends with `INVALID`, and its"
+                        + " `result.json` lists " + DraftText.code(run.fingerprint().toString())
+                        + ". Timing differs from run to run, so it may take several runs.");
     }
 }

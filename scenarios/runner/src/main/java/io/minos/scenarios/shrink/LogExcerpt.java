@@ -26,13 +26,15 @@ final class LogExcerpt {
     private static final long AFTER_NANOS = 300_000_000;
     private static final Pattern CRASH = Pattern.compile("^panic: |^fatal error: |^Exception in thread|^Traceback "
             + "|\"level\":\"(?:panic|fatal)\"| C \\| |REDIS BUG REPORT START|\\bFATAL\\b");
-    private static final Pattern CHANGE = Pattern.compile("(?i)became (?:leader|follower)|(?:elected|lost|changed) leader"
+    private static final Pattern CHANGE =
+            Pattern.compile("(?i)became (?:leader|follower)|(?:elected|lost|changed) leader"
             + "|stepped down|switch-master|MASTER MODE|REPLICAOF|Full resync|\\b(?:LEADING|FOLLOWING)\\b"
             + "|(?:appl|restor|receiv|send)\\w* (?:\\w+ ){0,2}snapshot|corrupt|mismatch|truncat");
     private static final Pattern WARNING = Pattern.compile("(?i)\\b(?:warn(?:ing)?|error|failed)\\b| [WE] \\| |\\d # "
             + "|compact|defrag|revok");
     /** Every partition and every kill fills etcd's log with these. */
-    private static final Pattern BROKEN_CONNECTION = Pattern.compile("rafthttp|cannot get the version|failed to reach the peer");
+    private static final Pattern BROKEN_CONNECTION =
+            Pattern.compile("rafthttp|cannot get the version|failed to reach the peer");
     private static final Pattern VARIABLE = Pattern.compile("[0-9a-f]*+(?<=\\d)|\\b[0-9a-f]{8,}\\b|\\d++");
 
     private record Line(int number, boolean isChange, long distanceNanos, String text) {}
@@ -44,7 +46,8 @@ final class LogExcerpt {
      *
      * @param stepNanos the times of the steps, in order
      */
-    static List<String> of(Supplier<Stream<String>> log, LogClock clock, FailingRun run, List<Long> stepNanos, long seenNanos) {
+    static List<String> of(Supplier<Stream<String>> log, LogClock clock, FailingRun run, List<Long> stepNanos,
+            long seenNanos) {
         if (run.example().calls().isEmpty()) {
             try (Stream<String> lines = log.get()) {
                 List<String> crash = lines.dropWhile(line -> !CRASH.matcher(line).find()).limit(CRASH_LINES_MAX)
@@ -70,7 +73,8 @@ final class LogExcerpt {
                 }
                 boolean isChange = CRASH.matcher(text).find() || CHANGE.matcher(text).find();
                 if (isChange || (WARNING.matcher(text).find() && !BROKEN_CONNECTION.matcher(text).find())) {
-                    long distance = (isChange ? stepNanos : responseNanos).stream().mapToLong(step -> Math.abs(step - nanos))
+                    long distance = (isChange ? stepNanos : responseNanos).stream()
+                            .mapToLong(step -> Math.abs(step - nanos))
                             .min().orElse(seenNanos - nanos);
                     var line = new Line(number, isChange, distance, DraftText.cut(text, LINE_MAX));
                     byTemplate.merge(VARIABLE.matcher(line.text()).replaceAll(""), line,
@@ -78,7 +82,8 @@ final class LogExcerpt {
                 }
             }
         }
-        return Stream.concat(nearest(byTemplate.values(), true, CHANGES_MAX), nearest(byTemplate.values(), false, WARNINGS_MAX))
+        return Stream.concat(nearest(byTemplate.values(), true, CHANGES_MAX),
+                nearest(byTemplate.values(), false, WARNINGS_MAX))
                 .sorted(Comparator.comparingInt(Line::number)).map(Line::text).toList();
     }
 

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a failing run shows about the cause of its violation. All times are those of a scenario file: they count from the
- * start of the load, and leave out how long Minos took to inject and heal faults.
+ * What a failing run shows about the cause of its violation. All times are those of a scenario file: they count from
+ * the start of the load, and leave out how long Minos took to inject and heal faults.
  *
  * @param injections the faults that took effect, in order
  * @param began when the first operation of the violation was invoked; empty if that is not known

@@ -30,7 +30,8 @@ final class PlainWorkloads {
     /** Returns the workload with all options plain, and with each single one. */
     static Stream<Workload> variants(Workload workload) {
         Map<String, Object> extras = extras(workload);
-        return Stream.concat(Stream.of(extras), extras.entrySet().stream().map(one -> Map.of(one.getKey(), one.getValue())))
+        Stream<Map<String, Object>> singles = extras.keySet().stream().map(name -> Map.of(name, extras.get(name)));
+        return Stream.concat(Stream.of(extras), singles)
                 .flatMap(changes -> ScenarioReductions.copy((Record) workload, changes).stream())
                 .map(Workload.class::cast).distinct();
     }

@@ -126,7 +126,8 @@ public final class ScenarioReductions {
      */
     public static <R extends Record> Optional<R> copy(R record, Map<String, ?> changes) {
         if (!Components.of(record).keySet().containsAll(changes.keySet())) {
-            throw new IllegalArgumentException(record.getClass().getSimpleName() + " has not all of " + changes.keySet());
+            throw new IllegalArgumentException(record.getClass().getSimpleName() + " has not all of "
+                    + changes.keySet());
         }
         try {
             return Optional.of(Components.changed(record,

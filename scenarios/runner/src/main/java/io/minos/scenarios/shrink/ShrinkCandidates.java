@@ -83,11 +83,13 @@ final class ShrinkCandidates {
         Duration from = observed.began().orElse(seen).minus(MARGIN);
         int last = before.size() - 1;
         add("no faults" + also, chanceWithoutFaults() * chance, lasting(base.withFaults(List.of()), seen.dividedBy(2)));
-        int first = IntStream.range(0, last).filter(i -> before.get(i).end().compareTo(from) >= 0).findFirst().orElse(last);
+        int first = IntStream.range(0, last).filter(i -> before.get(i).end().compareTo(from) >= 0).findFirst()
+                .orElse(last);
         for (boolean byRole : List.of(true, false)) {
             List<FaultSpec> faults = ObservedFaults.of(scenario, before, byRole);
             double pinned = chance * (byRole ? 1 : 0.5);
-            add("only the faults that happened" + also, 0.8 * pinned, lasting(base.withFaults(faults), seen.plus(MARGIN)));
+            add("only the faults that happened" + also, 0.8 * pinned,
+                    lasting(base.withFaults(faults), seen.plus(MARGIN)));
             String nearest = "only the faults nearest to the violation" + also;
             addMoved(nearest, 0.6 * pinned, base, faults.subList(first, last + 1), seen);
             addMoved(nearest, 0.5 * pinned, base, faults.subList(first, first + 1), seen);
@@ -119,25 +121,33 @@ final class ShrinkCandidates {
     private void addBlind(List<Set<String>> optionalFlags) {
         for (Scenario fewer : ScenarioReductions.fewerFaults(scenario)) {
             double kept = (double) fewer.faults().size() / scenario.faults().size();
-            add(kept == 0 ? "no faults" : "fewer faults", kept == 0 ? chanceWithoutFaults() : 0.2 + 0.4 * kept, List.of(fewer));
+            add(kept == 0 ? "no faults" : "fewer faults", kept == 0 ? chanceWithoutFaults() : 0.2 + 0.4 * kept,
+                    List.of(fewer));
         }
         for (Scenario fewer : ScenarioReductions.fewerWorkloads(scenario)) {
-            boolean keepsInvolved = fewer.workloads().stream().map(Workload::kind).toList().containsAll(observed.workloads());
+            boolean keepsInvolved = fewer.workloads().stream().map(Workload::kind).toList()
+                    .containsAll(observed.workloads());
             add("fewer workloads", keepsInvolved ? 0.6 : 0.2, List.of(fewer));
         }
-        add("a single workload", observed.workloads().isEmpty() ? 0.3 : 0, ScenarioReductions.with(scenario, "workloads",
-                scenario.workloads().stream().map(List::of)));
-        add("fewer nodes", 0.35, ScenarioReductions.fewerNodes(scenario).stream().flatMap(ShrinkCandidates::aimed).toList());
+        if (observed.workloads().isEmpty()) {
+            add("a single workload", 0.3,
+                    ScenarioReductions.with(scenario, "workloads", scenario.workloads().stream().map(List::of)));
+        }
+        add("fewer nodes", 0.35,
+                ScenarioReductions.fewerNodes(scenario).stream().flatMap(ShrinkCandidates::aimed).toList());
         addShorter();
-        ScenarioReductions.complements(optionalFlags).forEach(kept -> add("fewer settings", 0.5, ScenarioReductions.withoutFlags(
-                scenario, optionalFlags.stream().filter(group -> !kept.contains(group)).flatMap(Set::stream).toList())));
+        for (List<Set<String>> kept : ScenarioReductions.complements(optionalFlags)) {
+            add("fewer settings", 0.5, ScenarioReductions.withoutFlags(scenario,
+                    optionalFlags.stream().filter(group -> !kept.contains(group)).flatMap(Set::stream).toList()));
+        }
         add("no compaction", 0.6, ScenarioReductions.noCompaction(scenario));
         add("plain connections", 0.8, ScenarioReductions.withCluster(scenario, "connections", Connections.DEFAULT));
         add("plainer workloads", 0.5, ScenarioReductions.otherWorkloads(scenario, PlainWorkloads::variants));
         add("the usual rate", 0.5, ScenarioReductions.with(scenario, "rate", Stream.of(USUAL_RATE)));
         // With fewer clients than nodes, it would be luck whether the node that matters has one.
+        int nodes = scenario.cluster().nodes();
         add("fewer clients", 0.5, ScenarioReductions.with(scenario, "concurrency",
-                Stream.of(scenario.cluster().nodes(), Math.max(scenario.cluster().nodes(), scenario.concurrency() / 2))));
+                Stream.of(nodes, Math.max(nodes, scenario.concurrency() / 2))));
     }
 
     private void addShorter() {
@@ -191,7 +201,7 @@ final class ShrinkCandidates {
     private void add(String step, double chance, List<Scenario> scenarios) {
         for (Scenario smaller : scenarios) {
             double gain = weight - ScenarioSize.weight(smaller);
-            if (chance > 0 && gain > 0 && isValid(smaller) && GuaranteeBounds.hold(scenario, smaller)) {
+            if (gain > 0 && isValid(smaller) && GuaranteeBounds.hold(scenario, smaller)) {
                 candidates.merge(smaller, new Candidate(step, smaller, chance, gain),
                         (one, other) -> other.chance() > one.chance() ? other : one);
             }

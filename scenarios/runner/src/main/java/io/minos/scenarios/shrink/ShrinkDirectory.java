@@ -140,8 +140,8 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
         attempts.addObject().put("run", begun).put("purpose", purpose.name().toLowerCase(Locale.ROOT)).put("step", step)
                 .put("outcome", word).set("size", JSON.valueToTree(size));
         long seconds = Duration.ofNanos(nanos.getAsLong() - startNanos).toSeconds();
-        progress.accept(String.format(Locale.ROOT, "%3d:%02d  run %-3d %-12s  %s: %s", seconds / 60, seconds % 60, begun,
-                word, step, size.line()));
+        progress.accept(String.format(Locale.ROOT, "%3d:%02d  run %-3d %-12s  %s: %s",
+                seconds / 60, seconds % 60, begun, word, step, size.line()));
         if (outcome != Outcome.RECURRED && purpose != Purpose.MEASUREMENT) {
             save(state); // the number of runs has changed, which the search does not count
         }

@@ -40,12 +40,13 @@ public record ShrinkResult(Fingerprint fingerprint, ScenarioSize before, Scenari
     /** Returns the outcome in words, with the size and the repeat rate. */
     public String sentence() {
         String ended = failure.map(reason -> " Shrinking ended early: " + reason).orElse("");
-        if (!repeated) {
-            return (runs > 0 ? "It did not recur in " + Quantity.of(runs, "run") + "."
-                    : failure.isPresent() ? "It was not repeated." : "It was not repeated, since no run fitted into the time.") + ended;
+        if (repeated) {
+            String rate = repeatRate.runs() == 0 ? "; its repeat rate was not measured."
+                    : ", which fails in " + repeatRate.text() + ".";
+            return (after.equals(before) ? "It recurs with " : "Shrunk to ") + after.line() + rate + ended;
+        } else if (runs > 0) {
+            return "It did not recur in " + Quantity.of(runs, "run") + "." + ended;
         }
-        return (after.equals(before) ? "It recurs with " : "Shrunk to ") + after.line()
-                + (repeatRate.runs() == 0 ? "; its repeat rate was not measured." : ", which fails in " + repeatRate.text() + ".")
-                + ended;
+        return "It was not repeated" + (failure.isPresent() ? "." + ended : ", since no run fitted into the time.");
     }
 }

@@ -97,7 +97,8 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
             Set<String> parts = parts(scenario);
             ShrinkCandidates.of(scenario, run.observation(), optionalFlags.stream()
                             .filter(scenario.cluster().flags().keySet()::containsAll).toList())
-                    .forEach(candidate -> candidates.computeIfAbsent(candidate, key -> change(parts, parts(key.scenario()))));
+                    .forEach(candidate -> candidates.computeIfAbsent(candidate,
+                            key -> change(parts, parts(key.scenario()))));
         }
 
         double rate() {
@@ -185,7 +186,8 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
         boolean endsEarly = failFast && best().failure.observation().isFirst();
         Attempt<R> attempt = runs.run(scenario, Purpose.CANDIDATE, candidate.step(), endsEarly);
         if (attempt.failure().isPresent()) {
-            steps.push(new Step(scenario, change, best().rate(), attempt.failure().get(), new RepeatRate(1, 1 + missed)));
+            steps.push(new Step(scenario, change, best().rate(), attempt.failure().get(),
+                    new RepeatRate(1, 1 + missed)));
             recurred();
         } else if (attempt.outcome() == Outcome.MISSED) {
             misses.put(change, missed + 1);
@@ -223,7 +225,9 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
         save();
     }
 
-    /** Returns whether so few failures are unlikely at the rate of the scenario before, by the binomial distribution. */
+    /**
+     * Returns whether so few failures are unlikely at the rate of the scenario before, by the binomial distribution.
+     */
     private boolean hasBecomeRare(Step step) {
         // The failure that made it a step is no evidence: it would not be here without one.
         int runsSince = step.record.runs() - 1;

@@ -55,10 +55,12 @@ public final class Shrinking {
     /** As {@link #of(Path, Fingerprint)}, for a run whose scenario is known from elsewhere. */
     public static Shrinking of(Path run, Fingerprint fingerprint, Scenario scenario) {
         Judgement judgement = judgement(run);
-        long seed = judgement.run().get("seed") instanceof Number number ? number.longValue() : scenario.seed().orElse(0);
+        long seed = judgement.run().get("seed") instanceof Number number
+                ? number.longValue() : scenario.seed().orElse(0);
+        Scenario start = focused(SavedScenario.portable(scenario, seed), fingerprint);
         try {
-            return FailingRun.of(run, focused(SavedScenario.portable(scenario, seed), fingerprint), judgement, fingerprint)
-                    .map(Shrinking::new).orElseThrow(() -> new ScenarioException(run + " has no violation " + fingerprint));
+            return FailingRun.of(run, start, judgement, fingerprint).map(Shrinking::new)
+                    .orElseThrow(() -> new ScenarioException(run + " has no violation " + fingerprint));
         } catch (HarnessFailure damaged) {
             throw new ScenarioException(damaged.getMessage());
         }
@@ -101,8 +103,10 @@ public final class Shrinking {
     /** Drops what only judges other things, and the texts that would be wrong of a smaller scenario. */
     private static Scenario focused(Scenario scenario, Fingerprint fingerprint) {
         boolean isOutage = fingerprint.promise().equals(AvailabilityCheck.NAME);
-        return ScenarioReductions.changed(scenario, Map.of("description", "", "limits", isOutage ? scenario.limits() : Map.of(),
-                "checks", scenario.checks().contains(fingerprint.promise()) ? List.of(fingerprint.promise()) : scenario.checks()));
+        boolean isNamed = scenario.checks().contains(fingerprint.promise());
+        return ScenarioReductions.changed(scenario, Map.of("description", "",
+                "limits", isOutage ? scenario.limits() : Map.of(),
+                "checks", isNamed ? List.of(fingerprint.promise()) : scenario.checks()));
     }
 
     /** Sets the time for all runs, 10 minutes by default. No run starts that is not expected to end within it. */

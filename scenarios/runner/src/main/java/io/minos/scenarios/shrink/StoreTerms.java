@@ -24,8 +24,8 @@ record StoreTerms(String leader, String revision, Map<String, String> requests, 
     private static final StoreTerms REDIS = new StoreTerms("master", "revision", Map.of(F.READ, "GET", F.WRITE, "SET",
             F.ADD, "SET", F.DELETE, "DEL", F.TXN, "MULTI … EXEC", F.RANGE, "a script with KEYS",
             F.MEMBERS, "a script with KEYS", F.FINAL_READ, "a script with KEYS"),
-            "Each node is a server and a Sentinel, and a fault hits both. A client asks the Sentinel of its node for the"
-                    + " master and sends its command there, inside `MULTI` … `EXEC` and without `WAIT`.",
+            "Each node is a server and a Sentinel, and a fault hits both. A client asks the Sentinel of its node"
+                    + " for the master and sends its command there, inside `MULTI` … `EXEC` and without `WAIT`.",
             "**This may be documented behaviour.** The run demanded linearizability, but Redis replicates"
                     + " asynchronously, so a failover can lose acknowledged writes.");
     private static final StoreTerms ZOOKEEPER = new StoreTerms("leader", "zxid", Map.of(F.READ, "getData",
