@@ -285,7 +285,10 @@ public final class Nemesis {
 
     /** Returns whether a fault is in force that may keep a running node from reaching a majority. */
     public boolean maySeparateNodes() {
-        return unhealed().stream().map(active -> active.spec().kind())
+        // A node that reaches its I/O point is frozen until this thread, which may be healing another fault, kills it.
+        boolean mayBeFrozen = unhealed().size() > 1
+                && unhealed().stream().anyMatch(active -> active.spec().kind() == FaultKind.IO_POINT);
+        return mayBeFrozen || unhealed().stream().map(active -> active.spec().kind())
                 .anyMatch(kind -> kind.needsPacketFilter() || kind == FaultKind.PAUSE);
     }
 

@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.fault.IoActivity;
+import io.minos.nemesis.fault.IoPoints;
 import io.minos.scenarios.scenario.ScenarioFile;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -69,7 +73,7 @@ class HuntCommandTest {
 
     /** An overloaded machine may make the run UNKNOWN, which is as good here. */
     @Test
-    void a_drawn_run_is_an_ordinary_run_that_can_be_replayed_and_merged() {
+    void a_drawn_run_is_an_ordinary_run_that_can_be_replayed_and_merged() throws IOException {
         Path out = directory.resolve("hunt");
         Path scenario = out.resolve("runs/hunt-2/scenario.yaml");
 
@@ -78,6 +82,10 @@ class HuntCommandTest {
         assertThat(exit).as(printed).isIn(Verdict.VALID.exitCode(), Verdict.UNKNOWN.exitCode());
         assertThat(printed).contains("seed 2  ", "never reached").doesNotContain("convergence  ");
         assertThat(scenario.resolveSibling(RunTranscript.FILE)).content().contains("convergence  ");
+        if (FaultKind.IO_POINT.missing().isEmpty()) {
+            assertThat(IoPoints.read(out.resolve(IoPointLearning.FILE)).points()).extracting(IoPoints.Point::activity)
+                    .contains(IoActivity.LOAD, IoActivity.START);
+        }
         Judgement judgement = JudgementFile.read(scenario.resolveSibling("result.json"));
         assertThat(judgement.run().get("command")).asString().endsWith(" run " + scenario + " --seed 2");
         assertThat(minos("run", scenario, "--seed", 2, "--dry-run")).as(printed).isZero();

@@ -2,7 +2,6 @@ package io.minos.scenarios.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.IoActivity;
@@ -14,12 +13,11 @@ import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 final class IoPointLearningTest {
@@ -32,20 +30,15 @@ final class IoPointLearningTest {
         }
     };
 
+    /** HuntCommandTest learns from a real store. */
     @Test
-    @Timeout(300)
-    void the_points_of_etcd_are_learned_once(@TempDir Path directory) throws IOException {
-        assumeTrue(RunCommand.program("etcd").missingExecutable().isEmpty() && FaultKind.IO_POINT.missing().isEmpty(),
-                "skipped: needs etcd, and the right to trace it");
+    void points_that_were_learned_are_not_learned_again(@TempDir Path directory) throws IOException {
+        var learned = new IoPoints(List.of(new IoPoints.Point(IoActivity.DEFRAGMENTATION, "rename", "db.tmp.*", 1)));
+        learned.write(directory.resolve(IoPointLearning.FILE));
 
-        IoPoints learned = IoPointLearning.cached(ETCD, directory);
-
-        assertThat(learned.points()).contains(new IoPoints.Point(IoActivity.DEFRAGMENTATION, "rename", "member/snap/db.tmp.*", 1));
-        assertThat(IoPointLearning.table(learned)).containsPattern("start +fdatasync +\\d+ +member/wal/\\*-\\*.wal");
-        Path result = directory.resolve(IoPointLearning.RUN).resolve("result.json");
-        Files.delete(result);
-        assertThat(IoPointLearning.cached(ETCD, directory)).isEqualTo(learned);
-        assertThat(result).doesNotExist();
+        assertThat(IoPointLearning.table(IoPointLearning.cached(ETCD, directory)))
+                .containsPattern("defragmentation +rename +1 +db.tmp.\\*");
+        assertThat(directory.resolve(IoPointLearning.RUN)).doesNotExist();
     }
 
     @Test

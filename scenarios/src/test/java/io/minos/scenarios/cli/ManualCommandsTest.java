@@ -49,7 +49,7 @@ class ManualCommandsTest {
             "./minos node backup ", "needs a member's files; BackupTest",
             "./minos node", "starts a server at a fixed port; NodeTest, TlsClusterTest, MembersTest",
             "./minos --mutant ", "the launcher plants the bug before Java begins; PlantedTest, MutantSearchTest",
-            "./minos faults io-point --learn ", "runs a cluster; IoPointLearningTest",
+            "./minos faults io-point --learn ", "runs a cluster; IoPointLearningTest, HuntCommandTest",
             "./minos campaign ", "runs clusters, one after the other; CampaignCommandTest",
             "./minos hunt ", "runs clusters, one after the other; HuntCommandTest, HuntTest",
             "./minos merge ", "needs the shards of a campaign; CampaignCommandTest",
