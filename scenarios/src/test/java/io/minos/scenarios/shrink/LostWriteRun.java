@@ -65,9 +65,14 @@ public final class LostWriteRun {
     /** @param facts further fields of the run event, each after a comma */
     public static Judgement write(Path directory, boolean lost, String value, String facts) {
         String json = TextNode.valueOf(value).toString();
-        List<String> lines = HISTORY.replace("KVS", lost ? "" : "{\"key\":\"s/0/1\",\"value\":VALUE}")
+        return judged(directory, HISTORY.replace("KVS", lost ? "" : "{\"key\":\"s/0/1\",\"value\":VALUE}")
                 .replace("HEADER", lost ? ",\"facts\":{\"revision\":2,\"raftTerm\":2,\"memberId\":\"8e9e\"}" : "")
-                .replace("COUNT", lost ? "0" : "1").replace("FACTS", facts).replace("VALUE", json).lines().toList();
+                .replace("COUNT", lost ? "0" : "1").replace("FACTS", facts).replace("VALUE", json));
+    }
+
+    /** @param events one a line: the time in milliseconds, and the other fields */
+    static Judgement judged(Path directory, String events) {
+        List<String> lines = events.lines().toList();
         try {
             Files.createDirectories(directory.resolve(RunLogs.NODES));
             Files.writeString(directory.resolve(RunLogs.NODES).resolve("n1.log"), LOG);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Judgement;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
@@ -142,6 +143,33 @@ class ShrinkingTest {
                         "minos run scenario.yaml")
                 .containsOnlyOnce("failed to reach").doesNotContain("before the load", "nobody asks", "SIGKILL")
                 .doesNotContainPattern("#\\d");
+    }
+
+    @Test
+    void the_draft_of_a_watch_has_the_responses_before_the_wrong_one() throws IOException {
+        Path run = Files.createDirectory(temporary.resolve("watch"));
+        String kv = "{\"key\":\"r/1\",\"value\":\"v\",\"create\":2,\"mod\":2,\"version\":1}";
+        String response = "\"process\":\"0\",\"node\":\"n1\",\"type\":\"info\",\"f\":\"watch-response\",\"value\":{\"watch\":\"w0\",";
+        Judgement judgement = LostWriteRun.judged(run, """
+                0 "process":"runner","type":"info","f":"run","value":{"historyVersion":1,"target":"etcd"}
+                10 "process":"0","node":"n1","type":"invoke","f":"watch","value":{"watch":"w0","prefix":"r/","startRevision":0,"prevKv":false}
+                20 RESPONSE"revision":1,"created":true,"events":[]}
+                30 "process":"1","node":"n1","type":"invoke","f":"write","value":{"key":"r/1","value":"v"}
+                40 "process":"1","node":"n1","type":"ok","f":"write","value":{"key":"r/1","value":"v"},"facts":{"revision":2,"raftTerm":2}
+                50 RESPONSE"revision":2,"progress":true,"events":[]}
+                60 RESPONSE"revision":2,"events":[{"type":"put","kv":KV}]}
+                """.replace("RESPONSE", response).replace("KV", kv));
+        FailingRun failing = FailingRun.of(run, ScenarioFile.parse("f", LostWriteRun.SCENARIO), judgement,
+                Fingerprint.of("watch/watch/progress-out-of-step")).orElseThrow();
+        assertThat(new EventSequence(failing).markdown()).containsSubsequence("`watch r/*", "its confirmation",
+                "a progress notification from n1, header revision 2", "`put r/1=v (mod 2)`", "shows the violation");
+    }
+
+    @Test
+    void an_error_has_the_message_of_its_own_store() {
+        assertThat(StoreTerms.of("etcd").error("compacted"))
+                .isEqualTo("etcdserver: mvcc: required revision has been compacted");
+        assertThat(StoreTerms.of("redis").error("key-not-found")).isEqualTo("key-not-found");
     }
 
     @Test

@@ -93,8 +93,12 @@ final class EventSequence {
             omissions.add("Earlier requests that take part in the contradiction are in the report.");
         }
         if (impossible != null) {
-            run.events().line(impossible.line()).ifPresent(event ->
-                    steps.add(new Step(event.timeNanos(), event.index(), response(event) + wrong(impossible))));
+            run.events().line(impossible.line()).ifPresent(event -> {
+                run.events().responsesBefore(event)
+                        .forEach(earlier -> steps.add(new Step(earlier.timeNanos(), earlier.index(),
+                                response(earlier))));
+                steps.add(new Step(event.timeNanos(), event.index(), response(event) + wrong(impossible)));
+            });
         }
     }
 
@@ -117,7 +121,7 @@ final class EventSequence {
             return sent;
         }
         String error = run.events().line(call.completed()).map(Event::error)
-                .map(name -> " with " + DraftText.code(name))
+                .map(name -> " with " + DraftText.code(terms.error(name)))
                 .orElse("");
         String when = call.completedNanos() == null ? "" : " at " + time(call.completedNanos());
         String revision = call.revision() == 0 ? "" : ", " + terms.revision() + " " + call.revision();
@@ -143,9 +147,16 @@ final class EventSequence {
                 + " (mod " + each.at("/kv/mod").asText() + ")"));
         String what = value.path("canceled").asBoolean() ? "a cancellation" : value.path("created").asBoolean()
                 ? "its confirmation" : events.isEmpty() ? "a progress notification"
-                : DraftText.code(DraftText.cut(String.join(", ", events), TEXT_MAX));
+                : DraftText.code(DraftText.cut(escaped(String.join(", ", events)), TEXT_MAX));
         return "The watch receives " + what + from + ", " + terms.revision() + " " + value.path("revision").asLong()
                 + ".";
+    }
+
+    /** A key may be any bytes, which a history has as one character each. */
+    private static String escaped(String bytes) {
+        return bytes.chars().mapToObj(c -> c < ' ' || (c > '~' && c <= 0xff)
+                ? "\\x%02x".formatted(c) : String.valueOf((char) c))
+                .collect(Collectors.joining());
     }
 
     private void addFaults() {

@@ -177,7 +177,8 @@ final class IssueDraft {
                 + (scenario.compactEvery().isZero()
                         ? "" : "; a compaction every " + YamlText.duration(scenario.compactEvery())));
         add("## Version and setup", items.stream().map("- "::concat).collect(Collectors.joining("\n")));
-        startCommand().ifPresent(command -> add("The first node was started as follows, and the others alike:",
+        startCommand().ifPresent(command -> add(scenario.cluster().nodes() == 1 ? "The node was started as follows:"
+                : "The first node was started as follows, and the others alike:",
                 DraftText.block("sh", command.replace(" --", " \\\n  --"))));
     }
 

@@ -23,6 +23,9 @@ final class RunEvents {
     private final List<Event> compactions = new ArrayList<>();
     private final Map<Long, Event> chosen = new HashMap<>();
     private final Map<String, String> nodesById = new LinkedHashMap<>();
+    /** By watch, and by whether it was a progress notification. */
+    private final Map<String, Map<Boolean, Event>> lastResponses = new HashMap<>();
+    private final Map<Long, List<Event>> earlierResponses = new HashMap<>();
     private long lastNanos;
 
     private RunEvents() {}
@@ -39,6 +42,7 @@ final class RunEvents {
             if (indexes.contains(event.index())) {
                 events.chosen.put(event.index(), event);
             }
+            events.followWatches(event);
             if (event.process().equals(Event.NEMESIS) || event.f().equals(F.PHASE) || event.f().equals(F.NODE_STATE)
                     || event.f().equals(F.FAIL_FAST)) {
                 events.notes.add(event);
@@ -47,6 +51,26 @@ final class RunEvents {
             }
         });
         return events;
+    }
+
+    /** Remembers what the chosen watches had received last when a chosen response came. */
+    private void followWatches(Event event) {
+        if (event.f().equals(F.WATCH) && chosen.containsKey(event.index())) {
+            lastResponses.putIfAbsent(text(event, "watch"), new HashMap<>());
+        } else if (event.f().equals(F.WATCH_RESPONSE) && !lastResponses.isEmpty()) {
+            Map<Boolean, Event> last = lastResponses.get(text(event, "watch"));
+            if (last != null) {
+                if (chosen.containsKey(event.index())) {
+                    earlierResponses.put(event.index(), List.copyOf(last.values()));
+                }
+                last.put(text(event, "progress").equals("true"), event);
+            }
+        }
+    }
+
+    /** Returns the last progress notification and the last other response that a watch had before a chosen one. */
+    List<Event> responsesBefore(Event response) {
+        return earlierResponses.getOrDefault(response.index(), List.of());
     }
 
     Optional<Event> line(@Nullable Long index) {

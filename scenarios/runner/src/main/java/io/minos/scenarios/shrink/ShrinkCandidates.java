@@ -125,9 +125,14 @@ final class ShrinkCandidates {
                     List.of(fewer));
         }
         for (Scenario fewer : ScenarioReductions.fewerWorkloads(scenario)) {
-            boolean keepsInvolved = fewer.workloads().stream().map(Workload::kind).toList()
-                    .containsAll(observed.workloads());
-            add("fewer workloads", keepsInvolved ? 0.6 : 0.2, List.of(fewer));
+            Workload dropped = scenario.workloads().stream().filter(each -> !fewer.workloads().contains(each))
+                    .findFirst().orElseThrow();
+            // Another workload's writes may do as well, but nothing stands in for the watches that showed it.
+            if (!observed.workloads().contains(dropped.kind())) {
+                add("fewer workloads", 0.6, List.of(fewer));
+            } else if (!(dropped instanceof Workload.Watch)) {
+                add("fewer workloads", 0.2, List.of(fewer));
+            }
         }
         if (observed.workloads().isEmpty()) {
             add("a single workload", 0.3,

@@ -3,7 +3,9 @@ package io.minos.scenarios.shrink;
 import static java.util.Map.entry;
 
 import io.minos.checker.history.F;
+import io.minos.checker.model.etcd.EtcdError;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The words of a store's maintainers for what a history calls by general names.
@@ -20,7 +22,8 @@ record StoreTerms(String leader, String revision, Map<String, String> requests, 
             entry(F.GUARDED_WRITE, "Txn"), entry(F.COMPACT, "Compact"), entry(F.WATCH, "Watch"),
             entry(F.LEASE_GRANT, "LeaseGrant"), entry(F.LEASE_KEEP_ALIVE, "LeaseKeepAlive"),
             entry(F.LEASE_REVOKE, "LeaseRevoke"), entry(F.LEASE_TIME_TO_LIVE, "LeaseTimeToLive")),
-            "Reads are linearizable unless they say otherwise, and `mod` stands for `mod_revision`.", "");
+            "Reads are linearizable unless they say otherwise, `mod` stands for `mod_revision`, and `…` shortens a long"
+                    + " key or value.", "");
     private static final StoreTerms REDIS = new StoreTerms("master", "revision", Map.of(F.READ, "GET", F.WRITE, "SET",
             F.ADD, "SET", F.DELETE, "DEL", F.TXN, "MULTI … EXEC", F.RANGE, "a script with KEYS",
             F.MEMBERS, "a script with KEYS", F.FINAL_READ, "a script with KEYS"),
@@ -35,6 +38,13 @@ record StoreTerms(String leader, String revision, Map<String, String> requests, 
             "The key `s/0/15` is the znode `/s:0/15`. Unless a read says that it is serializable, an empty `multi`"
                     + " precedes it, so that it must see every earlier write.", "");
     private static final StoreTerms OTHER = new StoreTerms("leader", "revision", Map.of(), "", "");
+
+    /** Returns the store's own message for an error that a history knows by name, or else that name. */
+    String error(String name) {
+        return Stream.of(EtcdError.values())
+                .filter(error -> equals(ETCD) && error.name().equalsIgnoreCase(name.replace('-', '_')))
+                .map(EtcdError::text).findFirst().orElse(name);
+    }
 
     /** @param store as the run's fact {@code target} names it */
     static StoreTerms of(String store) {
