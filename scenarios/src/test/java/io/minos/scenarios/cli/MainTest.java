@@ -25,7 +25,7 @@ class MainTest {
     Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "run", "campaign", "merge", "sim", "scenarios", "faults", "targets", "init", "doctor", "recheck", "check", "compare", "gate", "serve", "bench"})
+    @ValueSource(strings = {"", "run", "campaign", "merge", "sim", "scenarios", "faults", "targets", "init", "doctor", "recheck", "shrink", "check", "compare", "gate", "serve", "bench"})
     void every_command_helps_with_examples(String command) {
         assertThat(command.isEmpty() ? execute("--help") : execute(command, "--help")).isZero();
         assertThat(out.toString()).contains("Usage: minos").contains("Examples:");
@@ -38,7 +38,7 @@ class MainTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"run", "sim", "sim shrink", "scenarios", "recheck", "check", "compare", "gate", "bench grpc"})
+    @ValueSource(strings = {"run", "sim", "sim shrink", "scenarios", "recheck", "shrink", "check", "compare", "gate", "bench grpc"})
     void every_command_says_the_version(String command) {
         assertThat(execute((command + " --version").split(" "))).isZero();
         assertThat(out.toString()).startsWith("minos ");
