@@ -41,6 +41,8 @@ final class CrashExcuses {
             new Excuse("crc mismatch|\\bproto: |\\bwal(pb)?: ", "bit-flip", "a member must not start on a damaged log"),
             new Excuse("Was the raft log corrupted, truncated, or lost", "torn-end|roll-back|bit-flip",
                     "etcd stops when its log lacks entries that it acknowledged"),
+            new Excuse("\"Verification failed\"", "torn-end|roll-back|bit-flip|wipe",
+                    "with ETCD_VERIFY, etcd checks the damaged files when it stops"),
             new Excuse("failed to find local ID", REMOVING, "etcd stops when it gets a request after its removal"),
             new Excuse("\"listener failed\",\"error\":\"server is stopping\"", REMOVING,
                     "etcd stops when it learns of its removal while it starts"));
