@@ -77,9 +77,11 @@ final class FakeHuntRunner implements HuntRunner {
         }
         Map<String, Object> facts = Map.of("scenario", "hunt", "seed", seed, "target", "etcd",
                 "started", Instant.ofEpochSecond(seed).toString());
-        List<FaultRecord> faults = List.of(new FaultRecord("f1", "kill", List.of("n1"), Map.of(), 0, 1L, true, List.of()),
+        List<FaultRecord> faults = List.of(
+                new FaultRecord("f1", "kill", List.of("n1"), Map.of(), 0, 1L, true, List.of()),
                 new FaultRecord("f2", "pause", List.of("n1"), Map.of(), 0, 1L, false, List.of()));
-        var check = new CheckResult("watch", "In order.", verdict, "a reason", anomalies, anomalies.size(), Map.of(), 1);
+        var check = new CheckResult("watch", "In order.", verdict, "a reason", anomalies,
+                anomalies.size(), Map.of(), 1);
         Files.writeString(directory.resolve("result.json"), JudgementFile.toJson(new Judgement(Judgement.FORMAT_VERSION,
                 verdict, "a reason", facts, List.of(check), faults, new Availability(List.of(), List.of(), List.of()),
                 new Counts(1, 1, 0, 0, Map.of()))));

@@ -69,7 +69,8 @@ class HuntTest {
     private Hunt open(HuntLimits limits) throws IOException {
         var subject = new HuntSubject("etcd", "etcd", build, POSSIBLE,
                 List.of(new UnsupportedFeature(new Feature("fault", "clock"), "libfaketime is not installed")));
-        var directory = HuntDirectory.open(out, subject, CampaignState.ofHunt(build, shard), firstSeed, () -> freshSeed);
+        var directory = HuntDirectory.open(out, subject, CampaignState.ofHunt(build, shard), firstSeed,
+                () -> freshSeed);
         return new Hunt(directory, runner, limits, console::add,
                 new Hunt.Timing(runner.nanos::get, expected -> deadline, grace));
     }
@@ -203,6 +204,7 @@ class HuntTest {
                 .containsExactly("pause", "partition", "leaderElected");
         assertThat(json().at("/faultsByWorkload/kill/register").asInt()).isEqualTo(2);
         assertThat(json().at("/faultsByWorkload/pause/register").asInt()).isZero();
+        assertThat(printed()).contains("3 of 5 features were never reached (fault 2/3, moment 1/1)");
         assertThat(out.resolve("hunt.html")).content().contains("libfaketime is not installed");
     }
 
@@ -355,7 +357,8 @@ class HuntTest {
         assertThat(json().at("/findings/0/runs")).hasSize(2);
         assertThat(json().at("/findings/0/shrunk/files/draft").asText()).isEqualTo("draft.md");
         assertThat(json().path("spentMillis").asLong()).isEqualTo(4 * 20_000 + 60_000);
-        assertThat(out.resolve("runs").toFile().list()).containsExactlyInAnyOrder("hunt-1", "hunt-2", "hunt-4", "hunt-5");
+        assertThat(out.resolve("runs").toFile().list())
+                .containsExactlyInAnyOrder("hunt-1", "hunt-2", "hunt-4", "hunt-5");
     }
 
     private HuntResult merge(Path hunts) throws IOException {

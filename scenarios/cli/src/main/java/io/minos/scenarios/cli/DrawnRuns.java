@@ -1,8 +1,13 @@
 package io.minos.scenarios.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Fingerprint;
+import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.IoPoints;
+import io.minos.reports.Reports;
 import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.draw.DrawnScenario;
 import io.minos.scenarios.draw.Feature;
@@ -41,8 +46,11 @@ import java.util.stream.Stream;
 
 /** Draws the runs of a hunt and performs them on real processes, exactly as their replay commands would. */
 final class DrawnRuns implements HuntRunner {
-    static final String NO_EXISTING_CLUSTER = "a hunt cannot attach to an existing cluster, since it draws the nodes and "
-            + "their settings; give --target, or judge the cluster with run --attach";
+    static final String NO_EXISTING_CLUSTER = "a hunt cannot attach to an existing cluster, since it draws the nodes "
+            + "and their settings; give --target, or judge the cluster with run --attach";
+
+    /** The file in a run's directory that takes what the run would print. */
+    static final String TRANSCRIPT = "console.log";
 
     /** Without a file, the cluster is that of this built-in scenario. */
     private static final String PLAIN = "smoke";
@@ -66,7 +74,8 @@ final class DrawnRuns implements HuntRunner {
      *
      * @throws ScenarioException if the store cannot be started here
      */
-    static Scenario subject(Optional<String> file, List<String> targets, Optional<Hosts> hosts, boolean avoidKnownBugs) {
+    static Scenario subject(Optional<String> file, List<String> targets, Optional<Hosts> hosts,
+            boolean avoidKnownBugs) {
         targets.forEach(RunCommand::requireTarget);
         Optional<String> target = targets.stream().findFirst();
         String source = file.or(() -> target.filter(named -> named.startsWith(Scenario.Cluster.MAELSTROM))
@@ -120,12 +129,26 @@ final class DrawnRuns implements HuntRunner {
             console.accept("Learning the store's I/O points, which takes about 15 s.");
             try {
                 IoPointLearning.cached(subject, directory);
-                FileTrees.delete(directory.resolve(IoPointLearning.RUN)); // it is not one of the hunt's runs
             } catch (IOException | RuntimeException e) {
                 console.accept("No I/O points were learned, so io-point aims at any call: " + FailureLog.line(e));
             }
+            clearLearningRun(directory, console);
         }
         useIoPoints(directory);
+    }
+
+    /** It is not one of the hunt's runs, so a gate must not find it, unless it shows a violation. */
+    private static void clearLearningRun(Path directory, Consumer<String> console) throws IOException {
+        Path run = directory.resolve(IoPointLearning.RUN);
+        Path result = run.resolve(Reports.RESULT);
+        if (Files.exists(result) && JudgementFile.read(result).verdict() == Verdict.INVALID) {
+            console.accept("The run that learned them is INVALID, and is kept: " + run.resolve(Reports.HTML));
+        } else if (Files.exists(directory.resolve(IoPointLearning.FILE))) {
+            FileTrees.delete(run);
+        } else { // its logs say why nothing was learned
+            Files.deleteIfExists(result);
+            Files.deleteIfExists(run.resolve(Reports.HISTORY));
+        }
     }
 
     /** Takes the points that a hunt in this directory has learned, if there are any. */
@@ -153,7 +176,7 @@ final class DrawnRuns implements HuntRunner {
         // A planner remembers its plans, so one for the whole hunt would grow with it.
         RunSeries.Part run = new RunPlanner(Optional.empty(), false, failFast, true)
                 .plan(source, Catalogue.find(source, Overrides.none())).run().with(seed, again);
-        try (var transcript = new RunTranscript(directory)) {
+        try (var transcript = PlainText.on(Console.on(Files.newOutputStream(directory.resolve(TRANSCRIPT)), UTF_8))) {
             run.perform(directory, transcript);
         }
     }

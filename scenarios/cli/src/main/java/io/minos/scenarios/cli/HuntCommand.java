@@ -22,8 +22,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "hunt",
-        description = "Draws a scenario from each seed, runs it, and shrinks what it finds. The same command again goes "
-                + "on where it stopped.",
+        description = "Draws a scenario from each seed, runs it, and shrinks what it finds. The same command again "
+                + "goes on where it stopped.",
         footer = {
             "  minos hunt --target etcd --time-limit 30m --out hunt",
             "  minos hunt mystore.yaml --time-limit 2h --out hunt --shard 3/8",
@@ -51,8 +51,8 @@ final class HuntCommand extends Subcommand {
     @Option(names = "--runs", paramLabel = "N", description = "End after so many runs, counted across resumptions.")
     private @Nullable Integer runs;
 
-    @Option(names = "--out", paramLabel = "DIR", description = "The hunt's directory: new, empty, or where the same hunt "
-            + "stopped (default: runs/<time>-hunt). A shard has its own in it.")
+    @Option(names = "--out", paramLabel = "DIR", description = "The hunt's directory: new, empty, or where the same "
+            + "hunt stopped (default: runs/<time>-hunt). A shard has its own in it.")
     private @Nullable Path out;
 
     @Option(names = "--seed", paramLabel = "FIRST", description = "The first seed (default: a random one).")
@@ -62,8 +62,8 @@ final class HuntCommand extends Subcommand {
             + "auto: as a CI matrix, a Kubernetes Indexed Job or a Slurm array says.")
     private @Nullable String shard;
 
-    @Option(names = "--shrink", paramLabel = "TIME", defaultValue = "5m", description = "Shrink each new finding for at "
-            + "most this time, and all for a third of --time-limit; 0s turns it off (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--shrink", paramLabel = "TIME", defaultValue = "5m", description = "Shrink each new finding for "
+            + "at most this time, and all for a third of --time-limit; 0s turns it off (default: ${DEFAULT-VALUE}).")
     private String shrink;
 
     @Option(names = "--avoid-known-bugs",
@@ -122,14 +122,14 @@ final class HuntCommand extends Subcommand {
     private int hunt(DrawnRuns drawn, Shard part, HuntLimits limits) throws IOException, InterruptedException {
         PrintWriter terminal = terminal();
         Path given = out != null ? out : RunSeries.directory("hunt", null);
-        String goingOn = "the same command " + (out != null ? "" : "with --out " + RunFacts.quoted(given.toString()) + " ")
-                + "goes on where it stopped";
+        String goingOn = (out != null ? "" : "with --out " + RunFacts.quoted(given.toString()) + ", ")
+                + "the same command goes on where it stopped";
         Optional<HuntResult> result;
         try (var hunt = Hunt.open(CampaignCommand.directory(given, part), drawn.described(), part,
-                        seed == null ? OptionalLong.empty() : OptionalLong.of(seed), RunCommand::freshSeed, drawn, limits,
-                        line -> print(line, terminal));
+                        seed == null ? OptionalLong.empty() : OptionalLong.of(seed), RunCommand::freshSeed, drawn,
+                        limits, line -> print(line, terminal));
                 var interruption = new Interruption(terminal, () -> stopped(hunt) + goingOn);
-                var status = ProgressLine.onTerminal(hunt::status)) {
+                var status = ProgressLine.exclusive(hunt::status)) {
             drawn.learnIoPoints(CampaignCommand.directory(given, part), line -> print(line, terminal));
             result = hunt.perform();
         }

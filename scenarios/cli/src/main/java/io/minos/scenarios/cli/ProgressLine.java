@@ -1,26 +1,36 @@
 package io.minos.scenarios.cli;
 
 import io.minos.scenarios.runner.ProgressPrinter;
+import java.io.Closeable;
 import java.io.PrintWriter;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Progress, for the person who watches: on a terminal one line that changes, which takes what {@link PlainText} shows and does not do. */
 final class ProgressLine {
     private static final String CLEAR = "\r\u001b[K";
+    private static final AtomicBoolean TAKEN = new AtomicBoolean();
 
     private ProgressLine() {}
 
     /** @param out used where there is no terminal */
     static ProgressPrinter printer(Supplier<String> line, PrintWriter out) {
-        var terminal = out instanceof RunTranscript ? null : System.console();
+        var terminal = TAKEN.get() ? null : System.console();
         return new ProgressPrinter(line, terminal == null ? out : terminal.writer(), terminal != null);
     }
 
-    /** Returns a printer that shows the line on a terminal only, and null elsewhere. */
-    static @Nullable ProgressPrinter onTerminal(Supplier<String> line) {
+    /** Shows this line on a terminal, and nowhere else. Until it is closed, no run shows its own progress there. */
+    static Closeable exclusive(Supplier<String> line) {
         var terminal = System.console();
-        return terminal == null ? null : new ProgressPrinter(line, terminal.writer(), true);
+        if (terminal == null) {
+            return () -> { };
+        }
+        TAKEN.set(true);
+        var printer = new ProgressPrinter(line, terminal.writer(), true);
+        return () -> {
+            printer.close();
+            TAKEN.set(false);
+        };
     }
 
     /** Makes room for another line. */

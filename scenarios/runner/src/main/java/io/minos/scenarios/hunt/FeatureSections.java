@@ -43,7 +43,7 @@ final class FeatureSections {
                 + " A feature counts in a run that is VALID or INVALID, and a fault only if it took effect.");
         List<Feature> inVain = never.stream().filter(feature -> coverage.runsThatDrew(feature) > 0).toList();
         if (!inVain.isEmpty()) {
-            page.leaf("h3", "Drawn in so many runs, but without effect or without a verdict");
+            page.leaf("h3", "Drawn, but without an effect or a verdict");
             features(inVain, coverage::runsThatDrew);
         }
         if (inVain.size() < never.size()) {

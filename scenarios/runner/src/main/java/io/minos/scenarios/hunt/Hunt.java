@@ -237,7 +237,8 @@ public final class Hunt implements AutoCloseable {
             if (!stopped) {
                 writeFailure(failure, out);
             }
-            output = new ShrinkOutput("It could not be shrunk: " + Passwords.masked(String.valueOf(failure.getMessage())),
+            output = new ShrinkOutput(
+                    "It could not be shrunk: " + Passwords.masked(String.valueOf(failure.getMessage())),
                     Map.of("failure", out.resolve(CampaignDirectory.FAILURE)));
         }
         if (stopped) {

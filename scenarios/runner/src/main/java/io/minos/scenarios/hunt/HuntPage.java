@@ -78,7 +78,8 @@ final class HuntPage {
         tile("Runs", Units.count(hunt.runs().size()), hunt.campaign().sentence().replaceFirst("^[^:]*(: |$)", ""));
         tile("Time", HuntText.time(hunt.spent()), hunt.runsPerHour() + " runs an hour"
                 + (hunt.shrunk().isEmpty() ? "" : "; " + HuntText.time(hunt.spentShrinking()) + " shrinking"));
-        tile("Findings", Units.count(hunt.findings().size()), "and " + Units.count(hunt.knownBugs().size(), "known bug"));
+        tile("Findings", Units.count(hunt.findings().size()),
+                "and " + Units.count(hunt.knownBugs().size(), "known bug"));
         tile("Features reached", coverage.reached().size() + " of " + coverage.possible().size(),
                 "in runs with a verdict");
         if (coverage.pairsPossible() > 0) {
@@ -111,7 +112,8 @@ final class HuntPage {
                     .map(SeenViolation::fingerprint).collect(Collectors.joining(", ")));
         }
         if (finding.runs().stream().noneMatch(run -> run.knownBugs().isEmpty())) {
-            page.leaf("dt", "Known bugs").leaf("dd", "Each of its runs also shows a known bug, which may be the cause.");
+            page.leaf("dt", "Known bugs")
+                    .leaf("dd", "Each of its runs also shows a known bug, which may be the cause.");
         }
         page.leaf("dt", "First seen").open("dd").text("After " + HuntText.time(hunt.timeUntil(finding)) + ", with seed "
                 + first.seed() + ". ");
@@ -166,7 +168,8 @@ final class HuntPage {
     }
 
     private void reasons(String title, List<HuntedRun> runs, String file) {
-        page.open("div", "class", "entry unknown").leaf("h3", title + ": " + Units.count(runs.size(), "run")).open("dl");
+        page.open("div", "class", "entry unknown").leaf("h3", title + ": " + Units.count(runs.size(), "run"))
+                .open("dl");
         for (HuntedRun run : runs.stream().limit(RUNS_LISTED_MAX).toList()) {
             page.open("dt");
             link(run.seed(), run.path() + "/" + file);

@@ -1,5 +1,7 @@
 package io.minos.scenarios.hunt;
 
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 
 import io.minos.checker.verdict.KnownBug;
@@ -14,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.TreeMap;
 
 /** What a hunt says on the console. The page and {@code hunt.json} use the same sentences. */
 final class HuntText {
@@ -21,7 +24,6 @@ final class HuntText {
     static final int RUNS_PER_STATUS = 10;
 
     private static final int COLUMN_WIDTH = 34;
-    private static final int NAMED_MAX = 8;
     private static final String INDENT = "    ";
 
     private HuntText() {}
@@ -113,7 +115,8 @@ final class HuntText {
         List<String> lines = new ArrayList<>(List.of("", whyOver + " " + effort(hunt)));
         hunt.campaign().unusable().forEach(each -> lines.add("not counted: " + each));
         for (HuntFinding finding : hunt.findings()) {
-            lines.add("  finding    " + finding.fingerprint() + ", in " + Units.count(finding.runs().size(), "run") + ": "
+            lines.add("  finding    " + finding.fingerprint() + ", in "
+                    + Units.count(finding.runs().size(), "run") + ": "
                     + directory.resolve(hunt.shrunk(finding).isPresent()
                             ? HuntDirectory.FINDINGS + "/" + finding.name() : finding.firstRun().path()));
         }
@@ -137,9 +140,11 @@ final class HuntText {
         if (never.isEmpty()) {
             return "All " + coverage.possible().size() + " features were reached, though not in every combination.";
         }
+        String counts = never.stream().collect(groupingBy(Feature::dimension, TreeMap::new, counting())).entrySet()
+                .stream().map(each -> each.getKey() + " " + each.getValue() + "/"
+                        + coverage.possible(each.getKey()).size()).collect(joining(", "));
         return "Not tested: " + never.size() + " of " + coverage.possible().size() + " features were never reached ("
-                + never.stream().limit(NAMED_MAX).map(Feature::toString)
-                        .collect(joining(", ")) + (never.size() > NAMED_MAX ? ", and more" : "") + ").";
+                + counts + ").";
     }
 
     /** Returns what the hunt has shown, without the name of its ending. */
