@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Decides whether a fault excuses a crash of one node. It does only if it hit this node, if the crash has the message
@@ -25,10 +26,22 @@ final class CrashExcuses {
     /** These remove the node from the cluster, or are healed by replacing it. */
     private static final String REMOVING = "member-.*|torn-end|roll-back|bit-flip|wipe";
 
-    /** @param kinds a pattern for the kinds of faults that cause the message */
-    private record Excuse(Pattern message, String kinds, String why) {
+    /**
+     * @param kinds a pattern for the kinds of faults that cause the message
+     * @param byPattern whether they do so only if they damage files by a pattern, or leave the damage
+     */
+    private record Excuse(Pattern message, String kinds, String why, boolean byPattern) {
         Excuse(String message, String kinds, String why) {
-            this(Pattern.compile(message), kinds, why);
+            this(message, kinds, why, false);
+        }
+
+        Excuse(String message, String kinds, String why, boolean byPattern) {
+            this(Pattern.compile(message), kinds, why, byPattern);
+        }
+
+        boolean isCausedBy(FaultRecord fault, String node) {
+            return FaultEffects.excusingKind(fault, node).matches(kinds)
+                    && (!byPattern || fault.parameters().containsKey("files") || asksToStay(fault));
         }
     }
 
@@ -39,6 +52,8 @@ final class CrashExcuses {
             new Excuse("failpoint panic", "failpoint", "the failpoint was set to panic"),
             new Excuse("has already been bootstrapped", "wipe", "a member that lost its data must not start as a new one"),
             new Excuse("crc mismatch|\\bproto: |\\bwal(pb)?: ", "bit-flip", "a member must not start on a damaged log"),
+            new Excuse("(?i)corrupt(ed|ion)?\\b|checksum|crc mismatch|\\bsnap: ", "bit-flip|torn-end|wipe",
+                    "a node must stop when it finds its files damaged", true),
             new Excuse("Was the raft log corrupted, truncated, or lost", "torn-end|roll-back|bit-flip",
                     "etcd stops when its log lacks entries that it acknowledged"),
             new Excuse("\"Verification failed\"", "torn-end|roll-back|bit-flip|wipe",
@@ -58,11 +73,12 @@ final class CrashExcuses {
     private record Candidate(FaultRecord fault, Excuse excuse) {
         boolean covers(long nanos, long errorNanos) {
             return nanos >= fault.injectedNanos() - errorNanos
-                    && (fault.healedNanos() == null || nanos <= fault.healedNanos() + GRACE_NANOS);
+                    && (fault.healedNanos() == null || leavesDamage(fault) || nanos <= fault.healedNanos() + GRACE_NANOS);
         }
     }
 
     private final String node;
+    private final List<Excuse> excuses = new ArrayList<>(EXCUSES);
     private final List<FaultRecord> faults;
     private final boolean clockIsOurs;
     /** The times of the node's exits that no crash in its log accounts for yet, those that Minos did not ask for. */
@@ -70,6 +86,8 @@ final class CrashExcuses {
 
     CrashExcuses(History history, String node) {
         this.node = node;
+        Stream.of("bit-flip", "torn-end", "wipe").filter(kind -> !Guarantees.of(history).covers(kind)).forEach(kind ->
+                excuses.add(new Excuse("", kind, "the store does not promise to detect such damage", true)));
         List<String> founders = new ArrayList<>();
         history.run().path("nodes").forEach(name -> founders.add(name.asText()));
         // The learner that this fault adds and removes is a node of its own, and not the fault's target.
@@ -85,13 +103,22 @@ final class CrashExcuses {
         }
     }
 
+    private static boolean asksToStay(FaultRecord fault) {
+        return "true".equals(String.valueOf(fault.parameters().get("stays")));
+    }
+
+    /** Returns whether the fault's target has kept its damaged files after the heal. */
+    static boolean leavesDamage(FaultRecord fault) {
+        return asksToStay(fault) && fault.evidence().stream().anyMatch(line -> line.startsWith("damage-stays:"));
+    }
+
     /** Returns whether the line has a message that some fault on this node causes, whenever that fault was. */
     boolean mayExplain(String line) {
         return !candidates(line).isEmpty();
     }
 
     private List<Candidate> candidates(String line) {
-        return EXCUSES.stream().flatMap(excuse -> faults.stream().filter(fault -> FaultEffects.excusingKind(fault, node).matches(excuse.kinds()))
+        return excuses.stream().flatMap(excuse -> faults.stream().filter(fault -> excuse.isCausedBy(fault, node))
                 .map(fault -> new Candidate(fault, excuse))).filter(one -> one.excuse().message().matcher(line).find()).toList();
     }
 

@@ -46,7 +46,8 @@ final class ExcusePeriods {
             if (notInjected.contains(fault.id())) continue;
             if (FaultEffects.kinds(fault.kind(), fault.parameters()).stream().noneMatch(excusing)) continue;
             periods.add(new Period(fault, fault.injectedNanos(),
-                    fault.healedNanos() == null ? Long.MAX_VALUE : fault.healedNanos() + settle));
+                    fault.healedNanos() == null || CrashExcuses.leavesDamage(fault) ? Long.MAX_VALUE
+                            : fault.healedNanos() + settle));
         }
         for (Operation operation : history.operations()) {
             if (operation.action() instanceof Action.Range) continue;

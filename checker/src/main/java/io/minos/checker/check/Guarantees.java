@@ -19,9 +19,10 @@ import java.util.stream.Stream;
  * @param faults the kinds of fault under which the guarantees hold
  * @param settle how long the store may take to catch up after the last write or heal
  * @param stated false for {@link #UNSTATED} alone
+ * @param detects the damage to one node's files that the store detects; a history does not carry it
  */
 public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durable, Coverage faults, Duration settle,
-        boolean stated) {
+        boolean stated, List<Damage> detects) {
     /** The field of a scenario file and of the run event. */
     public static final String FIELD = "promises";
 
@@ -68,7 +69,22 @@ public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durabl
         }
     }
 
+    /**
+     * A way to damage a node's files.
+     *
+     * @param kind of the fault, such as {@code bit-flip}
+     * @param files the fault's pattern
+     */
+    public record Damage(String kind, String files) {}
+
+    /** Creates guarantees that say nothing about damaged files. */
+    public Guarantees(Reads reads, ConsistencyModel isolation, boolean durable, Coverage faults, Duration settle,
+            boolean stated) {
+        this(reads, isolation, durable, faults, settle, stated, List.of());
+    }
+
     public Guarantees {
+        detects = List.copyOf(detects);
         if (settle.isNegative()) throw new IllegalArgumentException("settle must not be negative");
         settle = Duration.ofMillis(settle.toMillis());
     }
@@ -76,6 +92,14 @@ public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durabl
     /** Returns whether the guarantees are said to hold under this kind of fault, such as {@code power-cut}. */
     public boolean covers(String faultKind) {
         return faults.kinds().contains(faultKind) != faults.except();
+    }
+
+    /** Returns the same guarantees, except under this kind of fault. */
+    public Guarantees without(String faultKind) {
+        List<String> kinds = new ArrayList<>(faults.kinds());
+        if (faults.except()) kinds.add(faultKind);
+        else kinds.remove(faultKind);
+        return new Guarantees(reads, isolation, durable, new Coverage(kinds, faults.except()), settle, true, detects);
     }
 
     public boolean hasLinearizableReads() {

@@ -50,6 +50,6 @@ final class UnloggedExits {
     private static boolean mayEnd(FaultRecord fault, String node, long nanos) {
         Long healed = fault.healedNanos();
         return ENDING.matcher(FaultEffects.excusingKind(fault, node)).matches() && (fault.target().contains(node) || fault.target().isEmpty() || fault.kind().equals("member-add-learner"))
-                && fault.injectedNanos() <= nanos && (healed == null || nanos <= healed + CrashExcuses.GRACE_NANOS);
+                && fault.injectedNanos() <= nanos && (healed == null || CrashExcuses.leavesDamage(fault) || nanos <= healed + CrashExcuses.GRACE_NANOS);
     }
 }

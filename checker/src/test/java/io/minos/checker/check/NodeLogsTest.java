@@ -143,6 +143,29 @@ class NodeLogsTest {
         assertThat(logs.check(history("1 exit"), Budget.ofSteps(2_048, 1)).verdict()).isEqualTo(Verdict.UNKNOWN);
     }
 
+    @ParameterizedTest(name = "{0}: {1}, {2}, {3}")
+    @CsvSource(delimiter = ';', textBlock = """
+            VALID;   true;  true;  block 7 is corrupt
+            INVALID; false; true;  block 7 is corrupt
+            INVALID; true;  true;  nil pointer dereference
+            VALID;   true;  false; nil pointer dereference
+            """)
+    void damage_that_stays_excuses_a_later_crash_that_names_it_or_any_if_detection_is_not_promised(Verdict expected,
+            boolean stayed, boolean promised, String message) {
+        List<Event> events = new ArrayList<>();
+        ObjectNode run = note(events, 0, F.RUN).put("started", "2026-01-01T10:00:00Z");
+        (promised ? Guarantees.UNSTATED : Guarantees.UNSTATED.without("bit-flip")).writeTo(run);
+        ObjectNode fault = note(events, 2, F.FAULT_INJECT).put("id", "f1").put("kind", "bit-flip");
+        fault.putArray("target").add("n1");
+        fault.putObject("parameters").put("stays", "true");
+        note(events, 4, F.FAULT_HEALED).put("id", "f1").putArray("evidence").addObject()
+                .put("what", stayed ? "damage-stays" : "members").put("detail", "n1");
+        String log = "2026-01-01 10:00:00.500000 I | starting\n2026-01-01 10:00:25.000000 C | " + message;
+
+        assertThat(new NodeLogs(Map.of("n1", log::lines)).check(History.of(events), Budget.unlimited()).verdict())
+                .isEqualTo(expected);
+    }
+
     private static Verdict verdict(String run, String log) {
         return check(run, log).verdict();
     }

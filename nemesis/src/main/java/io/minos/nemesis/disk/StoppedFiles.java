@@ -11,23 +11,30 @@ import java.util.Optional;
  *
  * @param directory the node's data, as commands there see it
  * @param log its log's files below the directory, as a pattern for the {@code -path} of {@code find}; the one that was written last is in use
+ * @param choice which of the files that match is changed: 0 is the one that was written last, and others count on from it in a circle
  */
-public record StoppedFiles(Host machine, Path directory, String log) {
+public record StoppedFiles(Host machine, Path directory, String log, int choice) {
     private static final Duration WITHIN = Duration.ofSeconds(60);
 
     private static final String WIPE = """
             cd "$1" && files=$(find . -type f | wc -l) && find . -mindepth 1 -delete || exit 1
             [ "$files" -eq 0 ] || echo "its $((files)) files are gone"
             """;
-    private static final String NEWEST_LOG = """
-            cd "$1" && log=$(find . -type f -size +0 -path "./$2" -exec ls -t {} + | head -n 1) || exit 1
+    private static final String DELETE = """
+            cd "$1" && files=$(find . -type f -path "./$2" -print -exec rm -f {} + | wc -l) || exit 1
+            [ "$files" -eq 0 ] || printf 'its %d files that match %s are gone\\n' $((files)) "$2"
+            """;
+
+    private static final String CHOSEN_FILE = """
+            cd "$1" && log=$(find . -type f -size +0 -path "./$2" -exec ls -t {} + \\
+              | awk -v choice="$4" '{ files[n++] = $0 } END { if (n > 0) print files[choice % n] }') || exit 1
             [ -n "$log" ] || exit 0
             """;
     /**
      * {@code od} shows 16 bytes a line. Where none of them is zero, there are contents, and not the length of a record: whoever reads that one wrong may take the
      * rest for unwritten.
      */
-    private static final String FLIP_BIT = NEWEST_LOG + """
+    private static final String FLIP_BIT = CHOSEN_FILE + """
             set -- $(od -A d -t u1 "$log" | awk -v where="$3" 'NF == 17 && !/ 0( |$)/ { at[n++] = $1 } END { if (n > 0) printf "%d", at[int(n * where / 1000)] }')
             [ -n "$1" ] || exit 0
             was=$(($(od -A n -t u1 -j "$1" -N 1 "$log")))
@@ -35,7 +42,7 @@ public record StoppedFiles(Host machine, Path directory, String log) {
             echo "byte $1 of ${log#./} was $was and is $(($(od -A n -t u1 -j "$1" -N 1 "$log")))"
             """;
     /** Logs are often allocated beforehand: they end with the last byte that is not zero. A {@code *} stands for lines like the one before it. */
-    private static final String CUT_END = NEWEST_LOG + """
+    private static final String CUT_END = CHOSEN_FILE + """
             end=$(od -A d -t u1 "$log" | awk '
                 $1 == "*" { again = filled; next }
                 again { end = $1; again = 0 }
@@ -52,6 +59,20 @@ public record StoppedFiles(Host machine, Path directory, String log) {
             cd "$1" && gzip -t "%1$s" && was=$(contents) && find . -mindepth 1 -delete && gzip -dc "%1$s" | tar -xf - && rm "%1$s" || exit 1
             [ "$was" = "$(contents)" ] || echo "its files are an older copy of themselves"
             """.formatted(COPY);
+
+    public StoppedFiles(Host machine, Path directory, String log) {
+        this(machine, directory, log, 0);
+    }
+
+    /** Returns the same directory, where changes go to the chosen one of the files that match this pattern. */
+    public StoppedFiles matching(String pattern, int chosen) {
+        return new StoppedFiles(machine, directory, pattern, chosen);
+    }
+
+    /** Deletes all files that match the pattern, and keeps the others. */
+    public Optional<String> deleteMatching() throws IOException {
+        return run(DELETE);
+    }
 
     public Optional<String> wipe() throws IOException {
         return run(WIPE);
@@ -83,6 +104,6 @@ public record StoppedFiles(Host machine, Path directory, String log) {
 
     private Optional<String> run(String script, String... more) throws IOException {
         String argument = more.length == 0 ? "" : more[0];
-        return Optional.of(machine.run(WITHIN, script, directory.toString(), log, argument)).filter(said -> !said.isEmpty());
+        return Optional.of(machine.run(WITHIN, script, directory.toString(), log, argument, Integer.toString(choice))).filter(said -> !said.isEmpty());
     }
 }

@@ -13,14 +13,15 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 
 /** The targets do at one place in their program what a term of gofail says: they sleep there, fail or panic. A node that ends of it is started again to heal. */
 final class Failpoint implements Fault {
-    private static final Parameter<String> NAME = required("name", "[A-Za-z_]\\w*", "a failpoint of the store's", "raftBeforeSave");
+    private static final Parameter<String> NAME = required("name", "\\*|[A-Za-z_]\\w*", "a failpoint of the store's", "raftBeforeSave");
     private static final Parameter<String> TERM = required("term", ".+", "what happens there", "sleep(\"300ms\")");
     static final Particulars PARTICULARS = Particulars.straining(Part.PROCESS,
-            it -> new Failpoint(it.cluster(), it.targets(), NAME.in(it.spec().parameters()), TERM.in(it.spec().parameters())), NAME, TERM)
+            it -> new Failpoint(it.cluster(), it.targets(), NAME.in(it.spec().parameters()), TERM.in(it.spec().parameters()), it.random()), NAME, TERM)
             .needs(Capability.FAILPOINTS).says("A failpoint that was built into the store does what its term says: sleep, fail or panic.");
 
     /** Most are passed with each write. */
@@ -32,15 +33,18 @@ final class Failpoint implements Fault {
 
     private final Capabilities cluster;
     private final List<String> targets;
-    private final String name;
+    private final RandomGenerator random;
     private final String term;
     private final Map<String, Gofail> enabled = new LinkedHashMap<>();
     private final Map<String, LogWatch> panics = new LinkedHashMap<>();
     /** By node, why it is not proved yet. */
     private final Map<String, String> doubts = new LinkedHashMap<>();
     private final Set<String> proved = new LinkedHashSet<>();
+    /** It is {@code *} until one has been drawn. */
+    private String name;
 
-    Failpoint(Capabilities cluster, List<String> targets, String name, String term) {
+    Failpoint(Capabilities cluster, List<String> targets, String name, String term, RandomGenerator random) {
+        this.random = random;
         this.cluster = cluster;
         this.targets = List.copyOf(targets);
         this.name = name;
@@ -76,6 +80,13 @@ final class Failpoint implements Fault {
 
     private void enable(String node) throws IOException {
         var failpoints = new Gofail(cluster.get(Operators.class).failpoints(node));
+        if (name.equals("*")) {
+            List<String> names = failpoints.names();
+            if (names.isEmpty()) {
+                throw new IOException(node + " lists no failpoints at " + failpoints.uri());
+            }
+            name = names.get(random.nextInt(names.size()));
+        }
         panics.put(node, new LogWatch(cluster, node, PANIC));
         doubts.put(node, "does not say whether it came by " + name);
         try {

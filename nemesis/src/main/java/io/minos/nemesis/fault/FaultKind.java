@@ -101,7 +101,11 @@ public enum FaultKind {
     /** A snapshot of the targets is restored into a new node beside the cluster, and compared. */
     RESTORE(Restore.PARTICULARS),
     /** At one system call the node is killed or loses power, or the call is torn, fails or is delayed. */
-    IO_POINT(IoPointFault.PARTICULARS);
+    IO_POINT(IoPointFault.PARTICULARS),
+    /** One thread of each target is stopped, and its others go on. */
+    STALL_THREAD(ThreadStall.PARTICULARS),
+    /** The targets get only {@code percent} of one processor. */
+    CPU_THROTTLE(CpuThrottle.PARTICULARS);
 
     /** By kind; found out once, since many runs may ask. */
     private static final Map<FaultKind, Optional<String>> MISSING = new ConcurrentHashMap<>();

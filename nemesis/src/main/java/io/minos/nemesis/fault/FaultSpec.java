@@ -85,6 +85,12 @@ public record FaultSpec(FaultKind kind, Target target, Map<String, String> param
         return kind == FaultKind.DISK_FULL && DiskFull.QUOTA.in(parameters);
     }
 
+    /** Returns whether it damages files by a pattern or leaves the damage, which only some stores promise to bear. */
+    public boolean needsDetection() {
+        return kind.parameters().contains(LostFiles.STAYS)
+                && (LostFiles.STAYS.in(parameters) || !LostFiles.FILES.in(parameters).isEmpty());
+    }
+
     /** Returns whether it is a command that is run on the target's host, and not on this machine. */
     public boolean runsOnHost() {
         return kind == FaultKind.COMMAND && ByCommand.WHERE.in(parameters).equals("host");

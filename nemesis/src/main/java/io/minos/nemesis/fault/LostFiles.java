@@ -23,25 +23,36 @@ import java.util.stream.Stream;
  *
  * <p>One member's promises can be spared only while the others keep them. So its files are changed when the others have taken a write without it: then a majority that it does not
  * belong to holds all that was acknowledged. Whatever a store loses after that is the store's fault.
+ *
+ * <p>With {@code stays}, a node that runs on its damaged files remains a member, and only one that does not is replaced.
  */
 final class LostFiles implements Fault {
     /** Of a thousand, from the oldest on. */
     private static final int OLD_RECORDS = 600;
     private static final Parameter<Duration> BY = Parameter.duration("by", "5s");
     private static final Parameter<Long> BYTES = Parameter.bytes("bytes", "64");
-    static final Particulars BIT_FLIP = kind((it, files) -> files.flipBit(it.random().nextInt(OLD_RECORDS)), MemberChange.LEARNER)
+    private static final int PATTERN_CHARACTERS_MAX = 200;
+    private static final int CHOICES = 1 << 20;
+    static final Parameter<String> FILES = new Parameter<>("files", "",
+            "be a pattern below the data directory, such as member/snap/*.snap", LostFiles::pattern);
+    static final Parameter<Boolean> STAYS = Parameter.flag("stays", "false");
+
+    static final Particulars BIT_FLIP = kind((it, files) -> files.flipBit(it.random().nextInt(OLD_RECORDS)), FILES, STAYS, MemberChange.LEARNER)
             .needing(HostNeed.programs("find", "od", "awk", "dd"))
             .needs(Capability.PROCESSES, Capability.FILES).says("The targets end, a bit of an old record in their logs flips, and new members replace them.");
-    static final Particulars WIPE = kind((it, files) -> files.wipe(), MemberChange.LEARNER)
+    static final Particulars WIPE = kind((it, files) -> pattern(it.spec().parameters()).isEmpty() ? files.wipe() : files.deleteMatching(),
+            FILES, STAYS, MemberChange.LEARNER)
             .needing(HostNeed.programs("find"))
             .needs(Capability.PROCESSES, Capability.FILES).says("The targets end, their disks are wiped, and new members replace them.");
-    static final Particulars TORN_END = kind((it, files) -> files.cutEnd(BYTES.in(it.spec().parameters())), BYTES, MemberChange.LEARNER)
+    static final Particulars TORN_END = kind((it, files) -> files.cutEnd(BYTES.in(it.spec().parameters())), BYTES, FILES, STAYS, MemberChange.LEARNER)
             .needing(HostNeed.programs("find", "od", "awk", "dd"))
             .needs(Capability.PROCESSES, Capability.FILES).says("The targets end, their logs lose the last bytes, and new members replace them.");
     static final Particulars ROLL_BACK = kind((it, files) -> files.rollBack(), BY, MemberChange.LEARNER)
             .needing(HostNeed.programs("find", "tar", "gzip", "cksum"))
             .needs(Capability.PROCESSES, Capability.FILES).says("The targets end, their files are those of a while ago, and new members replace them.");
 
+    /** A node that has just started may need a leader before it answers. */
+    private static final Duration STAYING_ANSWERS_WITHIN = Duration.ofSeconds(5);
     private static final Duration OTHERS_WRITE_WITHIN = Duration.ofSeconds(20);
 
     /** What becomes of the files, in words; empty: nothing. */
@@ -63,6 +74,16 @@ final class LostFiles implements Fault {
 
     private static Particulars kind(Change change, Parameter<?>... parameters) {
         return Particulars.breaking(Part.PROCESS, it -> new LostFiles(it, change), parameters);
+    }
+
+    private static String pattern(Map<String, String> given) {
+        String pattern = given.getOrDefault("files", "");
+        if (given.containsKey("files") && (pattern.isBlank() || pattern.length() > PATTERN_CHARACTERS_MAX
+                || pattern.startsWith("/") || Stream.of(pattern.split("/")).anyMatch(part -> part.matches("\\.\\.?")))) {
+            throw new IllegalArgumentException("files must be a pattern below the data directory, such as"
+                    + " member/snap/*.snap, of at most " + PATTERN_CHARACTERS_MAX + " characters, not: " + pattern);
+        }
+        return pattern;
     }
 
     @Override
@@ -99,7 +120,9 @@ final class LostFiles implements Fault {
 
     private void damage(String node, Consumer<Evidence> seen) throws IOException {
         lost.add(node);
-        Optional<String> changed = change.of(it, cluster.get(DataFiles.class).files(node));
+        String pattern = pattern(it.spec().parameters());
+        StoppedFiles files = cluster.get(DataFiles.class).files(node);
+        Optional<String> changed = change.of(it, pattern.isEmpty() ? files : files.matching(pattern, it.random().nextInt(CHOICES)));
         if (changed.isEmpty()) {
             lost.remove(node);
         }
@@ -128,7 +151,12 @@ final class LostFiles implements Fault {
     }
 
     private void heal(String node, Kill kill, Consumer<Evidence> seen) throws IOException {
-        if (lost.contains(node)) {
+        if (lost.contains(node) && STAYS.in(it.spec().parameters()) && cluster.pid(node).isPresent()
+                && cluster.nodes().answers(node, STAYING_ANSWERS_WITHIN)) {
+            Kill.acceptClients(it.network(), node);
+            lost.remove(node);
+            seen.accept(Evidence.note("damage-stays", node + " stays a member, with its damaged files"));
+        } else if (lost.contains(node)) {
             seen.accept(Evidence.note("process", node + (cluster.pid(node).isPresent() ? " runs on what is left" : " does not run on what is left")));
             Succession succession = new Succession(cluster);
             succession.leave(node);

@@ -289,7 +289,8 @@ public final class Nemesis {
         boolean mayBeFrozen = unhealed().size() > 1
                 && unhealed().stream().anyMatch(active -> active.spec().kind() == FaultKind.IO_POINT);
         return mayBeFrozen || unhealed().stream().map(active -> active.spec().kind())
-                .anyMatch(kind -> kind.needsPacketFilter() || kind == FaultKind.PAUSE);
+                .anyMatch(kind -> kind.needsPacketFilter() || kind == FaultKind.PAUSE || kind == FaultKind.STALL_THREAD
+                        || kind == FaultKind.CPU_THROTTLE);
     }
 
     private List<ActiveFault> unhealed() {

@@ -2,6 +2,7 @@ package io.minos.nemesis.process;
 
 import java.io.IOException;
 import java.net.URI;
+import java.util.List;
 import java.util.OptionalInt;
 
 /**
@@ -22,6 +23,13 @@ public record Gofail(URI uri) {
     public OptionalInt count(String name) throws IOException {
         HttpAnswer answer = HttpAnswer.to("GET", uri.resolve("/" + name + "/count"), "");
         return answer.isGood() && answer.text().matches("\\d{1,9}") ? OptionalInt.of(Integer.parseInt(answer.text())) : OptionalInt.empty();
+    }
+
+    /** Returns the names of all failpoints, in order. gofail lists them as {@code name=terms}, one a line. */
+    public List<String> names() throws IOException {
+        HttpAnswer answer = HttpAnswer.to("GET", uri.resolve("/"), "");
+        return !answer.isGood() ? List.of() : answer.text().lines().filter(line -> line.matches("\\w+=.*"))
+                .map(line -> line.substring(0, line.indexOf('='))).sorted().toList();
     }
 
     /** One that is not enabled stays so. */

@@ -17,6 +17,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,6 +32,7 @@ final class FailpointTest {
     private final List<Evidence> seen = new ArrayList<>();
     private final List<String> asked = new ArrayList<>();
     private HttpServer server;
+    private String listed = "raftBeforeSave=\n";
     private int passed;
     private int countStatus = 200;
     /** What the node logs as it ends at the first request; empty: it goes on. */
@@ -60,7 +62,9 @@ final class FailpointTest {
             Files.writeString(cluster.log.orElseThrow(), lastWords, StandardOpenOption.APPEND);
             cluster.pids.remove("n1");
         }
-        if (!path.startsWith("/raftBeforeSave")) {
+        if (path.equals("/")) {
+            reply(exchange, 200, listed);
+        } else if (!path.startsWith("/raftBeforeSave")) {
             reply(exchange, 400, "fail to set failpoint: failpoint: failpoint does not exist");
         } else if (path.endsWith("/count")) {
             reply(exchange, countStatus, Integer.toString(passed));
@@ -77,7 +81,7 @@ final class FailpointTest {
     }
 
     private Failpoint failpoint(String name) {
-        return new Failpoint(cluster.capabilities(), List.of("n1"), name, "sleep(\"300ms\")");
+        return new Failpoint(cluster.capabilities(), List.of("n1"), name, "sleep(\"300ms\")", new SplittableRandom(1));
     }
 
     @Test
@@ -140,9 +144,19 @@ final class FailpointTest {
     @CsvSource(delimiter = ';', value = {"off; false", "print; false", "sleep(\"soon\"); false", "sleep(\"0s\"); false", "sleep(50); true", "2*off->sleep(\"1.5s\"); true"})
     void a_term_must_do_something_to_the_store(String term, boolean effective) throws IOException {
         passed = 17;
-        injectAndHeal(new Failpoint(cluster.capabilities(), List.of("n1"), "raftBeforeSave", term));
+        injectAndHeal(new Failpoint(cluster.capabilities(), List.of("n1"), "raftBeforeSave", term, new SplittableRandom(1)));
 
         assertThat(Evidence.prove(seen)).isEqualTo(effective);
+    }
+
+    @Test
+    void a_star_draws_one_of_those_that_the_node_lists() throws IOException {
+        passed = 17;
+        failpoint("*").inject(seen::add);
+        assertThat(seen).containsExactly(Evidence.proof("failpoint", "n1 came by raftBeforeSave, count 17"));
+
+        listed = "\n";
+        assertThatThrownBy(() -> failpoint("*").inject(seen::add)).hasMessageContaining("n1 lists no failpoints");
     }
 
     @Test

@@ -1,9 +1,11 @@
 package io.minos.nemesis.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minos.nemesis.testkit.ListRecorder;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -122,6 +124,38 @@ final class LostMembersTest {
         assertThat(fault.effective()).isTrue();
         assertThat(fault.evidence()).extracting(Evidence::detail).contains("n2 says: b has been here before", "n2 was replaced");
         assertThat(careful.running).hasSize(3);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"WIPE", "BIT_FLIP", "TORN_END"})
+    void damage_by_pattern_hits_only_such_files_and_the_node_stays_a_member(FaultKind kind) throws IOException {
+        Path block = Files.createDirectories(cluster.data("n2").resolve("a dir")).resolve("1.blk");
+        Files.writeString(block, "x".repeat(200));
+
+        ActiveFault fault = done(cluster, of(kind).with("files", "*.blk").with("stays", "true"));
+
+        assertThat(fault.effective()).as(fault.evidence().toString()).isTrue();
+        assertThat(Files.exists(block) ? Files.readString(block) : "").isNotEqualTo("x".repeat(200));
+        assertThat(cluster.log("n2")).isEqualTo("what b has promised\n".repeat(2));
+        assertThat(cluster.members).containsEntry("n2", "b");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"WIPE", "BIT_FLIP", "TORN_END"})
+    void a_pattern_that_matches_nothing_has_no_effect(FaultKind kind) throws IOException {
+        assertThat(done(cluster, of(kind).with("files", "$(rm log)")).effective()).isFalse();
+        assertThat(cluster.log("n2")).isEqualTo("what b has promised\n".repeat(2));
+        assertThatThrownBy(() -> of(kind).with("files", "../n1/*")).hasMessageContaining("below the data directory");
+    }
+
+    @Test
+    void a_node_that_was_to_stay_and_has_ended_is_replaced() throws IOException {
+        ActiveFault fault = injected(cluster, of(FaultKind.BIT_FLIP).with("stays", "true"));
+        cluster.kill("n2");
+
+        fault.fault().heal(seen -> { });
+
+        assertThat(cluster.members).containsEntry("n2", "d");
     }
 
     @Test

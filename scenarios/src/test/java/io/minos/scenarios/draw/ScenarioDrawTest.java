@@ -10,8 +10,10 @@ import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.scenario.ScenarioValidator;
 import io.minos.scenarios.scenario.Upgrades;
+import io.minos.scenarios.store.Stores;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -85,6 +87,27 @@ class ScenarioDrawTest {
             }
         }
         assertThat(seen).isPositive();
+    }
+
+    @Test
+    void damage_stays_only_where_the_store_promises_to_detect_it() {
+        Scenario subject = subject("cluster: {target: etcd}\npromises: {detects: {wipe: [\"*.tmp\"]}}");
+
+        assertThat(drawn(ScenarioDraw.of(subject, List.of())).stream().flatMap(scenario -> scenario.faults().stream())
+                .filter(FaultSpec::needsDetection).map(fault -> fault.kind().text() + " " + fault.parameters().get("files"))
+                .distinct()).containsExactlyInAnyOrder("bit-flip member/wal/*.wal", "bit-flip member/snap/*.snap", "wipe *.tmp");
+        assertThat(ScenarioFile.parse("again", ScenarioText.of(subject).toString())).isEqualTo(subject);
+    }
+
+    @Test
+    void the_plan_promises_nothing_under_damage_that_the_store_does_not_detect() throws Exception {
+        String fault = "cluster: {target: etcd}\nfaults: [{kind: bit-flip, parameters: {stays: true%s}}]";
+        Plan database = Plan.of(subject(fault.formatted(", files: member/snap/db")), Stores.program("etcd"), false);
+        Plan log = Plan.of(subject(fault.formatted("")), Stores.program("etcd"), false);
+
+        assertThat(database.scenario().promises().covers("bit-flip")).isFalse();
+        assertThat(database.differences()).anyMatch(sentence -> sentence.contains("detect bit-flip of member/snap/db"));
+        assertThat(log.scenario().promises().covers("bit-flip")).isTrue();
     }
 
     private static Duration end(FaultSpec fault) {

@@ -1,14 +1,19 @@
 package io.minos.scenarios.draw;
 
+import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
 import io.minos.scenarios.draw.FaultRecipe.Role;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Draws the faults of one run. As in swarm testing, the run first gets a few kinds of fault, each with a weight and a
@@ -23,6 +28,11 @@ final class FaultDraw {
     /** Longer than the leases that are drawn most often, and than the log that a leader keeps for a follower. */
     private static final long LONG_OUTAGE_MILLIS = 3_500;
 
+    /** The chance that a run has episodes in which a node crashes in an operator's request. */
+    private static final double WITH_CRASH_WINDOWS = 0.3;
+    /** These come within milliseconds. */
+    private static final Set<FaultKind> CRASHES = EnumSet.of(FaultKind.KILL, FaultKind.POWER_CUT);
+
     /** A kind of fault that this run has. */
     private record InPlay(FaultRecipe recipe, double weight, Aim favourite) {}
 
@@ -34,6 +44,10 @@ final class FaultDraw {
     private final List<InPlay> operations;
     private final List<InPlay> exclusive;
     private final List<MomentRecipe> moments;
+    private final List<FaultRecipe> allowed;
+    private final List<FaultRecipe> crashes;
+    /** The moments in operators' requests at which this run crashes nodes. */
+    private final List<MomentRecipe> windows;
     /** The chance that an outage is joined by another. */
     private final double overlap;
     private final List<FaultSpec> faults = new ArrayList<>();
@@ -48,14 +62,29 @@ final class FaultDraw {
         conditions = inPlay(allowed, Role.CONDITION, dice.oneOf(0, 0, 1, 1, 1, 2));
         operations = inPlay(allowed, Role.OPERATION, dice.oneOf(0, 0, 0, 1, 1, 2));
         exclusive = inPlay(allowed, Role.EXCLUSIVE, dice.chance(0.3) ? 1 : 0);
-        moments = MomentRecipe.RECIPES.stream().filter(moment -> dice.chance(0.4) && moment.applies().test(setup)
-                && setup.offer().reveals(moment.example())).toList();
+        // A fault that waits for an event keeps its own time, so it could overlap with an exclusive one.
+        moments = MomentRecipe.RECIPES.stream().filter(moment -> moment.causes().isEmpty() && dice.chance(0.4)
+                && (exclusive.isEmpty() || !(moment.example() instanceof Moment.OnEvent)) && canCome(moment)).toList();
+        this.allowed = allowed;
+        crashes = allowed.stream().filter(recipe -> CRASHES.contains(recipe.kind())).toList();
+        windows = !exclusive.isEmpty() || crashes.isEmpty() || !dice.chance(WITH_CRASH_WINDOWS) ? List.of()
+                : MomentRecipe.RECIPES.stream().filter(moment -> cause(moment).isPresent() && canCome(moment)).toList();
         overlap = dice.oneOf(0.0, 0.3, 0.6, 0.9);
     }
 
     /** @param allowed the recipes whose faults the cluster can have and the store's promises cover */
     static List<FaultSpec> of(Dice dice, Setup setup, List<FaultRecipe> allowed, Duration load) {
         return dice.chance(WITHOUT_FAULTS) ? List.of() : new FaultDraw(dice, setup, allowed, load).episodes();
+    }
+
+    private boolean canCome(MomentRecipe moment) {
+        return moment.applies().test(setup) && setup.offer().reveals(moment.example());
+    }
+
+    /** Returns the operation whose request the moment waits for. */
+    private Optional<FaultRecipe> cause(MomentRecipe moment) {
+        return allowed.stream().filter(recipe -> recipe.role() == Role.OPERATION
+                && moment.causes().contains(recipe.kind())).findFirst();
     }
 
     private List<InPlay> inPlay(List<FaultRecipe> allowed, Role role, int count) {
@@ -77,7 +106,10 @@ final class FaultDraw {
             if (at >= exclusiveFrom) {
                 exclusiveFrom = Long.MAX_VALUE;
                 at += elections(100, 200); // The cluster has a leader again by then.
+                crashInMemberChange(exclusive.get(0).recipe().kind(), at);
                 at = add(exclusive.get(0), at, dice.scaled(1_500, 3_000));
+            } else if (!windows.isEmpty() && dice.chance(0.7)) {
+                at = crashWindow(at);
             } else {
                 // A fault that waits for a moment may come late, and must not meet the exclusive one.
                 at = episode(at, exclusiveFrom == Long.MAX_VALUE);
@@ -86,6 +118,30 @@ final class FaultDraw {
         }
         return faults.stream().filter(fault -> fault.trigger().first().toMillis() < loadMillis)
                 .sorted(Comparator.comparing(fault -> fault.trigger().first())).toList();
+    }
+
+    /** Adds an operator's request and a crash of the node that gets it, and returns when that ends. */
+    private long crashWindow(long start) {
+        MomentRecipe moment = dice.weighted(windows, MomentRecipe::weight);
+        FaultRecipe cause = cause(moment).orElseThrow();
+        add(cause, Aim.RANDOM, after(start + 100), 50);
+        return crash(moment, start) + 100;
+    }
+
+    /** One crash does not go beyond a store's guarantees while its members change. */
+    private void crashInMemberChange(FaultKind kind, long start) {
+        List<MomentRecipe> fitting = MomentRecipe.RECIPES.stream()
+                .filter(moment -> moment.causes().contains(kind) && canCome(moment)).toList();
+        if (!fitting.isEmpty() && !crashes.isEmpty() && dice.chance(0.4)) {
+            crash(dice.weighted(fitting, MomentRecipe::weight), start - 100);
+        }
+    }
+
+    private long crash(MomentRecipe moment, long from) {
+        long length = elections(10, 150);
+        add(dice.weighted(crashes, FaultRecipe::weight), moment.aim(),
+                new Trigger.When(moment.draw().apply(dice), after(from)), length);
+        return from + length;
     }
 
     /** Adds the faults of one episode, and returns when it ends. */

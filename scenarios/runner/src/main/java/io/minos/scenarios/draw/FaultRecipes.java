@@ -11,6 +11,7 @@ import static io.minos.scenarios.draw.FaultRecipe.Role.OPERATION;
 import static io.minos.scenarios.draw.FaultRecipe.Role.OUTAGE;
 
 import io.minos.nemesis.fault.FaultKind;
+import io.minos.scenarios.plan.DetectedDamage;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -30,6 +31,9 @@ final class FaultRecipes {
             new FaultRecipe(FaultKind.CLOG, OUTAGE, 2, LEADER, LEADER, FOLLOWER, ALL),
             new FaultRecipe(FaultKind.FLAPPING, OUTAGE, 1, LEADER, RANDOM).with((dice, setup) ->
                     Map.of("down", millis(dice, setup, 30, 150), "up", millis(dice, setup, 20, 100))),
+            new FaultRecipe(FaultKind.STALL_THREAD, OUTAGE, 2.5, LEADER, LEADER, FOLLOWER),
+            new FaultRecipe(FaultKind.FAILPOINT, OUTAGE, 8, LEADER, FOLLOWER).with((dice, setup) ->
+                    Map.of("name", "*", "term", dice.oneOf("panic", "panic", "sleep(\"100ms\")", "sleep(\"1s\")"))),
             new FaultRecipe(FaultKind.DISK_ERROR, OUTAGE, 0.7, LEADER, FOLLOWER),
 
             new FaultRecipe(FaultKind.LATENCY, CONDITION, 5, ALL, ALL, ALL, LEADER, FOLLOWER).with((dice, setup) ->
@@ -38,6 +42,8 @@ final class FaultRecipes {
                     .with("factor", "10", "30", "80"),
             new FaultRecipe(FaultKind.CLIENT_PARTITION, CONDITION, 3, FOLLOWERS, FOLLOWERS, FOLLOWER, LEADER)
                     .onlyIf(setup -> setup.nodes() > 1),
+            new FaultRecipe(FaultKind.CPU_THROTTLE, CONDITION, 2, LEADER, FOLLOWER, FOLLOWERS)
+                    .with("percent", "2", "5", "10"),
             new FaultRecipe(FaultKind.SLOW_LINK, CONDITION, 1, FOLLOWER, FOLLOWER, LEADER)
                     .with("rate", "64KiB", "256KiB").onlyIf(setup -> !setup.hasLargeValues()),
             new FaultRecipe(FaultKind.RESET, CONDITION, 1, LEADER, RANDOM, ALL).with("interval", "200ms", "1s"),
@@ -73,10 +79,17 @@ final class FaultRecipes {
     static final Map<FaultKind, String> NOT_DRAWN = Map.of(
             FaultKind.COMMAND, "needs commands of yours, in a scenario file",
             FaultKind.DNS_FAILURE, "is not drawn, since it hits only a node that dials at that moment",
-            FaultKind.FAILPOINT, "needs the name of a failpoint, in a scenario file",
             FaultKind.UPGRADE, "needs several versions in --target");
 
     private FaultRecipes() {}
+
+    /** Returns a recipe for each damage that the store promises to detect. The damaged node stays a member. */
+    static List<FaultRecipe> damage(Subject subject) {
+        return subject.program().map(program -> DetectedDamage.of(subject.scenario(), program)).orElse(List.of())
+                .stream().map(damage -> new FaultRecipe(FaultKind.parse(damage.kind()), EXCLUSIVE, 1, LEADER, FOLLOWER)
+                        .with((dice, setup) -> Map.of("files", damage.files(), "stays", "true"))
+                        .onlyIf(CAN_LOSE_A_NODE)).toList();
+    }
 
     /** Draws a time between two percentages of the election timeout. */
     private static String millis(Dice dice, Setup setup, int percentMin, int percentMax) {

@@ -1,8 +1,11 @@
 package io.minos.scenarios.draw;
 
+import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Moment;
+import io.minos.nemesis.fault.Moment.Work;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -11,16 +14,52 @@ import java.util.function.Predicate;
  *
  * @param aim the node that the moment is about
  * @param applies whether the moment can come in a run with this setup
+ * @param causes the kinds of fault whose requests it waits for; empty if it comes of an outage or by itself
  */
-record MomentRecipe(double weight, Aim aim, Function<Dice, Moment> draw, Predicate<Setup> applies) {
-    /** These can come when an outage has begun or ended, so a fault waits for them from then on. */
+record MomentRecipe(double weight, Aim aim, Function<Dice, Moment> draw, Predicate<Setup> applies,
+        Set<FaultKind> causes) {
+    /** What the logs of most stores say when they do something rare and delicate. */
+    private static final List<String> LOG_LINES = List.of("(?i)snapshot", "(?i)compact", "(?i)became leader|leading");
+    private static final Set<FaultKind> MEMBER_CHANGES =
+            Set.of(FaultKind.MEMBER_REPLACE, FaultKind.MEMBER_REMOVE, FaultKind.MEMBER_ADD_LEARNER);
+
+    /** Those without causes can come when an outage has begun or ended, so a fault waits for them from then on. */
     static final List<MomentRecipe> RECIPES = List.of(
             new MomentRecipe(5, Aim.LEADER, dice -> new Moment.LeaderElected(Duration.ofMillis(200)),
                     setup -> setup.nodes() > 1),
             new MomentRecipe(1.5, Aim.FOLLOWER, dice -> new Moment.FollowerLags(dice.oneOf(20, 100)),
                     setup -> setup.nodes() > 1),
             new MomentRecipe(1.5, Aim.FOLLOWER, dice -> new Moment.SnapshotOnItsWay(), setup -> setup.nodes() > 1),
-            new MomentRecipe(2, Aim.LEADER, dice -> new Moment.LeaseEnds(Duration.ofMillis(500)), Setup::hasLeases));
+            new MomentRecipe(2, Aim.LEADER, dice -> new Moment.LeaseEnds(Duration.ofMillis(500)), Setup::hasLeases),
+            new MomentRecipe(2, Aim.RANDOM, dice -> new Moment.LogLine(dice.pick(LOG_LINES), delay(dice, 0, 0, 5, 30)),
+                    setup -> true),
+            during(1, Work.COMPACTION, Set.of(FaultKind.COMPACT)),
+            after(3, Work.COMPACTION, Set.of(FaultKind.COMPACT)),
+            during(2, Work.DEFRAGMENTATION, Set.of(FaultKind.DEFRAGMENT)),
+            after(3, Work.DEFRAGMENTATION, Set.of(FaultKind.DEFRAGMENT)),
+            during(0.5, Work.SNAPSHOT, Set.of(FaultKind.SNAPSHOT)),
+            during(1, Work.MEMBERSHIP_CHANGE, MEMBER_CHANGES),
+            after(1, Work.MEMBERSHIP_CHANGE, MEMBER_CHANGES));
+
+    MomentRecipe(double weight, Aim aim, Function<Dice, Moment> draw, Predicate<Setup> applies) {
+        this(weight, aim, draw, applies, Set.of());
+    }
+
+    /** On a small store such a request takes a few milliseconds. */
+    private static MomentRecipe during(double weight, Work work, Set<FaultKind> causes) {
+        return new MomentRecipe(weight, Aim.RANDOM, dice -> new Moment.During(work, delay(dice, 0, 0, 1, 2)),
+                setup -> true, causes);
+    }
+
+    /** Work goes on after the response, and stores such as etcd commit what they have done up to 100 ms later. */
+    private static MomentRecipe after(double weight, Work work, Set<FaultKind> causes) {
+        return new MomentRecipe(weight, Aim.RANDOM, dice -> new Moment.After(work, delay(dice, 0, 0, 5, 20, 80)),
+                setup -> true, causes);
+    }
+
+    private static Duration delay(Dice dice, Integer... millis) {
+        return Duration.ofMillis(dice.pick(List.of(millis)));
+    }
 
     /** Returns one of its moments, by which a store is asked whether it reveals them. */
     Moment example() {

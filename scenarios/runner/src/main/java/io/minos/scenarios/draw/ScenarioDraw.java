@@ -44,7 +44,8 @@ public final class ScenarioDraw {
         this.subject = subject;
         this.versions = versions;
         ioPoints = new IoPointDraw(subject, learned);
-        recipes = Stream.concat(FaultRecipes.RECIPES.stream(), Stream.of(ioPoints.recipe())).toList();
+        recipes = Stream.of(FaultRecipes.RECIPES, FaultRecipes.damage(subject), List.of(ioPoints.recipe()))
+                .flatMap(List::stream).toList();
         unsupportedWorkloads = subject.unsupportedWorkloads();
         ScenarioFile.workloads().forEach(workload -> workloads.add(workload.kind()));
         workloads.removeAll(unsupportedWorkloads.keySet());

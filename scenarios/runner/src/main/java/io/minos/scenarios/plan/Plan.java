@@ -92,7 +92,7 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
             limits.add("The store forms no cluster, so it runs on one node and not on " + asked.cluster().nodes() + ".");
         }
         Plan plan = forProgram(shrinks ? asked.onFirstNode() : asked, program, askHosts);
-        return new Plan(asked, plan.scenario, plan.skippedWorkloads, plan.skippedFaults, plan.skippedChecks,
+        return new Plan(asked, DetectedDamage.promisedOnly(plan.scenario, program, limits), plan.skippedWorkloads, plan.skippedFaults, plan.skippedChecks,
                 plan.retargeted, limits);
     }
 

@@ -2,14 +2,18 @@ package io.minos.scenarios.scenario;
 
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.Guarantees.Coverage;
+import io.minos.checker.check.Guarantees.Damage;
 import io.minos.checker.check.Guarantees.Reads;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.fault.Target;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads and writes the {@code promises} of a scenario file. */
@@ -20,18 +24,33 @@ final class PromisesSection {
     private static final String FAULTS = "faults";
     private static final String EXCEPT = "except";
     private static final String SETTLE = "settle";
+    private static final String DETECTS = "detects";
+    private static final List<String> DAMAGING = List.of("bit-flip", "torn-end", "wipe");
     private static final Duration SETTLE_MAX = Duration.ofHours(1);
 
     private PromisesSection() {}
 
     static Guarantees read(Fields top) {
         if (!top.has(Guarantees.FIELD)) return Guarantees.UNSTATED;
-        Fields fields = top.mapping(Guarantees.FIELD, List.of(READS, ISOLATION, DURABLE, FAULTS, EXCEPT, SETTLE));
+        Fields fields = top.mapping(Guarantees.FIELD, List.of(READS, ISOLATION, DURABLE, FAULTS, EXCEPT, SETTLE, DETECTS));
         Reads reads = oneOf(fields, READS, Reads.values(), Reads.LINEARIZABLE);
         ConsistencyModel isolation = oneOf(fields, ISOLATION, ConsistencyModel.values(), reads.defaultIsolation());
         Duration settle = fields.duration(SETTLE, Guarantees.UNSTATED.settle());
         if (settle.compareTo(SETTLE_MAX) > 0) throw fields.complaint(fields.pathOf(SETTLE), "must be at most 1h");
-        return new Guarantees(reads, isolation, fields.truth(DURABLE, true), coverage(fields), settle, true);
+        return new Guarantees(reads, isolation, fields.truth(DURABLE, true), coverage(fields), settle, true,
+                detects(fields));
+    }
+
+    private static List<Damage> detects(Fields promises) {
+        Fields kinds = promises.section(DETECTS, DAMAGING);
+        return kinds.made(fields -> DAMAGING.stream().flatMap(kind -> fields.list(kind, Fields.Element::text).stream()
+                .map(files -> damage(kind, files))).toList());
+    }
+
+    /** @throws IllegalArgumentException if no fault could have this pattern */
+    private static Damage damage(String kind, String files) {
+        FaultSpec fault = FaultSpec.of(FaultKind.parse(kind), new Target.Any()).with("files", files);
+        return new Damage(kind, fault.value("files", String.class));
     }
 
     /** Returns the scenario's own promises or, if it has none, those of the file that describes its target. */
@@ -69,6 +88,10 @@ final class PromisesSection {
         fields.put(DURABLE, promises.durable());
         if (!promises.faults().equals(Coverage.ALL)) fields.put(promises.faults().field(), promises.faults().kinds());
         fields.put(SETTLE, YamlText.duration(promises.settle()));
+        if (!promises.detects().isEmpty()) {
+            fields.put(DETECTS, promises.detects().stream().collect(Collectors.groupingBy(Damage::kind,
+                    LinkedHashMap::new, Collectors.mapping(Damage::files, Collectors.toList()))));
+        }
         text.mapping(Guarantees.FIELD, fields);
     }
 }

@@ -195,6 +195,11 @@ public record Scenario(
         return with(Map.of("workloads", others));
     }
 
+    /** Returns the same scenario with other promises. */
+    public Scenario withPromises(Guarantees others) {
+        return with(Map.of("promises", others));
+    }
+
     /**
      * @param changes new values by component
      * @throws IllegalArgumentException when one is not allowed

@@ -117,6 +117,9 @@ public final class SimulatedScenarioFile {
         if (scenario.faults().stream().anyMatch(fault -> fault.kind() == FaultKind.DISK_FULL && fault.value("leave", Long.class) > 0)) {
             throw new ScenarioException(file + ": disk-full leaves nothing in the simulator; without leave it can be simulated");
         }
+        if (scenario.faults().stream().anyMatch(FaultSpec::needsDetection)) {
+            throw new ScenarioException(file + ": files and stays need real files; use 'minos run " + file + "'");
+        }
         ScenarioException.located(file, "", () -> Plan.of(scenario, new SimulatorOffer(file)));
         if (!scenario.faults().stream().allMatch(SimulatedScenarioFile::namesOnlyMembers)) {
             throw new ScenarioException(file + ": in the simulator the nodes of faults are called n1, n2 and so on");

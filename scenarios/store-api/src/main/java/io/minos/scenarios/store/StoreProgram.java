@@ -217,6 +217,14 @@ public interface StoreProgram {
                 : Optional.empty();
     }
 
+    /**
+     * Returns the damage to one node's files that the store promises to detect, so that the node neither serves wrong
+     * data nor makes others lose any. The list is empty by default.
+     */
+    default List<Guarantees.Damage> detectedDamage() {
+        return List.of();
+    }
+
     /** Whether it can be seen that this moment has come, for which a fault waits. */
     default boolean tells(Moment moment) {
         if (moment instanceof Moment.OnEvent) {

@@ -26,6 +26,7 @@ public record EtcdBinary(Path executable) implements EtcdProgram {
     /** A run asks for many flags, and what a program says of itself takes its time. */
     private static final Map<Path, String> HELP = new ConcurrentHashMap<>();
     private static final Map<Path, ApiSupport> PROBED = new ConcurrentHashMap<>();
+    private static final Map<Path, Boolean> FAILPOINTS = new ConcurrentHashMap<>();
     private static final Duration SCRATCH_NODE_WITHIN = Duration.ofSeconds(10);
 
     @Override
@@ -71,7 +72,7 @@ public record EtcdBinary(Path executable) implements EtcdProgram {
 
     @Override
     public Optional<String> missing(Capability capability) {
-        return capability == Capability.FAILPOINTS && !mayHaveFailpoints()
+        return capability == Capability.FAILPOINTS && !FAILPOINTS.computeIfAbsent(executable, path -> mayHaveFailpoints())
                 ? Optional.of("needs an etcd that was built with gofail, and " + executable + " was not")
                 : EtcdProgram.super.missing(capability);
     }

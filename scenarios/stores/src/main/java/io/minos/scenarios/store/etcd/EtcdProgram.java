@@ -1,5 +1,6 @@
 package io.minos.scenarios.store.etcd;
 
+import io.minos.checker.check.Guarantees;
 import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.network.NameServer;
 import io.minos.scenarios.store.Journal;
@@ -161,6 +162,12 @@ public interface EtcdProgram extends StoreProgram {
     @Override
     default boolean answers(String f) {
         return support().supports(f);
+    }
+
+    /** Records of the log and snapshot files have checksums. The pages of bbolt have none, and a lost end shows none. */
+    @Override
+    default List<Guarantees.Damage> detectedDamage() {
+        return List.of(new Guarantees.Damage("bit-flip", log()), new Guarantees.Damage("bit-flip", "member/snap/*.snap"));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.minos.scenarios.store.reference;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.check.Guarantees;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.scenarios.installation.Launcher;
 import io.minos.scenarios.installation.Version;
@@ -99,6 +100,11 @@ public record ReferenceNode(List<String> command) implements EtcdProgram {
     @Override
     public List<SettingRange> settingRanges() {
         return knows(CATCH_UP) ? EtcdSettings.OF_RAFT : List.of();
+    }
+
+    @Override
+    public List<Guarantees.Damage> detectedDamage() {
+        return List.of(new Guarantees.Damage("bit-flip", log()));
     }
 
     @Override

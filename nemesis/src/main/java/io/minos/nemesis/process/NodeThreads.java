@@ -1,0 +1,75 @@
+package io.minos.nemesis.process;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The threads of a node's process and of the processes that it has started, as proc(5) shows them on its host.
+ *
+ * @param pids the process that Minos has started comes first
+ */
+public record NodeThreads(Host host, List<Long> pids) {
+    /** The unit of times in {@code /proc} (USER_HZ), on every architecture that runs a JVM. */
+    public static final Duration TICK = Duration.ofMillis(10);
+
+    /** On another host a node is a session, which its first process has begun. */
+    private static final String SESSION = """
+            root=$1
+            for process in /proc/[0-9]*; do
+              { IFS= read -r stat <"$process/stat"; } 2>/dev/null || continue
+              set -- ${stat##*) }
+              [ "$4" != "$root" ] || echo "${process#/proc/}"
+            done
+            """;
+    private static final String THREADS = "for pid; do cat /proc/$pid/task/*/stat; done 2>/dev/null; exit 0";
+    private static final String PROCESSES = "for pid; do cat /proc/$pid/stat; done 2>/dev/null; exit 0";
+    /** The fields are id, name, state, ten others, user time and system time. */
+    private static final Pattern STAT = Pattern.compile("(\\d+) \\((.*)\\) (\\S)(?: \\S+){10} (\\d+) (\\d+) [^)]*");
+
+    /**
+     * One thread.
+     *
+     * @param state such as {@code R} for running, and {@code t} for stopped by a tracer
+     * @param cpu the processor time that it has taken
+     */
+    public record Task(long id, String name, char state, Duration cpu) {}
+
+    public NodeThreads {
+        pids = List.copyOf(pids);
+    }
+
+    /** Finds the processes that belong to the node now. */
+    public static NodeThreads of(Host host, long pid) throws IOException {
+        List<Long> all = host.equals(Host.HERE) ? List.copyOf(ProcessTable.now().tree(pid))
+                : host.run(SESSION, Long.toString(pid)).lines().map(Long::valueOf).toList();
+        return new NodeThreads(host, Stream.concat(Stream.of(pid), all.stream()).distinct().toList());
+    }
+
+    /** Returns the threads that are alive. */
+    public List<Task> tasks() throws IOException {
+        return read(THREADS);
+    }
+
+    /** Returns the thread with this id; empty if it has ended. */
+    public Optional<Task> task(long id) throws IOException {
+        return tasks().stream().filter(task -> task.id() == id).findFirst();
+    }
+
+    /** Returns the processor time of all threads, also of those that have ended. */
+    public Duration cpu() throws IOException {
+        return read(PROCESSES).stream().map(Task::cpu).reduce(Duration.ZERO, Duration::plus);
+    }
+
+    private List<Task> read(String script) throws IOException {
+        return host.run(script, pids.stream().map(String::valueOf).toArray(String[]::new)).lines().map(STAT::matcher)
+                .filter(Matcher::matches)
+                .map(stat -> new Task(Long.parseLong(stat.group(1)), stat.group(2), stat.group(3).charAt(0),
+                        TICK.multipliedBy(Long.parseLong(stat.group(4)) + Long.parseLong(stat.group(5)))))
+                .filter(task -> task.state() != 'Z' && task.state() != 'X').toList();
+    }
+}
