@@ -18,7 +18,8 @@ import java.util.random.RandomGenerator;
  * @param allowed whether these nodes may all be under faults, besides those that are
  */
 record Targets(Capabilities cluster, BiPredicate<FaultKind, String> inForce, Predicate<Collection<String>> allowed) {
-    private static final List<FaultKind> TRACING = List.of(FaultKind.SLOW_DISK, FaultKind.DISK_ERROR, FaultKind.IO_POINT);
+    private static final List<FaultKind> TRACING =
+            List.of(FaultKind.SLOW_DISK, FaultKind.DISK_ERROR, FaultKind.IO_POINT, FaultKind.STALL_THREAD);
 
     Targets(Capabilities cluster, BiPredicate<FaultKind, String> inForce) {
         this(cluster, inForce, nodes -> true);

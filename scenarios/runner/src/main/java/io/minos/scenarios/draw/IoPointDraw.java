@@ -32,8 +32,7 @@ final class IoPointDraw {
     private static final String ANY_CALL = "any";
     /** A later call of the load is like an earlier one, and takes longer to reach. */
     private static final int COUNT_MAX = 30;
-    /** As repeated faults, those of a sweep wait for one another and do not lengthen the load. */
-    private static final Duration ONCE = Duration.ofMinutes(10);
+    private static final long LENGTH_MILLIS = 200;
     private static final long FIRST_MILLIS = 1_000;
     private static final long LAST_MILLIS = 1_500;
     private static final Map<IoAction, Double> WEIGHTS = Map.of(IoAction.KILL, 8.0, IoAction.POWER_CUT, 6.0,
@@ -71,13 +70,16 @@ final class IoPointDraw {
         // Without its leader a cluster waits for an election, in which it reaches few points.
         Aim aim = dice.oneOf(Aim.FOLLOWER, Aim.FOLLOWER, Aim.RANDOM, Aim.LEADER);
         long pauseMillis = aim == Aim.FOLLOWER && setup.nodes() > 1 ? 200 : 200 + setup.electionMillis();
+        long stepMillis = LENGTH_MILLIS + pauseMillis;
+        long count = Math.max(1, (load.toMillis() - FIRST_MILLIS - LAST_MILLIS) / (stepMillis + recipe().overheadMillis()));
+        // The load lasts until each fault has had one turn. A store that restarts quickly gets further rounds.
+        Duration round = Duration.ofMillis(count * stepMillis);
         List<FaultSpec> faults = new ArrayList<>();
-        for (long at = FIRST_MILLIS; at < load.toMillis() - LAST_MILLIS; ) {
-            long length = dice.oneOf(100, 200, 500);
+        for (int i = 0; i < count; i++) {
             Map<String, String> parameters = parameters(dice, setup, dice.chance(0.6) ? favourite : activity(dice));
             faults.add(new FaultSpec(FaultKind.IO_POINT, aim.targets(setup).get(0), parameters,
-                    new Trigger.Every(Duration.ofMillis(at), ONCE, false), Duration.ofMillis(length), true));
-            at += length + pauseMillis;
+                    new Trigger.Every(Duration.ofMillis(FIRST_MILLIS + i * stepMillis), round, false),
+                    Duration.ofMillis(LENGTH_MILLIS), true));
         }
         return Optional.of(new Sweep(faults, dice.chance(LIGHT_SWEEPS) ? Optional.of(LIGHT_RATE) : Optional.empty()));
     }
