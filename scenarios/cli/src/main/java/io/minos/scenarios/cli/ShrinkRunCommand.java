@@ -23,6 +23,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -46,7 +47,8 @@ final class ShrinkRunCommand extends Subcommand {
     private Path run;
 
     @Option(names = "--fingerprint", paramLabel = "TEXT",
-            description = "The violation to keep, or the beginning of its fingerprint (default: the run's first).")
+            description = "The fingerprint of the violation to keep, or its beginning (default: the most frequent"
+                    + " one of the first violated check).")
     private String wanted = "";
 
     @Option(names = "--time-limit", paramLabel = "TIME", defaultValue = "10m",
@@ -95,15 +97,20 @@ final class ShrinkRunCommand extends Subcommand {
         return (result.repeated() ? Verdict.INVALID : Verdict.UNKNOWN).exitCode();
     }
 
-    private Fingerprint chosen(List<Violations> violations) {
-        List<Fingerprint> all = violations.stream().map(Violations::fingerprint).toList();
+    /** Of those that match, this takes the first check's most frequent one, which is the likeliest to recur. */
+    private Fingerprint chosen(List<Violations> all) {
         if (all.isEmpty()) {
             throw new ScenarioException(run + " lists no fingerprints; 'minos recheck' adds them");
         }
-        return all.stream().filter(each -> each.toString().equals(wanted)).findFirst()
-                .or(() -> all.stream().filter(each -> each.toString().startsWith(wanted)).findFirst())
+        List<Violations> matching = all.stream().filter(each -> each.fingerprint().toString().startsWith(wanted))
+                .toList();
+        return matching.stream()
+                .filter(each -> each.fingerprint().promise().equals(matching.get(0).fingerprint().promise()))
+                .max(Comparator.<Violations, Boolean>comparing(each -> each.fingerprint().toString().equals(wanted))
+                        .thenComparingLong(Violations::count))
+                .map(Violations::fingerprint)
                 .orElseThrow(() -> new ScenarioException(run + " has no violation " + wanted + "; it has "
-                        + all.stream().map(Fingerprint::toString).collect(Collectors.joining(", "))));
+                        + all.stream().map(each -> each.fingerprint().toString()).collect(Collectors.joining(", "))));
     }
 
     /** A run that has no scenario in its directory may still name it in its command, with a digest to check it by. */
