@@ -28,7 +28,8 @@ final class GuaranteeBounds {
             FaultKind.CLIENT_PARTITION, FaultKind.DISK_FULL, FaultKind.SLOW_DISK, FaultKind.DISK_ERROR,
             FaultKind.READ_ONLY_DISK, FaultKind.CLOCK_JUMP, FaultKind.CLOCK_DRIFT, FaultKind.COMPACT,
             FaultKind.DEFRAGMENT, FaultKind.SNAPSHOT, FaultKind.RESTORE, FaultKind.ROLLING_RESTART, FaultKind.UPGRADE,
-            FaultKind.FAILPOINT, FaultKind.IO_POINT, FaultKind.TRANSFER_LEADER);
+            FaultKind.FAILPOINT, FaultKind.IO_POINT, FaultKind.STALL_THREAD, FaultKind.CPU_THROTTLE,
+            FaultKind.TRANSFER_LEADER);
 
     private GuaranteeBounds() {}
 

@@ -210,7 +210,7 @@ final class IssueDraft {
             add("## What happened",
                     "These are the steps that matter in one failing run; other requests ran beside them."
                             + " Times count from the start of the load" + start + "."
-                            + (allNeeded ? "" : " Not every fault is known to be needed."),
+                            + (allNeeded ? "" : " It is not established that each fault is needed."),
                     steps, run.example().calls().isEmpty() ? "" : terms.notation());
         }
     }
