@@ -174,8 +174,8 @@ class HuntTest {
         assertThat(runner.performed).hasSize(18);
 
         runner.shrinkingFails = true;
-        hunt(minutes(11, 2));
-        assertThat(runner.shrinkBudgets).endsWith(Duration.ofSeconds(40));
+        hunt(minutes(12, 2));
+        assertThat(runner.shrinkBudgets).hasSize(3);
         assertThat(json().at("/findings/2/shrunk/outcome").asText()).contains("could not be shrunk: no space left");
     }
 

@@ -44,7 +44,8 @@ public final class Shelf {
     private static final int REST = 10;
 
     private static final String LOG = "minos.log";
-    private static final Set<String> REPORTS = Set.of("gate.html", "compare.html", "campaign.json", "hunt.html");
+    private static final String HUNT = "hunt.html";
+    private static final Set<String> REPORTS = Set.of("gate.html", "compare.html", "campaign.json", HUNT);
 
     /** What a file is known by as long as nobody writes it. */
     private record Stamp(FileTime changed, long size, @Nullable Object key) {
@@ -188,7 +189,8 @@ public final class Shelf {
                 } else if (Files.isDirectory(entry)) {
                     boolean found = depth > 0 && below(entry, depth - 1);
                     any |= found;
-                    if (!found) {
+                    // A hunt's findings and its own runs may be none yet, and its page shows them.
+                    if (!found && !Files.exists(directory.resolve(HUNT))) {
                         barren.add(entry);
                     }
                 } else if (REPORTS.contains(entry.getFileName().toString())) {

@@ -43,8 +43,9 @@ record HuntFinding(List<SeenViolation> violations, List<HuntedRun> runs) {
         return violations.stream().map(SeenViolation::fingerprint).toList();
     }
 
+    /** Leaves out the dots with which large values are padded. */
     String summary() {
-        return violations.get(0).summary();
+        return violations.get(0).summary().replaceAll("[.…]{8,}", "…");
     }
 
     HuntedRun firstRun() {

@@ -15,8 +15,8 @@ import java.util.Optional;
 public record HuntLimits(Optional<Duration> time, int runs, Duration shrink, boolean failFast) {
     /** Shrinking takes at most one part in so many of the time limit. */
     private static final int PARTS_PER_SHRINKING = 3;
-    /** Less than this does not repeat a run even once. */
-    private static final Duration SHRINK_MIN = Duration.ofSeconds(30);
+    /** Less than this may not repeat a run even once. */
+    private static final Duration SHRINK_MIN = Duration.ofMinutes(1);
 
     boolean isTimeUp(HuntState hunt) {
         return time.filter(limit -> hunt.spent().compareTo(limit) >= 0).isPresent();

@@ -150,7 +150,7 @@ final class HuntPage {
 
     private void runs(List<HuntedRun> runs) {
         page.leaf("dt", "In " + Units.count(runs.size(), "run")).open("dd");
-        runs.stream().limit(RUNS_LISTED_MAX).forEach(run -> link(run.seed(), run.path() + "/" + Reports.HTML));
+        runs.stream().limit(RUNS_LISTED_MAX).forEach(run -> link(run.name(), run.path() + "/" + Reports.HTML));
         page.text(more(runs)).close();
     }
 
@@ -172,7 +172,7 @@ final class HuntPage {
                 .open("dl");
         for (HuntedRun run : runs.stream().limit(RUNS_LISTED_MAX).toList()) {
             page.open("dt");
-            link(run.seed(), run.path() + "/" + file);
+            link(run.name(), run.path() + "/" + file);
             page.close().leaf("dd", run.reason());
         }
         page.close().text(more(runs)).close();

@@ -89,7 +89,7 @@ final class HuntText {
         for (int shown = names.size() - 1; shown > 0 && text.length() > COLUMN_WIDTH; shown--) {
             text = String.join(",", names.subList(0, shown)) + " +" + (names.size() - shown);
         }
-        return text + " ".repeat(Math.max(0, COLUMN_WIDTH - text.length()));
+        return text.isEmpty() ? "" : text + " ".repeat(Math.max(0, COLUMN_WIDTH - text.length()));
     }
 
     private static String remark(HuntedRun run, HuntState hunt) {
