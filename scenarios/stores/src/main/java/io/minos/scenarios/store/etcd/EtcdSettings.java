@@ -27,7 +27,7 @@ public final class EtcdSettings {
     private static final List<SettingRange> OF_BACKEND = List.of(
             SettingRange.of("backend-batch-interval", DEFAULT, DEFAULT, "5ms", "1s"),
             SettingRange.of("backend-batch-limit", DEFAULT, DEFAULT, "1", "20"),
-            SettingRange.of("experimental-compaction-batch-limit", DEFAULT, "2", "10", "100"),
+            SettingRange.of("experimental-compaction-batch-limit", DEFAULT, "1", "10", "100"),
             SettingRange.of("max-snapshots", DEFAULT, "1"),
             SettingRange.of("max-wals", DEFAULT, "1"));
 
