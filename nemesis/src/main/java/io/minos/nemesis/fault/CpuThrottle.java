@@ -51,8 +51,7 @@ final class CpuThrottle implements Fault {
             if [ "$try" = true ] && { enter "/sys/fs/cgroup/cpu$(own 'cpu\\(,cpuacct\\)*')" \\
                 || enter "/sys/fs/cgroup$(own '')"; }; then
               echo "$group"
-            else
-              kill -s STOP "$1" || exit 1
+            else kill -s STOP "$1" || exit 1
               while kill -s STOP $pids || kill -0 "$1"; do
                 sleep "$stop"; kill -s CONT $pids; sleep "$run"
               done </dev/null >/dev/null 2>&1 &

@@ -101,7 +101,8 @@ final class ThreadStall implements Fault {
         Stall stall = new Stall(threads, chosen.get(),
                 Held.on(threads.host(), ATTACH, DETACH, Long.toString(chosen.get().id())));
         stalls.put(node, stall);
-        if (!Deadline.await(STATE_WITHIN, () -> stall.isStopped() && Deadline.pause(CONFIRM_MILLIS) && stall.isStopped())) {
+        if (!Deadline.await(STATE_WITHIN,
+                () -> stall.isStopped() && Deadline.pause(CONFIRM_MILLIS) && stall.isStopped())) {
             return Evidence.against(WHAT, node + ": " + stall.describe() + " has ended, or makes no system call");
         }
         long free = threads.tasks().stream().filter(task -> Character.toLowerCase(task.state()) != 't').count();
@@ -115,7 +116,8 @@ final class ThreadStall implements Fault {
         List<Task> now = hasTime && Deadline.pause(SAMPLE_MILLIS) ? threads.tasks() : before;
         String name = THREAD.in(injection.spec().parameters());
         List<Task> named = now.stream().filter(task -> task.name().startsWith(name)).toList();
-        Map<Long, Duration> earlier = before.stream().collect(Collectors.toMap(Task::id, Task::cpu, (one, same) -> one));
+        Map<Long, Duration> earlier =
+                before.stream().collect(Collectors.toMap(Task::id, Task::cpu, (one, same) -> one));
         return draw(named, task -> task.cpu().minus(earlier.getOrDefault(task.id(), task.cpu())).toMillis())
                 .or(() -> draw(named, task -> task.cpu().toMillis())).or(() -> draw(named, task -> 1));
     }

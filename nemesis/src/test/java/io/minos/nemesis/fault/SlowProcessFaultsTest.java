@@ -110,7 +110,8 @@ final class SlowProcessFaultsTest {
     }
 
     private Process java(Class<?> main, String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+        List<String> command = new ArrayList<>(List.of(java.toString(),
                 "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"),
                 main.getName()));
         command.addAll(List.of(arguments));
@@ -118,7 +119,7 @@ final class SlowProcessFaultsTest {
     }
 
     private static void await(BooleanSupplier condition) {
-        assertThat(Deadline.await(Duration.ofSeconds(60), condition)).as("the condition holds within a minute").isTrue();
+        assertThat(Deadline.await(Duration.ofSeconds(60), condition)).as("it holds within a minute").isTrue();
     }
 
     private long written(String name) {

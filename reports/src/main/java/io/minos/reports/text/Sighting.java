@@ -86,7 +86,8 @@ public final class Sighting {
      * @param nanos when it was seen
      */
     public static String faults(Judgement judgement, long firstNanos, long nanos) {
-        List<FaultRecord> before = judgement.faults().stream().filter(fault -> !fault.neverInjected() && fault.injectedNanos() <= nanos).sorted(Comparator.comparingLong(FaultRecord::injectedNanos)).toList();
+        List<FaultRecord> before = judgement.faults().stream().filter(fault -> !fault.neverInjected() && fault.injectedNanos() <= nanos)
+                .sorted(Comparator.comparingLong(FaultRecord::injectedNanos)).toList();
         if (before.isEmpty()) {
             return "No fault had been injected by then.";
         }

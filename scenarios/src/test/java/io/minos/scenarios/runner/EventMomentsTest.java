@@ -203,7 +203,8 @@ final class EventMomentsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {"during: compacting; compaction", "logLine: \"(\"; not a regular expression",
-        "after: snapshot, delay: 3s; from 0ms to 2s", "leaseEnds: 1s, delay: 1ms; only for during", "delay: 1ms; one of"})
+        "after: snapshot, delay: 3s; from 0ms to 2s", "leaseEnds: 1s, delay: 1ms; only for during",
+        "delay: 1ms; one of"})
     void a_wrong_moment_is_refused(String when, String complaint) {
         assertThatThrownBy(() -> faults("{kind: kill, when: {" + when + "}}")).isInstanceOf(ScenarioException.class)
                 .hasMessageContaining(complaint);
