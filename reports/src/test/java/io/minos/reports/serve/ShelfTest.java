@@ -71,6 +71,17 @@ class ShelfTest {
     }
 
     @Test
+    void a_hunt_is_listed_by_its_page_and_its_findings_are_no_missing_runs() throws IOException {
+        runs.file("hunt/findings/gap/issue.md", "");
+        runs.file("hunt/hunt.html", "");
+
+        Contents contents = shelf().contents();
+
+        assertThat(contents.reports()).containsExactly("hunt/hunt.html");
+        assertThat(contents.others()).isEmpty();
+    }
+
+    @Test
     void a_run_under_way_is_followed_to_its_judgement() throws IOException {
         Path history = runs.file("live/history.jsonl", SomeRuns.BEGIN + "{\"index\":5,\"time\":3000000000,\"process\":\"0\",\"type\":\"inv");
         Shelf shelf = shelf();

@@ -1,7 +1,6 @@
 package io.minos.scenarios.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
@@ -13,7 +12,6 @@ import io.minos.scenarios.scenario.ScenarioFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.stream.Stream;
@@ -76,16 +74,14 @@ class HuntCommandTest {
     /** An overloaded machine may make the run UNKNOWN, which is as good here. */
     @Test
     void a_drawn_run_is_an_ordinary_run_that_can_be_replayed_and_merged() throws IOException {
-        assumeTrue(Files.isExecutable(Path.of("/usr/bin/python3")), "there is no python3");
         Path out = directory.resolve("hunt");
         Path scenario = out.resolve("runs/hunt-2/scenario.yaml");
 
-        int exit = minos("hunt", Manual.ROOT.resolve("examples/maelstrom/counter.yaml"), "--runs", 1, "--seed", 2,
-                "--shrink", "0s", "--out", out);
+        int exit = minos("hunt", "--runs", 1, "--seed", 2, "--shrink", "0s", "--out", out);
 
         assertThat(exit).as(printed).isIn(Verdict.VALID.exitCode(), Verdict.UNKNOWN.exitCode());
-        assertThat(printed).contains("seed 2  ", "never reached").doesNotContain("workload g-counter");
-        assertThat(scenario.resolveSibling(DrawnRuns.TRANSCRIPT)).content().contains("workload g-counter");
+        assertThat(printed).contains("seed 2  ", "never reached").doesNotContain("convergence  ");
+        assertThat(scenario.resolveSibling(DrawnRuns.TRANSCRIPT)).content().contains("convergence  ");
         if (FaultKind.IO_POINT.missing().isEmpty()) {
             assertThat(IoPoints.read(out.resolve(IoPointLearning.FILE)).points()).extracting(IoPoints.Point::activity)
                     .contains(IoActivity.LOAD, IoActivity.START);
