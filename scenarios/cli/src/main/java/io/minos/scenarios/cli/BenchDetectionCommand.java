@@ -1,7 +1,6 @@
 package io.minos.scenarios.cli;
 
 import io.minos.checker.known.KnownBugs;
-import io.minos.node.mutant.Mutant;
 import io.minos.scenarios.bench.detection.DetectionBench;
 import io.minos.scenarios.bench.detection.DetectionPlan;
 import io.minos.scenarios.bench.detection.DetectionSubject;
@@ -9,10 +8,13 @@ import io.minos.scenarios.bench.detection.SearchMethod;
 import io.minos.scenarios.installation.Launcher;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.sim.search.MutantSearch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
@@ -113,17 +115,19 @@ final class BenchDetectionCommand extends Subcommand {
             given.addAll(DetectionSubject.releasesIn(releases.get()));
         }
         List<String> known = given.stream().flatMap(release -> KnownBugs.namesOf(release.name()).stream()).distinct().toList();
-        List<Mutant> mutants = new ArrayList<>();
-        List<String> published = new ArrayList<>();
-        for (String bug : bugs) {
-            Mutant.find(bug).ifPresentOrElse(mutants::add, () -> published.add(known.stream()
-                    .filter(name -> name.equals(bug) || name.endsWith(" " + bug) || name.endsWith("-" + bug)).findFirst()
-                    .orElseThrow(() -> new ScenarioException("there is no planted bug \"" + bug + "\", and no such bug is known of a "
-                            + "store that --release or --releases gives; minos sim mutants --list has the planted ones"))));
-        }
+        Map<String, Boolean> isSetAside = new LinkedHashMap<>();
+        MutantSearch.catalogue().forEach(bug -> isSetAside.put(bug.id(), false));
+        MutantSearch.setAside().forEach(bug -> isSetAside.put(bug.id(), true));
+        List<String> published = bugs.stream().filter(bug -> !isSetAside.containsKey(bug)).map(bug -> known.stream()
+                .filter(name -> name.equals(bug) || name.endsWith(" " + bug) || name.endsWith("-" + bug)).findFirst()
+                .orElseThrow(() -> new ScenarioException("there is no planted bug \"" + bug + "\", and no such bug is known of a "
+                        + "store that --release or --releases gives; minos sim mutants --list has the planted ones"))).toList();
         boolean wantsPlanted = planted || (bugs.isEmpty() && given.isEmpty() && !setAside);
-        Mutant.all().stream().filter(mutant -> mutant.setAside() ? setAside : wantsPlanted).forEach(mutants::add);
-        mutants.forEach(mutant -> given.add(DetectionSubject.planted(mutant.id(), mutant.setAside())));
+        isSetAside.forEach((bug, aside) -> {
+            if (bugs.contains(bug) || (aside ? setAside : wantsPlanted)) {
+                given.add(DetectionSubject.planted(bug, aside));
+            }
+        });
         return new DetectionPlan(new SearchMethod(fixed, seed, passed), given, published, Overrides.duration(timeLimit));
     }
 }
