@@ -59,7 +59,10 @@ final class FaultDraw {
         this.setup = setup;
         this.loadMillis = load.toMillis();
         outages = inPlay(allowed, Role.OUTAGE, dice.oneOf(1, 1, 2, 2, 2, 3, 4));
-        conditions = inPlay(allowed, Role.CONDITION, dice.oneOf(0, 0, 1, 1, 1, 2));
+        // Over a slow link, the probes that prove another fault of the network take many seconds.
+        boolean cutsLinks = outages.stream().anyMatch(outage -> outage.recipe().kind().isBetweenNodes());
+        conditions = inPlay(allowed.stream().filter(recipe -> !cutsLinks || recipe.kind() != FaultKind.SLOW_LINK).toList(),
+                Role.CONDITION, dice.oneOf(0, 0, 1, 1, 1, 2));
         operations = inPlay(allowed, Role.OPERATION, dice.oneOf(0, 0, 0, 1, 1, 2));
         exclusive = inPlay(allowed, Role.EXCLUSIVE, dice.chance(0.3) ? 1 : 0);
         // A fault that waits for an event keeps its own time, so it could overlap with an exclusive one.
