@@ -70,7 +70,7 @@ final class FakeHuntRunner implements HuntRunner {
         };
     }
 
-    private static void judge(Path directory, long seed, Verdict verdict, List<Anomaly> anomalies) throws IOException {
+    static void judge(Path directory, long seed, Verdict verdict, List<Anomaly> anomalies) throws IOException {
         Files.createDirectories(directory.resolve("nodes/n1.data"));
         for (String file : List.of("nodes/n1.log", "history.jsonl", "timeline.html", "report.html")) {
             Files.writeString(directory.resolve(file), "");

@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.KnownBug;
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.draw.Feature;
 import io.minos.scenarios.files.FileTrees;
@@ -18,6 +20,7 @@ import io.minos.scenarios.suite.CampaignState;
 import io.minos.scenarios.suite.Merge;
 import io.minos.scenarios.suite.Shard;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -150,6 +153,34 @@ class HuntTest {
         assertThat(out.resolve(draft)).hasContent("watch/none/gap");
         assertThat(out.resolve("hunt.html")).content().contains("href=\"" + draft + "\"", "issue 1");
         assertThat(printed()).containsOnlyOnce("NEW FINDING").contains("2 findings and 1 known bug in 3 of 4 runs");
+    }
+
+    @Test
+    void a_known_panic_does_not_hide_another_with_the_same_fingerprint() throws Exception {
+        Anomaly known = new Anomaly("panic", "n1 logged an old panic", null, List.of(), List.of())
+                .like(new KnownBug("issue 1", "it is wrong", List.of(), ""));
+        Anomaly other = new Anomaly("panic", "n2 logged a new panic", null, List.of(), List.of());
+        runner.behaviours.put(1L, (run, seed) -> FakeHuntRunner.judge(run, seed, Verdict.INVALID, List.of(known, other)));
+
+        hunt(runs(1));
+
+        assertThat(printed()).contains("NEW FINDING", "n2 logged a new panic");
+    }
+
+    @Test
+    void a_violation_in_the_run_that_prepared_the_hunt_is_a_finding() throws Exception {
+        Path prepared = Files.createDirectories(root.resolve("prepared"));
+        Files.writeString(prepared.resolve("scenario.yaml"), FakeHuntRunner.DRAWN.text());
+        violating("gap").perform(prepared, Hunt.PREPARATION_SEED);
+
+        try (Hunt hunt = open(runs(2))) {
+            hunt.adopt(prepared);
+            assertThat(hunt.perform().orElseThrow().exitCode()).isEqualTo(1);
+        }
+
+        assertThat(runner.performed).containsExactly(1L);
+        assertThat(json().path("findings")).hasSize(1);
+        assertThat(prepared.resolve("scenario.yaml")).exists();
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.minos.scenarios.draw.Feature;
 import io.minos.scenarios.draw.ScenarioDraw;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.files.Sha256;
+import io.minos.scenarios.hunt.Hunt;
 import io.minos.scenarios.hunt.HuntRunner;
 import io.minos.scenarios.hunt.HuntRunner.ShrinkOutput;
 import io.minos.scenarios.hunt.HuntSubject;
@@ -121,7 +122,7 @@ final class DrawnRuns implements HuntRunner {
     }
 
     /** Aims the faults {@code io-point} at the store's points, which are learned once for a hunt's directory. */
-    void learnIoPoints(Path directory, Consumer<String> console) throws IOException {
+    void learnIoPoints(Hunt hunt, Path directory, Consumer<String> console) throws IOException {
         if (!draw.possible().contains(Feature.of(FaultKind.IO_POINT))) {
             return; // the hunt lists it among what it cannot reach, with the reason
         }
@@ -132,17 +133,17 @@ final class DrawnRuns implements HuntRunner {
             } catch (IOException | RuntimeException e) {
                 console.accept("No I/O points were learned, so io-point aims at any call: " + FailureLog.line(e));
             }
-            clearLearningRun(directory, console);
+            clearLearningRun(hunt, directory);
         }
         useIoPoints(directory);
     }
 
-    /** It is not one of the hunt's runs, so a gate must not find it, unless it shows a violation. */
-    private static void clearLearningRun(Path directory, Consumer<String> console) throws IOException {
+    /** The run counts for the hunt only if it shows a violation. Otherwise a gate must not find it. */
+    private static void clearLearningRun(Hunt hunt, Path directory) throws IOException {
         Path run = directory.resolve(IoPointLearning.RUN);
         Path result = run.resolve(Reports.RESULT);
         if (Files.exists(result) && JudgementFile.read(result).verdict() == Verdict.INVALID) {
-            console.accept("The run that learned them is INVALID, and is kept: " + run.resolve(Reports.HTML));
+            hunt.adopt(run);
         } else if (Files.exists(directory.resolve(IoPointLearning.FILE))) {
             FileTrees.delete(run);
         } else { // its logs say why nothing was learned

@@ -130,7 +130,7 @@ final class HuntCommand extends Subcommand {
                         limits, line -> print(line, terminal));
                 var interruption = new Interruption(terminal, () -> stopped(hunt) + goingOn);
                 var status = ProgressLine.exclusive(hunt::status)) {
-            drawn.learnIoPoints(CampaignCommand.directory(given, part), line -> print(line, terminal));
+            drawn.learnIoPoints(hunt, CampaignCommand.directory(given, part), line -> print(line, terminal));
             result = hunt.perform();
         }
         return result.map(ended -> concluded(ended, terminal)).orElse(Main.HARNESS_FAILED);

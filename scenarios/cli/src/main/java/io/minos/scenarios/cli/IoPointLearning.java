@@ -10,6 +10,7 @@ import io.minos.nemesis.fault.Trigger;
 import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.draw.ScenarioDraw;
 import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.hunt.Hunt;
 import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.Experiment;
@@ -36,7 +37,7 @@ final class IoPointLearning {
     /** The directory of the run, beside the file. */
     static final String RUN = "io-points-run";
 
-    private static final long SEED = 1;
+    private static final long SEED = Hunt.PREPARATION_SEED;
     private static final Duration WARM_UP = Duration.ofMillis(500);
     private static final Duration LOAD = Duration.ofSeconds(3);
     /** A fault that starts an activity returns when that is over, so it needs almost no time of its own. */

@@ -6,6 +6,7 @@ import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.hunt.HuntRunner.ShrinkOutput;
 import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.suite.CampaignDirectory;
 import io.minos.scenarios.suite.CampaignState;
 import io.minos.scenarios.suite.Ending;
@@ -15,6 +16,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -37,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  * may call {@link #status} and {@link #stop}.
  */
 public final class Hunt implements AutoCloseable {
+    /** The seed of a run that prepares the hunt. */
+    public static final long PREPARATION_SEED = 0;
     /** More failures in a row than chance explains: the store does not start, or the disk is full. */
     static final int FAILURES_IN_A_ROW_MAX = 3;
 
@@ -95,6 +99,28 @@ public final class Hunt implements AutoCloseable {
     /** Returns one line with the runs an hour, the coverage and the findings. */
     public String status() {
         return status;
+    }
+
+    /**
+     * Moves a judged run that prepared the hunt among its runs, as that of {@link #PREPARATION_SEED}, so that its
+     * violations are findings like any other. Its scenario file stays behind too, for its replay command.
+     */
+    public void adopt(Path run) throws IOException {
+        lock.lock();
+        try {
+            if (stopped || directory.isJudged(PREPARATION_SEED)) {
+                return;
+            }
+            HuntState before = directory.state();
+            Path place = directory.begin(PREPARATION_SEED);
+            Files.move(run, place, StandardCopyOption.REPLACE_EXISTING);
+            Path scenario = place.resolve(HuntDirectory.SCENARIO);
+            Files.copy(scenario, Files.createDirectories(run).resolve(HuntDirectory.SCENARIO));
+            HuntedRun adopted = directory.end(PREPARATION_SEED, Optional.of(ScenarioFile.read(scenario)), Duration.ZERO);
+            HuntText.ofRun(adopted, before, directory.state(), directory.path()).forEach(console);
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Hunts until a limit is reached. Returns the closing lines and the exit code, or nothing if it was stopped. */

@@ -1,5 +1,6 @@
 package io.minos.scenarios.hunt;
 
+import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.KnownBug;
@@ -39,9 +40,19 @@ record HuntedRun(long seed, Ending ending, String cause, String reason, List<See
     }
 
     private static SeenViolation seen(Violation violation, Judgement judgement) {
-        KnownBug bug = Exhibit.of(judgement).stream().filter(each -> each.fingerprint().equals(violation.fingerprint()))
-                .map(each -> each.anomaly().looksLike()).filter(Objects::nonNull).findFirst().orElse(null);
-        return new SeenViolation(violation.fingerprint().toString(), violation.summary(), bug);
+        Optional<Anomaly> shown = Exhibit.of(judgement).stream()
+                .filter(each -> each.fingerprint().equals(violation.fingerprint())).findFirst().map(HuntedRun::leastKnown);
+        return new SeenViolation(violation.fingerprint().toString(), shown.map(Anomaly::summary).orElse(violation.summary()),
+                shown.map(Anomaly::looksLike).orElse(null));
+    }
+
+    /** All panics share a fingerprint, so a known one must not stand for another in the same run. */
+    private static Anomaly leastKnown(Exhibit exhibit) {
+        Anomaly example = exhibit.anomaly();
+        return example.looksLike() == null || !example.calls().isEmpty() ? example
+                : exhibit.check().anomalies().stream()
+                        .filter(other -> other.kind().equals(example.kind()) && other.looksLike() == null)
+                        .findFirst().orElse(example);
     }
 
     /** Returns a run that has no judgement. The campaign still knows the violations of one that was deleted. */
