@@ -29,7 +29,7 @@ final class FaultDraw {
     private static final long LONG_OUTAGE_MILLIS = 3_500;
 
     /** The chance that a run has episodes in which a node crashes in an operator's request. */
-    private static final double WITH_CRASH_WINDOWS = 0.3;
+    private static final double WITH_CRASH_WINDOWS = 0.25;
     /** These come within milliseconds. */
     private static final Set<FaultKind> CRASHES = EnumSet.of(FaultKind.KILL, FaultKind.POWER_CUT);
 

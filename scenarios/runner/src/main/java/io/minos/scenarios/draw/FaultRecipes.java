@@ -23,8 +23,8 @@ final class FaultRecipes {
 
     static final List<FaultRecipe> RECIPES = List.of(
             new FaultRecipe(FaultKind.KILL, OUTAGE, 8, LEADER, LEADER, FOLLOWER, RANDOM, ALL, ALL),
-            new FaultRecipe(FaultKind.PARTITION, OUTAGE, 8, LEADER, LEADER, LEADER, FOLLOWER, RANDOM),
-            new FaultRecipe(FaultKind.PAUSE, OUTAGE, 5, LEADER, LEADER, LEADER, FOLLOWER, RANDOM),
+            new FaultRecipe(FaultKind.PARTITION, OUTAGE, 14, LEADER, LEADER, LEADER, FOLLOWER, RANDOM),
+            new FaultRecipe(FaultKind.PAUSE, OUTAGE, 7, LEADER, LEADER, LEADER, FOLLOWER, RANDOM),
             new FaultRecipe(FaultKind.POWER_CUT, OUTAGE, 4, LEADER, FOLLOWER, ALL, ALL, ALL),
             new FaultRecipe(FaultKind.PARTITION_ONE_WAY, OUTAGE, 2.5, LEADER, LEADER, FOLLOWER)
                     .with("direction", "in", "out"),

@@ -32,7 +32,7 @@ final class WorkloadDraw {
             new Recipe(0.35, dice -> new Workload.Lease(dice.between(2, 4), dice.between(3, 10),
                     dice.oneOf(2, 2, 2, 3, 5), dice.between(1, 4), (int) dice.scaled(15, 80))),
             new Recipe(0.25, dice -> new MaintenanceWorkload(1, dice.chance(0.5), dice.chance(0.5))),
-            new Recipe(0.2, dice -> new AuthWorkload(dice.between(3, 6), dice.between(2, 4), dice.between(2, 4),
+            new Recipe(0.3, dice -> new AuthWorkload(dice.between(3, 6), dice.between(2, 4), dice.between(2, 4),
                     dice.between(3, 8), dice.oneOf(1, 2, 5, 10), dice.chance(0.4))),
             new Recipe(0.15, dice -> new KubernetesWorkload(dice.between(2, 5), dice.between(2, 16),
                     dice.between(1, 4), dice.oneOf(0, 50, 200))),
