@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** A cut that loses nothing: what is sent on these ways waits, and arrives when they are open again. Probes that wait with it show that. */
@@ -27,13 +28,15 @@ final class Clog implements Fault {
     private final Fabric fabric;
     private final List<Way> ways;
     private final Cut cut;
+    private final BooleanSupplier sharesCutLink;
     private CompletableFuture<List<Passage>> waiting = CompletableFuture.completedFuture(List.of());
 
     private Clog(Injection it) {
         fabric = it.fabric();
         ways = it.ways();
+        sharesCutLink = it::sharesCutLink;
         Disturbance interference = it.network().interference(it.id(), ways);
-        cut = new Cut(it.network(), ways, interference, interference::hold);
+        cut = new Cut(it, interference, interference::hold);
     }
 
     @Override
@@ -63,7 +66,9 @@ final class Clog implements Fault {
     public void heal(Consumer<Evidence> seen) throws IOException {
         boolean waited = !waiting.isDone();
         cut.heal(seen);
-        if (waited) {
+        if (waited && sharesCutLink.getAsBoolean()) {
+            seen.accept(Evidence.note("probe", "what was sent meanwhile is still held up by another fault"));
+        } else if (waited) {
             seen.accept(arrival());
         }
     }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -43,6 +44,7 @@ final class Cut implements Fault {
     private final Disturbance interference;
     private final Attempts.Step blocking;
     private final OwnTraffic ownTraffic;
+    private final BooleanSupplier sharesCutLink;
     private final Map<Way, Traffic> atCut = new LinkedHashMap<>();
     private final Set<Way> swallowing = new LinkedHashSet<>();
     private final Set<Way> leaking = new LinkedHashSet<>();
@@ -51,9 +53,10 @@ final class Cut implements Fault {
     private boolean healed;
 
     /** @param blocking makes that nothing passes any more, by this interference */
-    Cut(Network network, List<Way> ways, Disturbance interference, Attempts.Step blocking) {
-        this.network = network;
-        this.ways = List.copyOf(ways);
+    Cut(Injection it, Disturbance interference, Attempts.Step blocking) {
+        network = it.network();
+        ways = List.copyOf(it.ways());
+        sharesCutLink = it::sharesCutLink;
         this.interference = interference;
         this.blocking = blocking;
         ownTraffic = new OwnTraffic(network, ways, true);
@@ -65,7 +68,7 @@ final class Cut implements Fault {
 
     private static Fault fault(Injection it) {
         Disturbance interference = it.network().interference(it.id(), it.ways());
-        return new Cut(it.network(), it.ways(), interference, interference::blackhole);
+        return new Cut(it, interference, interference::blackhole);
     }
 
     /** The targets are one side, the others the other; when all are targets each is alone. */
@@ -91,7 +94,7 @@ final class Cut implements Fault {
 
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {
-        List<Passage> before = network.probe(ways, BEFORE);
+        List<Passage> before = network.probe(ways, patience(BEFORE));
         network.traffic(ways); // hosts begin to count when they are first asked, which must not make the cut longer
         blocking.run();
         boolean countsProbes = network.countsProbes(ways);
@@ -111,6 +114,11 @@ final class Cut implements Fault {
         for (int i = 0; i < during.size(); i++) {
             judge(before.get(i), during.get(i), within, seen);
         }
+    }
+
+    /** A probe over a link that another fault has cut would take all of its time, and put off every later fault. */
+    private Duration patience(Duration usual) {
+        return sharesCutLink.getAsBoolean() ? DURING_MIN : usual;
     }
 
     private static Duration within(List<Passage> before) {
@@ -206,7 +214,7 @@ final class Cut implements Fault {
         attempts.finish();
         healed = true;
         atCut.clear();
-        List<Way> blocked = network.probe(ways, AFTER).stream().filter(passage -> !passage.returned())
+        List<Way> blocked = network.probe(ways, patience(AFTER)).stream().filter(passage -> !passage.returned())
                 .map(passage -> new Way(passage.dialer(), passage.dialed())).toList();
         seen.accept(Evidence.note("probe", blocked.isEmpty() ? "probes pass again" : "no probe passes on links " + blocked + " after the heal"));
     }

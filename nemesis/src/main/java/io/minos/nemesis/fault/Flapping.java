@@ -34,7 +34,7 @@ final class Flapping implements Fault {
         down = DOWN.in(it.spec().parameters());
         up = UP.in(it.spec().parameters());
         interference = network.interference(it.id(), ways);
-        first = new Cut(network, ways, interference, interference::blackhole);
+        first = new Cut(it, interference, interference::blackhole);
     }
 
     @Override

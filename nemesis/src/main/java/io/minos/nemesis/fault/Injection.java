@@ -10,6 +10,7 @@ import io.minos.nemesis.network.PacketFilter;
 import io.minos.nemesis.network.Way;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -17,9 +18,22 @@ import java.util.random.RandomGenerator;
  *
  * @param random for what the fault leaves to chance
  * @param overlapped whether another fault has been in force at any time since this one was injected
+ * @param cutByOthers the ways that other faults block at the time of asking
  */
 record Injection(String id, FaultSpec spec, List<String> targets, Capabilities cluster, RandomGenerator random,
-        BooleanSupplier overlapped) {
+        BooleanSupplier overlapped, Supplier<List<Way>> cutByOthers) {
+    /** Describes a fault on a network that no other has cut. */
+    Injection(String id, FaultSpec spec, List<String> targets, Capabilities cluster, RandomGenerator random,
+            BooleanSupplier overlapped) {
+        this(id, spec, targets, cluster, random, overlapped, List::of);
+    }
+
+    /** Returns whether another fault cuts one of this fault's links now, so that no probe can return over it. */
+    boolean sharesCutLink() {
+        List<Way> cut = cutByOthers.get();
+        return ways().stream().anyMatch(way -> cut.contains(way) || cut.contains(way.back()));
+    }
+
     /** Creates the fault. */
     Fault fault() {
         if (cluster.find(Messages.class).isPresent() && MessageFault.covers(spec.kind())) {

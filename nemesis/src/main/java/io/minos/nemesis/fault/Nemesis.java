@@ -6,15 +6,18 @@ import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.disk.NodeDisks;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.Network;
+import io.minos.nemesis.network.Way;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.HostProcess;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -168,7 +171,7 @@ public final class Nemesis {
                 throw new IllegalStateException(spec.kind().text() + " needs nodes that Minos has started");
             }
             List<String> hit = targets.choose(spec, leader, random);
-            Fault fault = new Injection(id, spec, hit, cluster, random, overlapOfNext()).fault();
+            Fault fault = new Injection(id, spec, hit, cluster, random, overlapOfNext(), () -> cutByOthers(id)).fault();
             active = new ActiveFault(id, spec, hit, fault);
         } catch (RuntimeException e) {
             active = new ActiveFault(id, spec, List.of(), new NoFault());
@@ -177,6 +180,13 @@ public final class Nemesis {
         active.lock().lock();
         faults.add(active);
         return active;
+    }
+
+    private List<Way> cutByOthers(String id) {
+        Set<FaultKind> cuts = EnumSet.of(FaultKind.PARTITION, FaultKind.PARTITION_ONE_WAY, FaultKind.CLOG);
+        return unhealed().stream()
+                .filter(active -> !active.id().equals(id) && !active.targets().isEmpty() && cuts.contains(active.spec().kind()))
+                .flatMap(active -> active.spec().ways(cluster.names(), active.targets()).stream()).toList();
     }
 
     /** Returns whether the fault that is injected next has had company, whenever it is asked while it is in force. */

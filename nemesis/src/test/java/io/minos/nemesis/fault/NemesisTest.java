@@ -439,6 +439,17 @@ final class NemesisTest {
     }
 
     @Test
+    void a_clog_is_not_blamed_for_what_another_clog_still_holds() throws Exception {
+        streamFrom1To2();
+        ActiveFault first = nemesis.inject(spec(FaultKind.CLOG, "n1"));
+        ActiveFault second = nemesis.inject(spec(FaultKind.CLOG, "n2"));
+        nemesis.heal(first);
+        nemesis.heal(second);
+        assertThat(first.effective()).as(first.evidence().toString()).isTrue();
+        assertThat(details(first, Weight.NOTE)).contains("what was sent meanwhile is still held up by another fault");
+    }
+
+    @Test
     void faults_can_be_in_force_together_and_healed_in_any_order() throws Exception {
         streamFrom1To2();
         ActiveFault out = nemesis.inject(spec(FaultKind.PARTITION_ONE_WAY, "n1"));
