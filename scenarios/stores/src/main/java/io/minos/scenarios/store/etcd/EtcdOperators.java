@@ -5,6 +5,7 @@ import io.minos.checker.history.Action;
 import io.minos.client.EtcdClient;
 import io.minos.client.Outcome;
 import io.minos.client.Rpc;
+import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.etcd.api.KeyValue;
 import io.minos.etcd.api.MoveLeaderRequest;
@@ -56,11 +57,22 @@ final class EtcdOperators implements Operators {
             throw new IOException("there are no more than " + keep + " revisions yet, and all of them are kept");
         }
         ok("compact", operator.ask(node, Operation.of(new Action.Compact(revision))));
-        ok("read at revision " + latest, operator.ask(node, Operation.of(new Action.ReadAt(READ, latest, false))));
-        if (operator.ask(node, Operation.of(new Action.ReadAt(READ, revision - 1, false))).problem().filter(error -> error.name().equals("compacted")).isEmpty()) {
+        ok("read at revision " + latest, readAt(node, latest));
+        if (readAt(node, revision - 1).problem().filter(error -> error.name().equals("compacted")).isEmpty()) {
             throw new IOException("revision " + (revision - 1) + " can still be read after a compaction at " + revision);
         }
         return "compacted at revision " + revision;
+    }
+
+    /** Another fault may end the node just after its compaction. The read is linearizable, so any member will do. */
+    private Outcome<Answer> readAt(String node, long revision) {
+        Operation read = Operation.of(new Action.ReadAt(READ, revision, false));
+        Outcome<Answer> first = operator.ask(node, read);
+        if (first.problem().filter(error -> !error.name().equals("compacted")).isEmpty()) {
+            return first;
+        }
+        return nodes.running().map(Member::name).filter(other -> !other.equals(node)).findFirst()
+                .map(other -> operator.ask(other, read)).orElse(first);
     }
 
     @Override
