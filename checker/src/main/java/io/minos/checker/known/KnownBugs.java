@@ -213,7 +213,16 @@ public final class KnownBugs {
     public List<CheckResult> namedIn(List<CheckResult> results, Circumstances run) {
         List<CheckResult> open = results.stream().map(result -> result.with(result.anomalies().stream()
                 .filter(anomaly -> !isRecognisedByWords(result.check(), anomaly)).toList())).toList();
-        List<Row> damaging = rows.stream().filter(row -> row.corruption != null && row.corruption.showsIn(open, run)).toList();
+        List<Row> damaging = new ArrayList<>();
+        for (Row row : rows) {
+            Corruption corruption = row.corruption;
+            if (corruption != null && corruption.showsIn(open, run)) {
+                damaging.add(row);
+                // A broader bug needs a symptom of its own, or one damaged member would count as two bugs.
+                open = open.stream().map(result -> result.with(result.anomalies().stream()
+                        .filter(anomaly -> !corruption.explains(result.check(), anomaly, run)).toList())).toList();
+            }
+        }
         return results.stream().map(result -> result.with(result.anomalies().stream()
                 .map(anomaly -> named(result.check(), anomaly, damaging, run)).toList()))
                 .map(result -> result.check().equals(NODE_LOGS) ? withTracesNamed(result) : result).toList();

@@ -69,6 +69,14 @@ class CorruptionTest {
     }
 
     @Test
+    void one_damaged_member_is_not_counted_as_a_narrow_and_a_broad_bug() {
+        String history = "nodes n1 n2 n3 | +1000 | node n1 exited | +1000 | " + STALE_READ + " | +3000 | node n2 exited | +5000 | ";
+
+        assertThat(issues(new Run("3.5.2", history + DIVERGED, 137, "defrag@4990").judged()))
+                .contains("14685").doesNotContain("13766");
+    }
+
+    @Test
     void an_orderly_shutdown_or_the_crash_of_another_member_explains_nothing() {
         assertThat(issues(new Run("3.5.0", N2_CRASHES + DIVERGED, 143, "defrag@4990").judged())).isEqualTo("-");
         String other = "nodes n1 n2 n3 | +5000 | node n3 exited | +5000 | " + DIVERGED;
