@@ -58,6 +58,9 @@ final class CrashExcuses {
                     "etcd stops when its log lacks entries that it acknowledged"),
             new Excuse("\"Verification failed\"", "torn-end|roll-back|bit-flip|wipe",
                     "with ETCD_VERIFY, etcd checks the damaged files when it stops"),
+            // etcd does not sync a commit index alone, so after a crash the WAL's may lag until the next start is over.
+            new Excuse("\"Verification failed\".*must be <= WAL\\.HardState\\.commit.*embed\\.StartEtcd", "disk-full|disk-error",
+                    "with ETCD_VERIFY, a start that fails checks files that it has not recovered yet"),
             new Excuse("failed to find local ID", REMOVING, "etcd stops when it gets a request after its removal"),
             new Excuse("\"listener failed\",\"error\":\"server is stopping\"", REMOVING,
                     "etcd stops when it learns of its removal while it starts"));
