@@ -100,9 +100,13 @@ public final class HashCheck implements Check {
                 + (subject.compactRevision() > 0 ? "both compacted at " + subject.compactRevision() : "neither compacted") + ".";
         Anomaly anomaly = new Anomaly("diverged", summary, null, List.of(one.index(), other.index()),
                 List.of(one.describe() + ".", other.describe() + "."));
-        boolean refusedWrite = history.operations(ApiCall.class).stream().anyMatch(call -> call.index() < other.completed()
+        ruling.anomaly(refusesWrite(history, 0, other.completed()) ? anomaly.shaped(Shapes.REFUSED_TXN_APPLIED) : anomaly);
+    }
+
+    /** Returns whether a write between these indexes was refused with an error that one of its ranges can cause. */
+    static boolean refusesWrite(History history, long from, long until) {
+        return history.operations(ApiCall.class).stream().anyMatch(call -> call.index() >= from && call.index() < until
                 && !call.action().readOnly() && REFUSALS_OF_A_RANGE.contains(String.valueOf(call.error())));
-        ruling.anomaly(refusedWrite ? anomaly.shaped(Shapes.REFUSED_TXN_APPLIED) : anomaly);
     }
 
     /** Returns the responses by what they are a hash of, the oldest revision first. */

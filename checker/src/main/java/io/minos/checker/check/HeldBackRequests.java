@@ -11,6 +11,7 @@ import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Shapes;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -57,7 +58,11 @@ public final class HeldBackRequests implements Check {
             ApiCheck.completeness(space, history, ruling);
         }
         // Once members have applied different writes, their further differences say nothing new.
-        Optional<Anomaly> divergence = found.stream().filter(anomaly -> Shapes.REFUSED_TXN_APPLIED.equals(anomaly.shape())).findFirst();
+        Optional<Anomaly> divergence = found.stream().filter(anomaly -> Shapes.REFUSED_TXN_APPLIED.equals(anomaly.shape())).findFirst()
+                // The refused write may be overwritten before anybody reads it, and leave only its revision behind.
+                .or(() -> found.stream().findFirst()
+                        .filter(first -> HashCheck.refusesWrite(history, start, Collections.max(first.operations())))
+                        .map(first -> first.shaped(Shapes.REFUSED_TXN_APPLIED)));
         divergence.map(List::of).orElse(found).forEach(ruling::anomaly);
         divergence.ifPresent(first -> ruling.fact("laterViolations", found.size() - 1));
         long sent = history.operations(ApiCall.class).stream().filter(call -> call.index() > start && !call.indefinite()).count();

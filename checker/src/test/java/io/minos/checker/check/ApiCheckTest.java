@@ -308,6 +308,22 @@ class ApiCheckTest {
     }
 
     @Test
+    void members_that_differ_after_a_refused_write_are_one_violation_even_if_its_value_is_never_seen() {
+        note(F.RUN, "{target:'etcd',targetVersion:'3.6.14'}");
+        twoKeys();
+        compact(3);
+        note(F.PHASE, "{name:'held-back'}");
+        ended(Event.Type.FAIL, "Txn", WRITE_AND_READ_2, "compacted");
+        readAll(4, kv("a", "1", 2, 4, 2), kv("b", "2", 3, 3, 1));
+
+        Judgement judgement = new Judge(Runnable::run, Duration.ofMinutes(1))
+                .judge(History.of(events), List.of(new HeldBackRequests()));
+
+        assertThat(judgement.checks().get(0).anomalies()).singleElement()
+                .satisfies(anomaly -> assertThat(anomaly.looksLike().name()).isEqualTo("etcd issue 18667"));
+    }
+
+    @Test
     void every_fingerprint_has_an_example_however_many_there_are() {
         Ruling ruling = new Ruling("api", "", History.of(events));
         for (int i = 0; i < 30; i++) {
