@@ -120,6 +120,13 @@ class PlanTest {
     }
 
     @Test
+    void watches_are_skipped_if_no_workload_has_keys_for_them() {
+        Plan plan = Plan.of(ScenarioFile.parse("f.yaml", "name: s\nworkloads: [{kind: election}, {kind: watch}]"), new Offer() {});
+
+        assertThat(plan.skippedWorkloads()).containsOnlyKeys("watch").containsValue("needs a workload whose keys it can watch");
+    }
+
+    @Test
     void a_workload_that_the_promises_leave_unjudged_is_skipped_by_name_or_refused() {
         Offer withoutRevisions = new Offer() {
             @Override

@@ -67,6 +67,9 @@ final class WorkloadDraw {
         if (drawn.stream().noneMatch(Workload.Register.class::isInstance)) {
             drawn.removeIf(Workload.Readers.class::isInstance);
         }
+        if (drawn.stream().noneMatch(Workload::isWatchable)) {
+            drawn.removeIf(Workload.Watch.class::isInstance);
+        }
         return drawn;
     }
 

@@ -230,6 +230,10 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
             asked.workloads(Workload.Readers.class)
                     .forEach(readers -> skipped.putIfAbsent(readers.kind(), "needs the workload register"));
         }
+        if (asked.workloads().stream().noneMatch(workload -> workload.isWatchable() && !skipped.containsKey(workload.kind()))) {
+            asked.workloads(Workload.Watch.class)
+                    .forEach(watch -> skipped.putIfAbsent(watch.kind(), "needs a workload whose keys it can watch"));
+        }
         if (!skipped.isEmpty()
                 && asked.workloads(Workload.Operating.class).allMatch(workload -> skipped.containsKey(workload.kind()))) {
             throw new ScenarioException(asked.name() + ": none of its workloads can run: " + grouped(skipped)

@@ -41,6 +41,11 @@ public sealed interface Workload {
         return asks().stream().filter(supports.negate()).toList();
     }
 
+    /** Returns whether the workload {@code watch} can follow its keys. The services make keys of their own. */
+    default boolean isWatchable() {
+        return this instanceof Writing && !(this instanceof OfService);
+    }
+
     /** The same with less to do, for whoever looks for the smallest scenario that still fails; itself, when it is as small as it gets. */
     default Workload smaller() {
         return this;
