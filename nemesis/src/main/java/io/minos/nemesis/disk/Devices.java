@@ -12,10 +12,17 @@ import java.util.Optional;
  * follows from it for a process that uses them.
  */
 public final class Devices {
+    /**
+     * A file at the top of each disk, synced when the disk is made, which every power cut must leave. A sync at the time
+     * of the cut would commit the journal, and with it the creations and renames that the node has not synced.
+     */
+    public static final String SYNCED = "power-cut-synced";
+
     /** Arguments: size and mount point of a tmpfs, which gets the image and is then covered by it. An error turns the file system read-only, as most systems have it. */
     static final String MAKE = """
-            truncate -s "$1" "$2/image" && mkfs.ext4 -q -m 0 -b 4096 -e remount-ro "$2/image" && mount -o loop,discard "$2/image" "$2"
-            """;
+            truncate -s "$1" "$2/image" && mkfs.ext4 -q -m 0 -b 4096 -e remount-ro "$2/image" && mount -o loop,discard,commit=300 "$2/image" "$2" &&
+              touch "$2/%1$s" && sync "$2/%1$s"
+            """.formatted(SYNCED);
     /** The first line is the complaint. */
     private static final String MISSING = """
             [ -w /dev/loop-control ] || echo 'needs root and loop devices'
@@ -36,7 +43,7 @@ public final class Devices {
               sleep 0.1
             done
             said=$(e2fsck -p "$1/image" 2>&1); [ $? -lt 4 ] || { echo "$said"; exit 1; }
-            mount -o loop,discard "$1/image" "$1"
+            mount -o loop,discard,commit=300 "$1/image" "$1"
             """;
 
     private final NodeDisks disks;

@@ -50,7 +50,6 @@ final class IoTrap {
     void inject(Consumer<Evidence> seen) throws IOException {
         if (spec.action().cutsPower()) {
             powerCut = new PowerCut(injection, List.of(node));
-            powerCut.prepare();
         }
         Path data = injection.disks().dataDir(node);
         Path real = injection.disks().disk(node).toRealPath().resolve(data.getFileName());
@@ -211,7 +210,7 @@ final class IoTrap {
             return Evidence.malfunction("system-call", node + ": " + String.join("; ", trace.errors()));
         }
         if (spec.action() == IoAction.RECORD) {
-            return Evidence.proof("system-call", node + ": calls were recorded, " + counted);
+            return Evidence.note("system-call", node + ": calls were only recorded, " + counted);
         }
         return Evidence.against("system-call", node + " did not reach call " + spec.count() + ": it made " + counted
                 + (spec.action() == IoAction.TORN_WRITE ? " that span sectors" : ""));

@@ -7,10 +7,8 @@ import io.minos.nemesis.disk.NodeDisks;
 import io.minos.nemesis.fault.Particulars.Part;
 import io.minos.nemesis.process.Signal;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -28,7 +26,6 @@ final class PowerCut implements Fault {
     static final Particulars PARTICULARS = Particulars.breaking(Part.PROCESS, PowerCut::new).onDevices()
             .needs(Capability.PROCESSES, Capability.DISKS).says("The targets lose power: they end, and what was not synced is gone.");
 
-    private static final String SYNCED = "power-cut-synced";
     private static final String WRITTEN = "power-cut-written";
 
     private final NodeDisks disks;
@@ -36,7 +33,6 @@ final class PowerCut implements Fault {
     private final List<String> targets;
     private final Kill kill;
     private final Set<String> dark = new LinkedHashSet<>();
-    private boolean prepared;
 
     PowerCut(Injection it) {
         this(it, it.targets());
@@ -54,22 +50,10 @@ final class PowerCut implements Fault {
         return targets.stream().sorted(Comparator.comparing(node -> leader.equals(Optional.of(node)))).toList();
     }
 
-    /** Syncs the file that proves the cut. At the time of the cut, that would also commit the node's renames. */
-    void prepare() throws IOException {
-        disks.failing();
-        for (String node : targets) {
-            sync(node);
-        }
-        prepared = true;
-    }
-
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {
         Devices devices = disks.failing();
         Attempts attempts = new Attempts();
-        if (!prepared) {
-            attempts.attempt(this::prepare);
-        }
         for (String node : targets) {
             attempts.attempt(() -> stop(node));
         }
@@ -97,12 +81,6 @@ final class PowerCut implements Fault {
         }
     }
 
-    private void sync(String node) throws IOException {
-        try (FileChannel synced = FileChannel.open(disks.diskFromHere(node).resolve(SYNCED), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            synced.force(true);
-        }
-    }
-
     /** Without power nobody sees a disk fail, and tells others or his log. */
     private void stop(String node) throws IOException {
         if (cluster.pid(node).isPresent()) {
@@ -114,10 +92,10 @@ final class PowerCut implements Fault {
         disks.failing().mountAgain(node);
         dark.remove(node);
         Path disk = disks.diskFromHere(node);
-        boolean kept = Files.deleteIfExists(disk.resolve(SYNCED));
+        boolean kept = Files.exists(disk.resolve(Devices.SYNCED));
         boolean lost = Files.notExists(disk.resolve(WRITTEN)) || Files.size(disk.resolve(WRITTEN)) == 0;
         Files.deleteIfExists(disk.resolve(WRITTEN));
-        String detail = node + ": what was synced just before is " + (kept ? "there" : "gone") + ", and what was only written is " + (lost ? "gone" : "there");
+        String detail = node + ": what was synced before is " + (kept ? "there" : "gone") + ", and what was only written is " + (lost ? "gone" : "there");
         return kept && lost ? Evidence.proof("disk", detail) : Evidence.malfunction("disk", detail);
     }
 

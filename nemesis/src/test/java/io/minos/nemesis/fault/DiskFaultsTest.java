@@ -98,9 +98,11 @@ final class DiskFaultsTest {
         assertThat(details(withoutData, Weight.AGAINST)).singleElement().asString().startsWith("n1 has no file on the disk");
 
         cluster.put("n1", "key", new byte[1]);
+        Path unsynced = Files.createFile(disks.dataDirFromHere("n1").resolve("created-and-not-synced"));
         ActiveFault fault = nemesis.inject(cut);
         assertThat(cluster.pids()).isEmpty();
-        assertThat(details(fault, Weight.FOR)).first().isEqualTo("n1: what was synced just before is there, and what was only written is gone");
+        assertThat(unsynced).as("the proof of the cut must not commit the journal").doesNotExist();
+        assertThat(details(fault, Weight.FOR)).first().isEqualTo("n1: what was synced before is there, and what was only written is gone");
         nemesis.heal(fault);
         assertThat(cluster.pid("n1")).isPresent();
         assertThat(fault.effective()).as(fault.evidence().toString()).isTrue();

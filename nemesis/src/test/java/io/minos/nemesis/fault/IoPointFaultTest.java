@@ -142,6 +142,16 @@ final class IoPointFaultTest {
     }
 
     @Test
+    void recording_breaks_nothing_and_so_is_not_effective() throws IOException {
+        FaultSpec spec = point("record");
+        ActiveFault fault = nemesis.inject(spec);
+        nemesis.heal(fault);
+
+        assertThat(fault.evidence().toString()).contains("calls were only recorded");
+        assertThat(fault.effective()).isFalse();
+    }
+
+    @Test
     void a_point_that_is_never_reached_is_not_effective_and_keeps_other_tracers_away() throws IOException {
         FaultSpec spec = point("kill").with("call", "msync").with("during", "load");
         long pid = store.pid("n1").orElseThrow();
