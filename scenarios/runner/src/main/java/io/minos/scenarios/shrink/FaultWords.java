@@ -2,11 +2,14 @@ package io.minos.scenarios.shrink;
 
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.nemesis.fault.FaultKind;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Says what a fault did, for somebody who does not know the kinds of faults. */
 final class FaultWords {
+    private static final String SYSTEM_CALL = "system-call: ";
+
     private FaultWords() {}
 
     /** Returns a sentence about the injection; {@code who} names the targets. */
@@ -26,6 +29,11 @@ final class FaultWords {
         };
         if (!sentence.isEmpty()) {
             return sentence + ".";
+        }
+        Optional<String> hit = fault.evidence().stream().filter(line -> line.startsWith(SYSTEM_CALL)).findFirst();
+        if (fault.kind().equals(FaultKind.IO_POINT.text()) && hit.isPresent()) {
+            return "From now on the system calls of " + who + " are traced, until this happens: "
+                    + DraftText.code(hit.get().substring(SYSTEM_CALL.length())) + ".";
         }
         String parameters = fault.parameters().entrySet().stream()
                 .map(parameter -> DraftText.code(parameter.getKey() + "=" + parameter.getValue()))
