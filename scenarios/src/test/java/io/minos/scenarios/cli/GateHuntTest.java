@@ -10,6 +10,7 @@ import io.minos.scenarios.suite.CampaignRun;
 import io.minos.scenarios.suite.CampaignState;
 import io.minos.scenarios.suite.Shard;
 import java.io.IOException;
+import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 
 /** A hunt as the gate's evidence. */
@@ -60,6 +61,17 @@ class GateHuntTest extends GateFixture {
         assertThat(gate("hunt: {runs: 1}", "hunt")).isEqualTo(DO_NOT_SHIP);
         FileTrees.delete(directory.resolve("hunt/runs/hunt-2"));
         assertThat(gate("hunt: {runs: 1}", "hunt")).isEqualTo(NOT_ENOUGH);
+    }
+
+    @Test
+    void the_runs_of_a_hunt_do_not_ship_without_its_list_of_runs() throws IOException {
+        hunt("hunt", 1, Verdict.VALID, Verdict.INVALID);
+        Files.writeString(directory.resolve("hunt/runs/hunt-1").resolve(CampaignDirectory.HUNT_RUN), "{}");
+        FileTrees.delete(directory.resolve("hunt/runs/hunt-2"));
+        Files.delete(directory.resolve("hunt/campaign.json"));
+
+        assertThat(gate("hunt: {runs: 1}", "hunt")).isEqualTo(NOT_ENOUGH);
+        assertThat(printed).contains("is a run of a hunt");
     }
 
     @Test

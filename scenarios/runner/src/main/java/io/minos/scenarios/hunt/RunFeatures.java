@@ -6,6 +6,7 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;
 import io.minos.scenarios.draw.Feature;
 import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.suite.CampaignDirectory;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,7 +19,7 @@ import java.util.Set;
  * @param met those of them that the run tested: none without a verdict, and a fault only if it took effect
  */
 record RunFeatures(long millis, List<Feature> drawn, List<Feature> met) {
-    static final String FILE = "hunt-run.json";
+    static final String FILE = CampaignDirectory.HUNT_RUN;
     static final RunFeatures NONE = new RunFeatures(0, List.of(), List.of());
 
     RunFeatures {

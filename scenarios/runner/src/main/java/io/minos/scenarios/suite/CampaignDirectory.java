@@ -32,6 +32,8 @@ import java.util.stream.Stream;
  */
 public final class CampaignDirectory implements AutoCloseable {
     public static final String RUNS = "runs";
+    /** The file by which a run is known to be a hunt's. */
+    public static final String HUNT_RUN = "hunt-run.json";
     /** What a run leaves when Minos fails. */
     public static final String FAILURE = "failure.log";
 

@@ -65,6 +65,16 @@ public final class CampaignPlans {
         for (Path campaign : campaigns.values()) {
             plans.add(plan(campaign));
         }
+        for (RecordedRun run : runs.runs()) {
+            Path place = run.directory().toRealPath();
+            if (Files.exists(place.resolve(CampaignDirectory.HUNT_RUN))
+                    && !Files.exists(place.resolve("../../" + CampaignState.FILE))) {
+                // Nothing else tells how many runs the hunt had, and how the others ended.
+                plans.add(new CampaignPlan(run.directory(), "", List.of(), run.directory()
+                        + " is a run of a hunt, and that hunt's " + CampaignState.FILE + " is not here."));
+                break;
+            }
+        }
         plans.addAll(withoutRecord(runs, plans.stream().map(CampaignPlan::suiteSha256).collect(Collectors.toSet())));
         return plans;
     }
