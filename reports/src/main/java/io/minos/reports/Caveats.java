@@ -48,7 +48,7 @@ public final class Caveats {
     /** Returns a sentence, with a space before it, that names the weaker promises; empty if there are none. */
     static String weakerPromises(Judgement judgement) {
         Object weaker = judgement.run().get(Judge.WEAKER_PROMISES);
-        return weaker == null ? "" : " The store was judged by the weaker promises that it states: " + weaker + ".";
+        return weaker == null ? "" : " The store was judged by weaker promises: " + weaker + ".";
     }
 
     /** Returns a sentence, with a space before it, that counts the checks with excused violations, if there are any. */

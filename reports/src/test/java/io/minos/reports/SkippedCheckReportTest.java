@@ -56,7 +56,7 @@ class SkippedCheckReportTest {
                 SKIPPED.checks(), List.of(), SKIPPED.availability(), SKIPPED.counts());
 
         assertThat(Headline.of(weaker).sentence())
-                .endsWith("judged by the weaker promises that it states: reads are eventual. 1 check found violations that these promises excuse.");
+                .endsWith("judged by weaker promises: reads are eventual. 1 check found violations that these promises excuse.");
         assertThat(Summary.markdown(weaker)).contains("set: one is lost");
     }
 

@@ -97,7 +97,10 @@ public final class Merge {
             throw new ScenarioException("there is no campaign to merge: " + String.join(" ", unusable));
         }
         Map<String, List<Source>> suites = sources.stream().collect(Collectors.groupingBy(source -> source.campaign.suiteSha256(), LinkedHashMap::new, Collectors.toList()));
-        if (suites.size() > 1) {
+        if (suites.size() > 1 && sources.stream().allMatch(source -> source.campaign.isHunt())) {
+            throw new ScenarioException("these hunts differ in their store, its build or their options, so they cannot be merged: "
+                    + suites.values().stream().map(Merge::named).collect(Collectors.joining("; ")));
+        } else if (suites.size() > 1) {
             throw new ScenarioException("these are campaigns of " + suites.size() + " suites, and only those of one can be merged: "
                     + suites.values().stream().map(Merge::named).collect(Collectors.joining("; ")));
         }
