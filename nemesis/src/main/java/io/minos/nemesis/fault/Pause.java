@@ -59,7 +59,7 @@ final class Pause implements Fault {
         stopped.put(node, process);
         Signal.STOP.send(process.host(), pid);
         // The state of a process is that of its first thread; another may answer one more request before it stops.
-        Deadline.await(STATE_WITHIN, () -> isIn(process, "T+"));
+        Deadline.await(STATE_WITHIN, () -> isIn(process, "[Tt]+"));
         seen.accept(stateEvidence(node, process, process.states()));
         seen.accept(answerEvidence(node, within));
     }
@@ -78,9 +78,14 @@ final class Pause implements Fault {
         }
     }
 
+    /** A process that another fault traces is in state t when it is stopped. */
+    private static boolean isStopped(String states) {
+        return states.startsWith("T") || states.startsWith("t");
+    }
+
     private static Evidence stateEvidence(String node, HostProcess process, String states) {
         String detail = node + ": pid " + process.pid() + " is in state " + (states.isEmpty() ? "gone" : states.charAt(0));
-        return states.startsWith("T") ? Evidence.proof("process-state", detail) : Evidence.against("process-state", detail + ", not T");
+        return isStopped(states) ? Evidence.proof("process-state", detail) : Evidence.against("process-state", detail + ", not T");
     }
 
     private Evidence answerEvidence(String node, Duration within) {
@@ -93,7 +98,7 @@ final class Pause implements Fault {
     public void observe(Consumer<Evidence> seen) throws IOException {
         for (Map.Entry<String, HostProcess> node : stopped.entrySet()) {
             String states = node.getValue().states();
-            if (!states.startsWith("T") && reported.add(node.getKey())) {
+            if (!isStopped(states) && reported.add(node.getKey())) {
                 seen.accept(stateEvidence(node.getKey(), node.getValue(), states));
             }
         }

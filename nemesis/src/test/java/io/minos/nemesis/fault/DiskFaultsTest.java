@@ -149,6 +149,15 @@ final class DiskFaultsTest {
     }
 
     @Test
+    void a_node_with_a_slow_disk_can_be_paused() throws Exception {
+        FaultSpec slow = use(FaultKind.SLOW_DISK, false);
+        sync();
+        nemesis.inject(slow);
+        ActiveFault pause = nemesis.inject(FaultSpec.of(FaultKind.PAUSE, new Target.All()));
+        assertThat(details(pause, Weight.FOR)).anyMatch(detail -> detail.endsWith("is in state t"));
+    }
+
+    @Test
     void a_disk_error_needs_a_node_that_syncs() throws Exception {
         FaultSpec error = use(FaultKind.DISK_ERROR, false);
         ActiveFault idle = nemesis.inject(error);
