@@ -20,7 +20,8 @@ public record FailedStart(Check logs) implements Check {
     @Override
     public CheckResult check(History history, Budget budget) {
         CheckResult seen = logs.check(history, budget);
-        boolean panicked = seen.anomalies().stream().anyMatch(anomaly -> anomaly.kind().equals("panic"));
+        boolean panicked = seen.anomalies().stream().anyMatch(anomaly -> anomaly.kind().equals("panic")
+                || anomaly.summary().contains(NodeLogs.REFERENCE_PANIC));
         boolean portTaken = seen.anomalies().stream().anyMatch(anomaly -> anomaly.summary().toLowerCase(Locale.ROOT).contains("address already in use"));
         if (panicked && !portTaken) {
             return new CheckResult(seen.check(), seen.promise(), Verdict.INVALID, "A node panicked while the cluster started. " + seen.reason(),

@@ -26,6 +26,8 @@ public final class NodeLogs implements Check {
     public static final String NAME = "node-logs";
     /** The fact that lists the excused crashes, one clause each. */
     public static final String EXCUSED = "excused";
+    /** The reference node logs this for an exception that ends it, such as a broken invariant. */
+    static final String REFERENCE_PANIC = " cannot go on, it stops at once: ";
     private static final String STACK_TRACE = "stack-trace";
     private static final String GO_PANIC = "panic: ";
 
@@ -56,7 +58,7 @@ public final class NodeLogs implements Check {
             new Sign("panic", "variant ", "\\b[Ii]nvariant (violated|broken|failed)"),
             new Sign(STACK_TRACE, "at ", "^\\s*+at [\\w.$/]+\\.[\\w$<>]++\\((\\w+\\.java:\\d+|Native Method|Unknown Source)\\)"),
             new Sign("fatal", "FATAL", "\\bFATAL\\b"),
-            new Sign("fatal", "cannot go on", " ERROR .* cannot go on, it stops at once: ")); // the reference node's
+            new Sign("fatal", "cannot go on", " ERROR .*" + REFERENCE_PANIC)); // the reference node's
 
     /** With this an entry of a log begins. What Go prints of a panic and Java of an exception, after the entry about it, has no such lines. */
     private static final Pattern ENTRY = Pattern.compile("^(\\{|\\d{4}-\\d\\d-\\d\\d[ T]|\\+ )");

@@ -122,6 +122,13 @@ class RunTest {
         assertThat(first.reason()).contains("A node panicked while the cluster started").isEqualTo(again.reason());
     }
 
+    @Test
+    void a_reference_node_that_breaks_an_invariant_at_its_start_is_invalid() throws Exception {
+        MemoryCluster cluster = failingToStart("2026-01-01T00:00:00.000 ERROR n1 cannot go on, it stops at once: two leaders");
+
+        assertThat(run(cluster).verdict()).isEqualTo(Verdict.INVALID);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"{\"level\":\"fatal\",\"msg\":\"invalid flag\"}", "panic: listen tcp: bind: address already in use"})
     void a_node_that_refuses_to_start_is_no_verdict_on_the_store(String line) throws Exception {
