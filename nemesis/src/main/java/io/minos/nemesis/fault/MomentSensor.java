@@ -39,7 +39,7 @@ public final class MomentSensor implements AutoCloseable {
         return moment;
     }
 
-    /** Never blocks: if nobody takes the events, the oldest is dropped. */
+    /** Never blocks: when the queue is full, the oldest event is dropped. */
     void report(String node, String what, BooleanSupplier holds, Supplier<String> sequel) {
         Occurrence occurrence = new Occurrence(node, what, System.nanoTime(), holds, sequel);
         while (!closed && !occurrences.offer(occurrence)) {

@@ -100,7 +100,7 @@ final class MomentSources {
         return request;
     }
 
-    /** The user's regular expression runs on a thread for which nobody waits. */
+    /** The user's regular expression runs on a thread of its own, so a slow one blocks no other. */
     private void followLogs(Pattern pattern, MomentSensor sensor) {
         Map<String, LogWatch> logs = new LinkedHashMap<>();
         cluster.names().forEach(node -> logs.put(node, new LogWatch(cluster, node, pattern)));

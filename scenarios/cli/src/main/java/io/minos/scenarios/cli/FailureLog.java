@@ -4,8 +4,6 @@ import io.minos.reports.FileProblem;
 import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.suite.CampaignDirectory;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -29,11 +27,9 @@ final class FailureLog {
     /** Writes the whole failure into {@code directory}; the exception for the command line names the file. */
     static RuntimeException written(Throwable failure, Path directory) {
         Path file = directory.resolve(CampaignDirectory.FAILURE);
-        var text = new StringWriter();
-        failure.printStackTrace(new PrintWriter(text, true));
         try {
             Files.createDirectories(directory);
-            Files.writeString(file, Passwords.masked(text.toString()));
+            Files.writeString(file, Passwords.maskedTrace(failure));
             return new IllegalStateException(line(failure) + "; details in " + file, failure);
         } catch (IOException e) {
             file.toFile().delete(); // the disk is full, and what there is of it says nothing

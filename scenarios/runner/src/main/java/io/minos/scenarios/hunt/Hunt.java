@@ -12,8 +12,6 @@ import io.minos.scenarios.suite.CampaignState;
 import io.minos.scenarios.suite.Ending;
 import io.minos.scenarios.suite.Shard;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -231,9 +229,7 @@ public final class Hunt implements AutoCloseable {
     private static void writeFailure(Throwable failure, Path place) throws IOException {
         Path file = place.resolve(CampaignDirectory.FAILURE);
         if (failure instanceof DeadlineThread.HungException || !Files.exists(file)) {
-            var text = new StringWriter();
-            failure.printStackTrace(new PrintWriter(text, true));
-            Reports.replace(file, Passwords.masked(text.toString()));
+            Reports.replace(file, Passwords.maskedTrace(failure));
         }
     }
 

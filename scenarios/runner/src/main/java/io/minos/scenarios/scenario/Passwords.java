@@ -1,5 +1,7 @@
 package io.minos.scenarios.scenario;
 
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -25,5 +27,12 @@ public final class Passwords {
             masked = place.matcher(masked).replaceAll("$1***");
         }
         return masked;
+    }
+
+    /** Returns the stack trace of a failure, with its passwords masked. */
+    public static String maskedTrace(Throwable failure) {
+        var text = new StringWriter();
+        failure.printStackTrace(new PrintWriter(text, true));
+        return masked(text.toString());
     }
 }

@@ -48,7 +48,7 @@ final class HuntSession {
 
     /** Returns the ledger in the end. It has a problem if too many processes in a row gave no result. */
     HuntLedger run(Duration timeLimit) throws IOException, InterruptedException {
-        // Results that appeared while no benchmark was watching took a time that nobody measured.
+        // Results that appeared while no benchmark was watching have no measured time.
         newResults();
         int failures = 0;
         while (isWanted.test(ledger)) {

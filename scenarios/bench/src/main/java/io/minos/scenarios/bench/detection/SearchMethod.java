@@ -38,7 +38,7 @@ public record SearchMethod(boolean fixed, long seed, List<String> options) {
     /**
      * Returns the launcher's arguments for the next process. Either way, results appear in {@code out/runs/NAME}.
      *
-     * @param timeLimit after which a hunt ends by itself, in case nobody is left to end it
+     * @param timeLimit after which a hunt ends by itself, in case the benchmark has died
      */
     List<String> arguments(HuntLedger ledger, Path out, Duration timeLimit) {
         List<String> arguments = new ArrayList<>();
