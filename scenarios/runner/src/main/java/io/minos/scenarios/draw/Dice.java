@@ -2,7 +2,6 @@ package io.minos.scenarios.draw;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.function.ToDoubleFunction;
 import java.util.random.RandomGenerator;
 
@@ -10,7 +9,7 @@ import java.util.random.RandomGenerator;
 public record Dice(RandomGenerator random) {
     /** Returns the dice for one aspect of a seed, so that a change to one aspect leaves the others as they are. */
     static Dice of(long seed, String aspect) {
-        return new Dice(new SplittableRandom(new SplittableRandom(seed).nextLong() ^ aspect.hashCode()).split());
+        return new Dice(new StratifiedRandom(seed, aspect));
     }
 
     public boolean chance(double probability) {

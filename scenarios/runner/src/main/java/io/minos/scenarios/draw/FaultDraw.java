@@ -1,24 +1,24 @@
 package io.minos.scenarios.draw;
 
+import static io.minos.scenarios.draw.FaultTimetable.after;
+
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;
-import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
 import io.minos.scenarios.draw.FaultRecipe.Role;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /**
  * Draws the faults of one run. As in swarm testing, the run first gets a few kinds of fault, each with a weight and a
  * favourite aim, so that it meets the same combination several times. Its load is then divided into episodes, each
- * with a group of faults that overlap and a quiet period after it.
+ * with a group of faults that overlap or one of the {@link FaultSequences}, and a quiet period after it.
  */
 final class FaultDraw {
     private static final double WITHOUT_FAULTS = 0.04;
@@ -30,6 +30,10 @@ final class FaultDraw {
 
     /** The chance that a run has episodes in which a node crashes in an operator's request. */
     private static final double WITH_CRASH_WINDOWS = 0.25;
+    private static final double WITH_EXCLUSIVE = 0.35;
+    /** The chance that all nodes restart after the last episode, so that what it left on their disks is read. */
+    private static final double WITH_FINAL_RESTART = 0.35;
+    private static final long RESTART_MILLIS = 2_000;
     /** These come within milliseconds. */
     private static final Set<FaultKind> CRASHES = EnumSet.of(FaultKind.KILL, FaultKind.POWER_CUT);
 
@@ -50,29 +54,39 @@ final class FaultDraw {
     private final List<MomentRecipe> windows;
     /** The chance that an outage is joined by another. */
     private final double overlap;
-    private final List<FaultSpec> faults = new ArrayList<>();
-    /** The faults' clock stands still while one is injected or healed, so the load has to leave room for that. */
-    private long overheadMillis;
+    /** The chance that an episode is one of {@link #sequences}. */
+    private final double sequenceShare;
+    private final boolean endsWithRestart;
+    private final FaultTimetable faults;
+    private final FaultSequences sequences;
 
     private FaultDraw(Dice dice, Setup setup, List<FaultRecipe> allowed, Duration load) {
         this.dice = dice;
         this.setup = setup;
         this.loadMillis = load.toMillis();
-        outages = inPlay(allowed, Role.OUTAGE, dice.oneOf(1, 1, 2, 2, 2, 3, 4));
+        // What shapes the run is drawn first, where neighbouring seeds share the choices out.
+        boolean hasRoles = setup.nodes() >= 3 && setup.offer().lacks(Capability.LEADER).isEmpty();
+        sequenceShare = dice.oneOf(0.0, 0.5, 0.8, 1.0) * (hasRoles ? 1 : 0);
+        boolean withWindows = dice.chance(WITH_CRASH_WINDOWS);
+        boolean withExclusive = dice.chance(WITH_EXCLUSIVE);
+        endsWithRestart = dice.chance(WITH_FINAL_RESTART);
+        overlap = dice.oneOf(0.0, 0.3, 0.6, 0.9);
+        outages = inPlay(allowed, Role.OUTAGE, dice.oneOf(1, 2, 2, 2, 3, 3, 4, 4));
         // Over a slow link, the probes that prove another fault of the network take many seconds.
         boolean cutsLinks = outages.stream().anyMatch(outage -> outage.recipe().kind().isBetweenNodes());
         conditions = inPlay(allowed.stream().filter(recipe -> !cutsLinks || recipe.kind() != FaultKind.SLOW_LINK).toList(),
                 Role.CONDITION, dice.oneOf(0, 0, 1, 1, 1, 2));
         operations = inPlay(allowed, Role.OPERATION, dice.oneOf(0, 0, 0, 1, 1, 2));
-        exclusive = inPlay(allowed, Role.EXCLUSIVE, dice.chance(0.3) ? 1 : 0);
+        exclusive = inPlay(allowed, Role.EXCLUSIVE, withExclusive ? 1 : 0);
         // A fault that waits for an event keeps its own time, so it could overlap with an exclusive one.
         moments = MomentRecipe.RECIPES.stream().filter(moment -> moment.causes().isEmpty() && dice.chance(0.4)
                 && (exclusive.isEmpty() || !(moment.example() instanceof Moment.OnEvent)) && canCome(moment)).toList();
         this.allowed = allowed;
         crashes = allowed.stream().filter(recipe -> CRASHES.contains(recipe.kind())).toList();
-        windows = !exclusive.isEmpty() || crashes.isEmpty() || !dice.chance(WITH_CRASH_WINDOWS) ? List.of()
+        windows = !exclusive.isEmpty() || crashes.isEmpty() || !withWindows ? List.of()
                 : MomentRecipe.RECIPES.stream().filter(moment -> cause(moment).isPresent() && canCome(moment)).toList();
-        overlap = dice.oneOf(0.0, 0.3, 0.6, 0.9);
+        faults = new FaultTimetable(dice, setup, allowed);
+        sequences = new FaultSequences(dice, setup, faults);
     }
 
     /** @param allowed the recipes whose faults the cluster can have and the store's promises cover */
@@ -105,29 +119,34 @@ final class FaultDraw {
     private List<FaultSpec> episodes() {
         long exclusiveFrom = exclusive.isEmpty() ? Long.MAX_VALUE : dice.oneOf(0, 2_000);
         long at = FIRST_MILLIS;
-        while (at + overheadMillis < loadMillis - LAST_MILLIS) {
+        long last = loadMillis - LAST_MILLIS - (endsWithRestart ? RESTART_MILLIS : 0);
+        while (at + faults.overheadMillis() < last) {
             if (at >= exclusiveFrom) {
                 exclusiveFrom = Long.MAX_VALUE;
-                at += elections(100, 200); // The cluster has a leader again by then.
+                at += faults.elections(100, 200); // The cluster has a leader again by then.
                 crashInMemberChange(exclusive.get(0).recipe().kind(), at);
                 at = add(exclusive.get(0), at, dice.scaled(1_500, 3_000));
-            } else if (!windows.isEmpty() && dice.chance(0.7)) {
+            } else if (!windows.isEmpty() && dice.chance(0.6)) {
                 at = crashWindow(at);
+            } else if (exclusiveFrom == Long.MAX_VALUE && dice.chance(sequenceShare)) {
+                at = sequences.add(at);
             } else {
                 // A fault that waits for a moment may come late, and must not meet the exclusive one.
                 at = episode(at, exclusiveFrom == Long.MAX_VALUE);
             }
-            at += dice.chance(0.2) ? dice.scaled(1_500, 3_000) : elections(30, 200);
+            at += dice.chance(0.2) ? dice.scaled(1_500, 3_000) : faults.elections(30, 200);
         }
-        return faults.stream().filter(fault -> fault.trigger().first().toMillis() < loadMillis)
-                .sorted(Comparator.comparing(fault -> fault.trigger().first())).toList();
+        if (endsWithRestart) {
+            faults.add(Aim.ALL, at, 100, FaultKind.KILL, FaultKind.KILL, FaultKind.POWER_CUT);
+        }
+        return faults.before(loadMillis);
     }
 
     /** Adds an operator's request and a crash of the node that gets it, and returns when that ends. */
     private long crashWindow(long start) {
         MomentRecipe moment = dice.weighted(windows, MomentRecipe::weight);
         FaultRecipe cause = cause(moment).orElseThrow();
-        add(cause, Aim.RANDOM, after(start + 100), 50);
+        faults.add(cause, Aim.RANDOM, after(start + 100), 50);
         return crash(moment, start) + 100;
     }
 
@@ -141,10 +160,10 @@ final class FaultDraw {
     }
 
     private long crash(MomentRecipe moment, long from) {
-        long length = elections(10, 150);
-        add(dice.weighted(crashes, FaultRecipe::weight), moment.aim(),
+        long length = faults.elections(10, 150);
+        faults.add(dice.weighted(crashes, FaultRecipe::weight), moment.aim(),
                 new Trigger.When(moment.draw().apply(dice), after(from)), length);
-        return from + length;
+        return from + length + setup.startMillis(); // The faults' clock runs on while that node starts.
     }
 
     /** Adds the faults of one episode, and returns when it ends. */
@@ -154,8 +173,8 @@ final class FaultDraw {
         if (!operations.isEmpty() && dice.chance(0.7)) {
             at = add(choose(operations), at, 100) + dice.oneOf(0, 0, 100, 500);
         }
-        long end = outages.isEmpty() ? at + elections(100, 400) : outages(at, mayWait);
-        long conditionsEnd = end + dice.oneOf(0L, elections(50, 200));
+        long end = outages.isEmpty() ? at + faults.elections(100, 400) : outages(at, mayWait);
+        long conditionsEnd = end + dice.oneOf(0L, faults.elections(50, 200));
         background.forEach(condition -> add(condition, start, conditionsEnd - start));
         return background.isEmpty() ? end : conditionsEnd;
     }
@@ -168,7 +187,7 @@ final class FaultDraw {
         List<InPlay> together = new ArrayList<>(List.of(first));
         while (together.size() < 3 && dice.chance(overlap)) {
             InPlay next = choose(outages);
-            at = together.contains(next) ? end + elections(0, 150)
+            at = together.contains(next) ? end + faults.elections(0, 150)
                     : dice.oneOf(at, at, (at + end) / 2, Math.max(at, end - 100), end);
             end = Math.max(end, add(next, at, length()));
             together.add(next);
@@ -177,7 +196,7 @@ final class FaultDraw {
             MomentRecipe moment = dice.weighted(moments, MomentRecipe::weight);
             long from = dice.oneOf(start + 100, end);
             long length = length();
-            add(choose(outages).recipe(), moment.aim(),
+            faults.add(choose(outages).recipe(), moment.aim(),
                     new Trigger.When(moment.draw().apply(dice), after(from)), length);
             end = Math.max(end, from + setup.electionMillis() + length);
         }
@@ -186,13 +205,9 @@ final class FaultDraw {
 
     /** Most outages last until the others have elected a leader; some end before that, and some much later. */
     private long length() {
-        return dice.oneOf(elections(10, 100), elections(180, 350), elections(180, 350), elections(180, 350),
-                Math.max(LONG_OUTAGE_MILLIS, elections(300, 400)));
-    }
-
-    /** Draws a time between two percentages of the election timeout, in steps of 50 ms. */
-    private long elections(int percentMin, int percentMax) {
-        return Math.max(1, dice.between(percentMin, percentMax) * setup.electionMillis() / 5_000) * 50;
+        long usual = faults.elections(180, 350);
+        return dice.oneOf(faults.elections(10, 100), usual, usual, usual,
+                Math.max(LONG_OUTAGE_MILLIS, faults.elections(300, 400)));
     }
 
     private InPlay choose(List<InPlay> kinds) {
@@ -201,19 +216,8 @@ final class FaultDraw {
 
     /** Adds a fault, and returns when it ends. */
     private long add(InPlay kind, long at, long length) {
-        add(kind.recipe(), dice.chance(0.6) ? kind.favourite() : dice.pick(kind.recipe().aims()), after(at), length);
+        Aim aim = dice.chance(0.6) ? kind.favourite() : dice.pick(kind.recipe().aims());
+        faults.add(kind.recipe(), aim, after(at), length);
         return at + length;
-    }
-
-    private void add(FaultRecipe recipe, Aim aim, Trigger trigger, long length) {
-        Map<String, String> parameters = recipe.parameters().draw(dice, setup);
-        for (Target target : aim.targets(setup)) {
-            faults.add(new FaultSpec(recipe.kind(), target, parameters, trigger, Duration.ofMillis(length), true));
-            overheadMillis += recipe.overheadMillis();
-        }
-    }
-
-    private static Trigger after(long millis) {
-        return new Trigger.After(Duration.ofMillis(millis));
     }
 }

@@ -42,7 +42,7 @@ record FaultRecipe(FaultKind kind, Role role, double weight, List<Aim> aims, Par
     long overheadMillis() {
         boolean restarts = kind == FaultKind.KILL || kind == FaultKind.POWER_CUT || kind == FaultKind.DISK_ERROR
                 || kind == FaultKind.IO_POINT;
-        return role == Role.EXCLUSIVE ? 2_500 : restarts ? 1_000 : 300;
+        return role == Role.EXCLUSIVE ? 2_500 : restarts ? 1_000 : kind.isBetweenNodes() ? 600 : 300;
     }
 
     FaultRecipe with(Parameters others) {

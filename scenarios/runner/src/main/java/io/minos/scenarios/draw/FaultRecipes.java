@@ -39,7 +39,7 @@ final class FaultRecipes {
             new FaultRecipe(FaultKind.LATENCY, CONDITION, 5, ALL, ALL, ALL, LEADER, FOLLOWER).with((dice, setup) ->
                     Map.of("latency", millis(dice, setup, 3, 15))),
             new FaultRecipe(FaultKind.SLOW_DISK, CONDITION, 4, FOLLOWERS, FOLLOWERS, LEADER, FOLLOWER, ALL)
-                    .with("factor", "10", "30", "80"),
+                    .with("factor", "10", "30", "50", "80"),
             new FaultRecipe(FaultKind.CLIENT_PARTITION, CONDITION, 3, FOLLOWERS, FOLLOWERS, FOLLOWER, LEADER)
                     .onlyIf(setup -> setup.nodes() > 1),
             new FaultRecipe(FaultKind.CPU_THROTTLE, CONDITION, 2, LEADER, FOLLOWER, FOLLOWERS)

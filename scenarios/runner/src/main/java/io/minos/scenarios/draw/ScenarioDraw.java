@@ -31,6 +31,10 @@ public final class ScenarioDraw {
     /** Enough for two of etcd's preallocated WAL files and a short load, and quick to fill. */
     private static final long SMALL_DISK_BYTES = 256L << 20;
     private static final Duration ELECTION_WITHOUT_SETTING = Duration.ofSeconds(1);
+    /** A cluster's load is longer by this many start times, so that most of its run is spent under load. */
+    private static final int LOAD_PER_START = 10;
+    private static final long SLOW_START_MILLIS = 1_000;
+    private static final long TIMEOUT_MIN_MILLIS = 600;
 
     private final Subject subject;
     private final MixedVersions versions;
@@ -76,7 +80,8 @@ public final class ScenarioDraw {
         List<Workload> load = workloads.isEmpty() ? List.of() : WorkloadDraw.of(Dice.of(seed, "workloads"), workloads);
         Duration election = subject.program().flatMap(program -> program.electionTimeout(flags))
                 .orElse(ELECTION_WITHOUT_SETTING);
-        var setup = new Setup(nodes, election.toMillis(), load, subject.offer(nodes));
+        Duration start = subject.program().map(StoreProgram::startTime).orElse(Duration.ZERO);
+        var setup = new Setup(nodes, election.toMillis(), start.toMillis(), load, subject.offer(nodes));
         Duration duration = Duration.ofSeconds(dice.between(10, 16) + (election.toMillis() >= 1_000 ? 4L : 0L));
         List<FaultRecipe> allowed = recipes.stream()
                 .filter(recipe -> subject.whyNot(recipe.kind(), nodes).isEmpty()).toList();
@@ -86,6 +91,9 @@ public final class ScenarioDraw {
             allowed = allowed.stream().filter(recipe -> recipe.role() != FaultRecipe.Role.EXCLUSIVE).toList();
         }
         Optional<IoPointDraw.Sweep> sweep = ioPoints.sweep(Dice.of(seed, "io-points"), setup, duration);
+        if (sweep.isEmpty() && nodes > 1) {
+            duration = duration.plus(start.multipliedBy(LOAD_PER_START));
+        }
         faults.addAll(sweep.isPresent() ? sweep.get().faults()
                 : FaultDraw.of(Dice.of(seed, "faults"), setup, allowed, duration));
 
@@ -94,10 +102,10 @@ public final class ScenarioDraw {
                 base.cluster().hosts(), connections(Dice.of(seed, "connections"), setup));
         var scenario = new Scenario(NAME, "drawn from seed " + seed, cluster, load, faults, duration,
                 ownPace ? base.rate() : sweep.flatMap(IoPointDraw.Sweep::rate).orElse(rate(dice, setup)),
-                ownPace ? base.concurrency() : dice.oneOf(8, 12, 16, 24, 32) + WorkloadDraw.waitingClients(load),
-                ownPace ? base.timeout() : Duration.ofMillis(dice.oneOf(1_000, 1_000, 2_000, 3_000)),
-                subject.offer().supports(F.COMPACT) && !ownPace && dice.chance(0.6)
-                        ? Duration.ofMillis(dice.scaled(100, 5_000)) : Duration.ZERO,
+                ownPace ? base.concurrency() : dice.oneOf(12, 16, 24, 24, 32, 40) + WorkloadDraw.waitingClients(load),
+                ownPace ? base.timeout() : timeout(dice, setup),
+                subject.offer().supports(F.COMPACT) && !ownPace && dice.chance(0.65)
+                        ? Duration.ofMillis(dice.scaled(200, 3_000)) : Duration.ZERO,
                 List.of(), base.limits(), OptionalLong.of(seed), Experiment.NONE, subject.promises(),
                 base.avoidKnownBugs());
         return new DrawnScenario(ScenarioText.of(scenario).toString(), scenario);
@@ -114,8 +122,15 @@ public final class ScenarioDraw {
         return flags;
     }
 
+    /** A node that starts slowly takes several times as long while the others use all processors. */
     private static double rate(Dice dice, Setup setup) {
-        return setup.hasLargeValues() ? dice.oneOf(150, 300) : dice.oneOf(150, 300, 300, 500, 500, 1_000);
+        int rate = setup.hasLargeValues() ? dice.oneOf(150, 300) : dice.oneOf(150, 300, 300, 500, 500, 1_000);
+        return setup.startMillis() >= SLOW_START_MILLIS ? rate * 0.4 : rate;
+    }
+
+    /** Clients that wait for longer than an outage lasts all hang in its first moments, and see nothing of the rest. */
+    private static Duration timeout(Dice dice, Setup setup) {
+        return Duration.ofMillis(Math.max(TIMEOUT_MIN_MILLIS, setup.electionMillis()) * dice.oneOf(2, 2, 2, 3, 3, 8) / 2);
     }
 
     private long diskBytes(List<FaultSpec> faults) {
@@ -158,7 +173,7 @@ public final class ScenarioDraw {
     public Map<Feature, String> impossible() {
         Map<Feature, String> reasons = new TreeMap<>();
         unsupportedWorkloads.forEach((kind, reason) -> reasons.put(new Feature(Feature.WORKLOAD, kind), reason));
-        var largest = new Setup(Collections.max(subject.sizes()), 1,
+        var largest = new Setup(Collections.max(subject.sizes()), 1, 0,
                 ScenarioFile.workloads().stream().filter(workload -> workloads.contains(workload.kind())).toList(),
                 subject.offer());
         for (FaultKind kind : FaultKind.values()) {

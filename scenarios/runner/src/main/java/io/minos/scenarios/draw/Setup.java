@@ -10,8 +10,9 @@ import java.util.stream.IntStream;
  * What has been drawn of a scenario when its faults are drawn.
  *
  * @param electionMillis how long the nodes wait for a leader before they elect another; faults are timed by it
+ * @param startMillis about how long a node takes to start
  */
-record Setup(int nodes, long electionMillis, List<Workload> workloads, Offer offer) {
+record Setup(int nodes, long electionMillis, long startMillis, List<Workload> workloads, Offer offer) {
     boolean hasLeases() {
         return workloads.stream().anyMatch(workload ->
                 workload instanceof Workload.Lease || workload instanceof Workload.Lock);

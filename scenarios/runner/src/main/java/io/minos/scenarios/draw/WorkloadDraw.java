@@ -19,17 +19,17 @@ final class WorkloadDraw {
     private record Recipe(double chance, Function<Dice, Workload> draw) {}
 
     /** More would leave each workload too few operations in a short run. */
-    private static final int SHARING_MAX = 5;
+    private static final int SHARING_MAX = 6;
 
     private static final List<Recipe> RECIPES = List.of(
-            new Recipe(0.65, dice -> new Workload.Register(dice.between(2, 5), dice.between(1, 6),
+            new Recipe(0.75, dice -> new Workload.Register(dice.between(2, 5), dice.between(1, 6),
                     (int) dice.scaled(40, 120), dice.oneOf(0, 0, 0, 1_024, 8_192), 3)),
-            new Recipe(0.5, dice -> new ApiWorkload(dice.between(2, 6), dice.between(2, 16), dice.chance(0.15),
+            new Recipe(0.6, dice -> new ApiWorkload(dice.between(2, 6), dice.between(2, 16), dice.chance(0.15),
                     dice.chance(0.4), false)),
             new Recipe(0.35, dice -> new Workload.Set(dice.between(1, 3), (int) dice.scaled(50, 300))),
             new Recipe(0.3, dice -> new Workload.Txn(dice.between(1, 3), dice.between(1, 4), dice.between(2, 4),
                     (int) dice.scaled(20, 60))),
-            new Recipe(0.35, dice -> new Workload.Lease(dice.between(2, 4), dice.between(3, 10),
+            new Recipe(0.45, dice -> new Workload.Lease(dice.between(2, 4), dice.between(3, 10),
                     dice.oneOf(2, 2, 2, 3, 5), dice.between(1, 4), (int) dice.scaled(15, 80))),
             new Recipe(0.25, dice -> new MaintenanceWorkload(1, dice.chance(0.5), dice.chance(0.5))),
             new Recipe(0.3, dice -> new AuthWorkload(dice.between(3, 6), dice.between(2, 4), dice.between(2, 4),
@@ -38,15 +38,15 @@ final class WorkloadDraw {
                     dice.between(1, 4), dice.oneOf(0, 50, 200))),
             new Recipe(0.1, dice -> new Workload.Lock(2, dice.between(1, 2), dice.between(2, 4), 2,
                     dice.oneOf(0, 0, 10), false)),
-            new Recipe(0.07, dice -> new LockServiceWorkload(2, dice.between(2, 3), 2)),
-            new Recipe(0.07, dice -> new ElectionWorkload(2, dice.between(2, 3), 2)),
+            new Recipe(0.1, dice -> new LockServiceWorkload(2, dice.between(2, 3), 2)),
+            new Recipe(0.1, dice -> new ElectionWorkload(2, dice.between(2, 3), 2)),
             new Recipe(0.06, dice -> new Workload.Bank(3, dice.between(3, 8), 10, 5, 200)),
             new Recipe(0.06, dice -> new Workload.ListAppend(3, dice.between(2, 6), dice.between(2, 6), 60)),
             new Recipe(0.05, dice -> new Workload.Counter(3, 200)),
             new Recipe(0.05, dice -> new Workload.LongFork(3, dice.between(2, 4))),
-            new Recipe(0.7, dice -> new Workload.Readers(dice.oneOf(20, 40, 80))),
+            new Recipe(0.8, dice -> new Workload.Readers(dice.oneOf(20, 40, 80))),
             new Recipe(0.35, dice -> new Workload.Sessions(dice.between(2, 4), dice.oneOf(10, 20))),
-            new Recipe(0.65, WorkloadDraw::watch));
+            new Recipe(0.75, WorkloadDraw::watch));
 
     private WorkloadDraw() {}
 
@@ -77,7 +77,7 @@ final class WorkloadDraw {
         int streams = dice.between(3, 8);
         int perStream = dice.oneOf(1, 2, 4);
         return new Workload.Watch(streams, dice.between(1, streams - 1), Duration.ofMillis(dice.scaled(300, 3_000)),
-                dice.chance(0.3), dice.chance(0.4), perStream, dice.chance(0.4) ? 1 : 0,
+                dice.chance(0.4), dice.chance(0.6), perStream, dice.chance(0.4) ? 1 : 0,
                 perStream > 1 && dice.chance(0.2));
     }
 

@@ -13,6 +13,8 @@ final class CompactionSchedule {
     private static final long REVISIONS_KEPT = 200;
     /** Compactions that come more often than this are many enough to vary. */
     private static final Duration DRAWN_BELOW = Duration.ofSeconds(1);
+    /** A short run under faults reaches few revisions, and those compactions do not wait for more than this. */
+    private static final long FIRST_DRAWN_REVISION = 30;
 
     private final long everyNanos;
     /** The revisions at which a key was deleted, since what the last compaction left. */
@@ -35,12 +37,12 @@ final class CompactionSchedule {
 
     /** Returns the compaction to send now, if one is due. */
     Optional<Action.Compact> next(long nowNanos, long revision, RandomGenerator random) {
-        if (nowNanos < dueNanos || revision <= REVISIONS_KEPT) {
+        boolean varies = everyNanos < DRAWN_BELOW.toNanos();
+        if (nowNanos < dueNanos || revision <= (varies ? FIRST_DRAWN_REVISION : REVISIONS_KEPT)) {
             return Optional.empty();
         }
         dueNanos = nowNanos + everyNanos;
-        return Optional.of(everyNanos < DRAWN_BELOW.toNanos()
-                ? drawn(revision, random) : new Action.Compact(atMost(revision - REVISIONS_KEPT)));
+        return Optional.of(varies ? drawn(revision, random) : new Action.Compact(atMost(revision - REVISIONS_KEPT)));
     }
 
     /** Some come close to the newest revision, and the store must refuse those that are past or future. */

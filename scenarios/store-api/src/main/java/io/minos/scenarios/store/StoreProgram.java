@@ -93,6 +93,11 @@ public interface StoreProgram {
         return Optional.empty();
     }
 
+    /** Returns about how long a node takes to start. The longer that is, the more load a hunt gives each cluster. */
+    default Duration startTime() {
+        return Duration.ZERO;
+    }
+
     /** Returns what the store's documentation guarantees. A hunt expects no more, unless its scenario file does. */
     default Guarantees documentedPromises() {
         return Guarantees.UNSTATED;

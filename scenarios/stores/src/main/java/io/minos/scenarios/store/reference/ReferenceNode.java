@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -103,6 +104,11 @@ public record ReferenceNode(List<String> command) implements EtcdProgram {
     }
 
     @Override
+    public Duration startTime() {
+        return Duration.ofSeconds(1);
+    }
+
+    @Override
     public List<Guarantees.Damage> detectedDamage() {
         return List.of(new Guarantees.Damage("bit-flip", log()));
     }
@@ -127,15 +133,18 @@ public record ReferenceNode(List<String> command) implements EtcdProgram {
         @Override
         public List<ObjectNode> raftLogs(Map<String, Path> data, Path scratch) {
             var tool = new RaftLogs(command, scratch);
-            List<ObjectNode> logs = new ArrayList<>();
-            for (Map.Entry<String, Path> node : data.entrySet()) {
-                try {
-                    logs.add(tool.read(node.getKey(), memberId(node.getKey()), node.getValue().resolve("member").resolve("wal")));
-                } catch (IOException e) {
-                    log.warn("{}", e.getMessage());
-                }
+            // Each takes a JVM's start, so they are read side by side.
+            return List.copyOf(data.entrySet()).parallelStream()
+                    .flatMap(node -> raftLog(tool, node.getKey(), node.getValue()).stream()).toList();
+        }
+
+        private Optional<ObjectNode> raftLog(RaftLogs tool, String node, Path data) {
+            try {
+                return Optional.of(tool.read(node, memberId(node), data.resolve("member").resolve("wal")));
+            } catch (IOException e) {
+                log.warn("{}", e.getMessage());
+                return Optional.empty();
             }
-            return logs;
         }
     }
 

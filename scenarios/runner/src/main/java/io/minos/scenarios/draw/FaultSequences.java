@@ -1,0 +1,106 @@
+package io.minos.scenarios.draw;
+
+import static io.minos.nemesis.fault.FaultKind.CLIENT_PARTITION;
+import static io.minos.nemesis.fault.FaultKind.KILL;
+import static io.minos.nemesis.fault.FaultKind.LATENCY;
+import static io.minos.nemesis.fault.FaultKind.PARTITION;
+import static io.minos.nemesis.fault.FaultKind.PAUSE;
+import static io.minos.nemesis.fault.FaultKind.POWER_CUT;
+import static io.minos.nemesis.fault.FaultKind.SLOW_DISK;
+import static io.minos.nemesis.fault.FaultKind.TRANSFER_LEADER;
+import static io.minos.scenarios.draw.Aim.ALL;
+import static io.minos.scenarios.draw.Aim.FOLLOWER;
+import static io.minos.scenarios.draw.Aim.FOLLOWERS;
+import static io.minos.scenarios.draw.Aim.LEADER;
+
+import io.minos.nemesis.fault.Moment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongUnaryOperator;
+
+/**
+ * Draws episodes in which several faults follow each other so that a replicated log gets into one of its difficult
+ * states. Independent draws meet these too rarely for a hunt of a few dozen runs. The kinds, lengths and parameters
+ * of the steps are still drawn.
+ */
+final class FaultSequences {
+    /** A lease of the shortest kind that is drawn has ended by then, also by the clock of a new leader. */
+    private static final long LEASE_ENDED_MILLIS = 2_600;
+
+    private final Dice dice;
+    private final Setup setup;
+    private final FaultTimetable faults;
+    private final List<LongUnaryOperator> left = new ArrayList<>();
+
+    FaultSequences(Dice dice, Setup setup, FaultTimetable faults) {
+        this.dice = dice;
+        this.setup = setup;
+        this.faults = faults;
+    }
+
+    /** Adds a sequence, and returns when it ends. None comes again before the run has had all the others. */
+    long add(long start) {
+        if (left.isEmpty()) {
+            left.addAll(List.of(this::leadersFallInTurn, this::deposedLeaderReturns, this::leaderWakesUp,
+                    this::crashWhileFollowersLag, this::followerCatchesUp));
+        }
+        return left.remove(dice.between(0, left.size() - 1)).applyAsLong(start);
+    }
+
+    /** Logs diverge over several terms, and each new leader knows less about commits than the clients do. */
+    private long leadersFallInTurn(long start) {
+        long at = start + 400;
+        for (int i = dice.between(2, 3); i > 0; i--) {
+            at = faults.add(LEADER, at, faults.elections(200, 300), PARTITION, PARTITION, PARTITION, PAUSE)
+                    + faults.elections(20, 120);
+        }
+        long length = at - start;
+        if (dice.chance(0.8)) {
+            faults.oneOf(LATENCY).map(latency -> latency.with("latency", setup.electionMillis() / 8 + "ms"))
+                    .ifPresent(latency -> faults.add(latency, ALL, FaultTimetable.after(start), length));
+        }
+        return at;
+    }
+
+    /** A leader returns with entries that no other node has, and often its successor is gone by then. */
+    private long deposedLeaderReturns(long start) {
+        long back = faults.add(LEADER, start + 300, faults.elections(280, 380), PARTITION);
+        long end = dice.chance(0.5)
+                ? faults.add(LEADER, back - 100, faults.elections(280, 400), PAUSE, PAUSE, KILL) : back;
+        if (dice.chance(0.85)) { // Without clients, the successor's log stays the shorter one.
+            long reached = faults.add(FOLLOWERS, start, back - start + faults.elections(150, 300), CLIENT_PARTITION);
+            end = Math.max(end, reached);
+        }
+        return end;
+    }
+
+    /** A leader sleeps through an election, and then acts on its old state, timers and queued requests. */
+    private long leaderWakesUp(long start) {
+        long sleep = Math.max(faults.elections(250, 350), setup.hasLeases() ? LEASE_ENDED_MILLIS : 0);
+        long awake = faults.add(LEADER, start, sleep, PAUSE);
+        return dice.chance(0.5) ? faults.add(LEADER, start, sleep + faults.elections(100, 200), PARTITION) : awake;
+    }
+
+    /** What was acknowledged is still on its way to the followers' disks when nodes crash. */
+    private long crashWhileFollowersLag(long start) {
+        long crash = start + dice.scaled(700, 1_200);
+        faults.add(FOLLOWERS, start, crash - start + 100, SLOW_DISK);
+        Aim aim = dice.chance(0.85) ? ALL : LEADER;
+        return faults.add(aim, crash, faults.elections(10, 100), POWER_CUT, POWER_CUT, POWER_CUT, KILL)
+                + faults.elections(100, 200);
+    }
+
+    /** A node comes back far behind, and while it gets entries or a snapshot it crashes or has to take over. */
+    private long followerCatchesUp(long start) {
+        long back = faults.add(dice.oneOf(FOLLOWER, FOLLOWER, LEADER), start,
+                Math.max(dice.scaled(1_500, 2_500), faults.elections(250, 300)), PARTITION, PARTITION, KILL, PAUSE);
+        long length = faults.elections(180, 300);
+        switch (dice.between(1, 4)) {
+            case 1 -> faults.addWhen(new Moment.SnapshotOnItsWay(), FOLLOWER, back, faults.elections(10, 100), KILL,
+                    POWER_CUT);
+            case 2 -> faults.add(FOLLOWER, back + faults.elections(20, 100), 100, TRANSFER_LEADER);
+            default -> faults.add(LEADER, back + faults.elections(0, 100), length, PARTITION, PAUSE, KILL);
+        }
+        return back + length + faults.elections(50, 100);
+    }
+}

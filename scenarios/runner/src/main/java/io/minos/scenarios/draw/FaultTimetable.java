@@ -1,0 +1,77 @@
+package io.minos.scenarios.draw;
+
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.fault.Moment;
+import io.minos.nemesis.fault.Target;
+import io.minos.nemesis.fault.Trigger;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The faults that have been drawn for a run so far. Times are milliseconds on the faults' clock. */
+final class FaultTimetable {
+    private final Dice dice;
+    private final Setup setup;
+    private final List<FaultRecipe> allowed;
+    private final List<FaultSpec> faults = new ArrayList<>();
+    private long overheadMillis;
+
+    /** @param allowed the recipes whose faults the cluster can have and the store's promises cover */
+    FaultTimetable(Dice dice, Setup setup, List<FaultRecipe> allowed) {
+        this.dice = dice;
+        this.setup = setup;
+        this.allowed = allowed.stream().filter(recipe -> recipe.applies().test(setup)).toList();
+    }
+
+    static Trigger after(long millis) {
+        return new Trigger.After(Duration.ofMillis(millis));
+    }
+
+    /** The faults' clock stands still while one is injected or healed, so the load has to leave this much room. */
+    long overheadMillis() {
+        return overheadMillis;
+    }
+
+    /** Draws a time between two percentages of the election timeout, in steps of 50 ms. */
+    long elections(int percentMin, int percentMax) {
+        return Math.max(1, dice.between(percentMin, percentMax) * setup.electionMillis() / 5_000) * 50;
+    }
+
+    /** Draws one of the kinds that this run can have. One that is listed twice is twice as likely. */
+    Optional<FaultRecipe> oneOf(FaultKind... kinds) {
+        List<FaultRecipe> possible = Stream.of(kinds)
+                .flatMap(kind -> allowed.stream().filter(recipe -> recipe.kind() == kind).limit(1)).toList();
+        return possible.isEmpty() ? Optional.empty() : Optional.of(dice.pick(possible));
+    }
+
+    void add(FaultRecipe recipe, Aim aim, Trigger trigger, long length) {
+        Map<String, String> parameters = recipe.parameters().draw(dice, setup);
+        for (Target target : aim.targets(setup)) {
+            faults.add(new FaultSpec(recipe.kind(), target, parameters, trigger, Duration.ofMillis(length), true));
+            overheadMillis += recipe.overheadMillis();
+        }
+    }
+
+    /** Adds a fault of one of the kinds, unless this run can have none of them, and returns when it would end. */
+    long add(Aim aim, long at, long length, FaultKind... kinds) {
+        oneOf(kinds).ifPresent(recipe -> add(recipe, aim, after(at), length));
+        return at + length;
+    }
+
+    /** As {@link #add(Aim, long, long, FaultKind...)}, but waits for the moment if the store reveals it. */
+    void addWhen(Moment moment, Aim aim, long from, long length, FaultKind... kinds) {
+        Trigger trigger = setup.offer().reveals(moment) ? new Trigger.When(moment, after(from)) : after(from);
+        oneOf(kinds).ifPresent(recipe -> add(recipe, aim, trigger, length));
+    }
+
+    /** Returns the faults that begin before the time, in their order. */
+    List<FaultSpec> before(long millis) {
+        return faults.stream().filter(fault -> fault.trigger().first().toMillis() < millis)
+                .sorted(Comparator.comparing(fault -> fault.trigger().first())).toList();
+    }
+}
