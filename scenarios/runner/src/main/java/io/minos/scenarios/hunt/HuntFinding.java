@@ -23,14 +23,14 @@ record HuntFinding(List<SeenViolation> violations, List<HuntedRun> runs) {
         Map<String, Map<Long, HuntedRun>> showing = new LinkedHashMap<>();
         for (HuntedRun run : runs) {
             for (SeenViolation violation : run.unexplained()) {
-                first.putIfAbsent(violation.fingerprint(), violation);
-                showing.computeIfAbsent(violation.fingerprint(), key -> new LinkedHashMap<>()).put(run.seed(), run);
+                first.putIfAbsent(violation.identity(), violation);
+                showing.computeIfAbsent(violation.identity(), key -> new LinkedHashMap<>()).put(run.seed(), run);
             }
         }
         Map<List<Long>, HuntFinding> bySeeds = new LinkedHashMap<>();
-        showing.forEach((fingerprint, shown) -> bySeeds.computeIfAbsent(List.copyOf(shown.keySet()),
+        showing.forEach((identity, shown) -> bySeeds.computeIfAbsent(List.copyOf(shown.keySet()),
                 seeds -> new HuntFinding(new ArrayList<>(), List.copyOf(shown.values())))
-                .violations().add(first.get(fingerprint)));
+                .violations().add(first.get(identity)));
         return List.copyOf(bySeeds.values());
     }
 
@@ -56,6 +56,6 @@ record HuntFinding(List<SeenViolation> violations, List<HuntedRun> runs) {
     String name() {
         String words = fingerprint().replaceAll("[^A-Za-z0-9]+", "-");
         return words.substring(0, Math.min(words.length(), NAME_LENGTH_MAX)) + "-"
-                + Sha256.ofText(fingerprint()).substring(0, DIGEST_LENGTH);
+                + Sha256.ofText(violations.get(0).identity()).substring(0, DIGEST_LENGTH);
     }
 }

@@ -1,5 +1,6 @@
 package io.minos.scenarios.hunt;
 
+import io.minos.checker.check.NodeLogs;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
@@ -13,6 +14,8 @@ import io.minos.scenarios.suite.Ending;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +28,26 @@ import org.jspecify.annotations.Nullable;
 record HuntedRun(long seed, Ending ending, String cause, String reason, List<SeenViolation> violations,
         RunFeatures features) {
     /** @param knownBug null if it looks like none that Minos knows */
-    record SeenViolation(String fingerprint, String summary, @Nullable KnownBug knownBug) {}
+    record SeenViolation(String fingerprint, String summary, @Nullable KnownBug knownBug) {
+        private static final String LOGGED = " logged: ";
+        private static final Pattern JSON_MESSAGE = Pattern.compile("\"msg\":\"([^\"]*)");
+        /** Times, indexes, addresses and the ids of members. */
+        private static final Pattern NUMBER = Pattern.compile("\\b(?=[a-fx]*\\d)[\\da-fx]+\\b|\\d+");
+        /** A summary is cut at a fixed length, which keeps less of a message whose numbers are longer. */
+        private static final int MESSAGE_LENGTH_MAX = 120;
+
+        /** Returns what findings are grouped by. All panics share a fingerprint, so their messages are added to it. */
+        String identity() {
+            int logged = summary.indexOf(LOGGED);
+            if (!fingerprint.startsWith(NodeLogs.NAME + "/") || logged < 0) {
+                return fingerprint;
+            }
+            String line = summary.substring(logged + LOGGED.length());
+            Matcher json = JSON_MESSAGE.matcher(line);
+            String message = NUMBER.matcher(json.find() ? json.group(1) : line).replaceAll("#");
+            return fingerprint + " " + message.substring(0, Math.min(message.length(), MESSAGE_LENGTH_MAX));
+        }
+    }
 
     static HuntedRun judged(long seed, Judgement judgement, RunFeatures features) {
         List<SeenViolation> violations = Violation.of(judgement).stream().map(each -> seen(each, judgement)).toList();

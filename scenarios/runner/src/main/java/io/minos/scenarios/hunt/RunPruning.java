@@ -53,7 +53,7 @@ final class RunPruning {
         if (run.ending() == Ending.INVALID) {
             return hasNewFinding(run, others) || run.violations().stream().anyMatch(violation -> isRare(others,
                     other -> other.violations().stream()
-                            .anyMatch(seen -> seen.fingerprint().equals(violation.fingerprint()))));
+                            .anyMatch(seen -> seen.identity().equals(violation.identity()))));
         }
         return run.ending() != Ending.VALID
                 && isRare(others, other -> other.ending() == run.ending() && other.cause().equals(run.cause()));
@@ -65,7 +65,7 @@ final class RunPruning {
 
     private static boolean hasNewFinding(HuntedRun run, List<HuntedRun> others) {
         List<String> seen = others.stream().flatMap(other -> other.unexplained().stream())
-                .map(HuntedRun.SeenViolation::fingerprint).toList();
-        return run.unexplained().stream().anyMatch(violation -> !seen.contains(violation.fingerprint()));
+                .map(HuntedRun.SeenViolation::identity).toList();
+        return run.unexplained().stream().anyMatch(violation -> !seen.contains(violation.identity()));
     }
 }
