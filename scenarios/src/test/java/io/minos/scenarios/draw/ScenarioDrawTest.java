@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.IoPoints;
+import io.minos.nemesis.fault.Target;
 import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.Scenario;
@@ -120,6 +121,26 @@ class ScenarioDrawTest {
         assertThat(drawn(draw)).flatMap(Scenario::faultKinds).contains(FaultKind.PARTITION)
                 .doesNotContain(FaultKind.KILL, FaultKind.PAUSE);
         assertThat(draw.impossible()).containsEntry(Feature.of(FaultKind.KILL), "is not covered by the store's promises");
+    }
+
+    @Test
+    void any_sixteen_seeds_have_a_leader_that_is_cut_off_and_a_crash_of_all_nodes() {
+        List<Scenario> all = drawn(ScenarioDraw.of(subject(""), List.of()));
+        for (int first = 0; first + 16 <= SEEDS; first += 16) {
+            assertThat(all.subList(first, first + 16)).flatMap(Scenario::faults)
+                    .anyMatch(fault -> fault.kind() == FaultKind.PARTITION && fault.target() instanceof Target.Leader)
+                    .anyMatch(fault -> fault.kind() == FaultKind.KILL && fault.target() instanceof Target.All);
+        }
+    }
+
+    @Test
+    void a_fifth_of_the_runs_bring_back_a_leader_while_no_client_reaches_its_successor() {
+        assertThat(drawn(ScenarioDraw.of(subject(""), List.of()))).filteredOn(scenario -> scenario.faults().stream()
+                .filter(cut -> cut.kind() == FaultKind.PARTITION && cut.target() instanceof Target.Leader)
+                .anyMatch(cut -> scenario.faults().stream().filter(other -> other.kind() == FaultKind.CLIENT_PARTITION
+                        && other.trigger().first().compareTo(cut.trigger().first()) < 0
+                        && end(other).compareTo(end(cut)) > 0).count() == scenario.cluster().nodes() - 1))
+                .hasSizeGreaterThan(SEEDS / 6);
     }
 
     @Test

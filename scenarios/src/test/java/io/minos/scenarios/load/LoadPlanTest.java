@@ -128,6 +128,13 @@ class LoadPlanTest {
     }
 
     @Test
+    void frequent_compactions_begin_while_the_store_has_few_revisions() {
+        assertThat(play(plan(List.of("a"), List.of(), Duration.ofMillis(500), REGISTERS), 9 * SECOND, 40))
+                .filteredOn(Operation.Compact.class::isInstance).hasSizeGreaterThan(10)
+                .allMatch(compaction -> ((Operation.Compact) compaction).revision() > 0);
+    }
+
+    @Test
     void every_other_compaction_is_at_a_deletion() {
         LoadPlan<String> plan = plan(List.of("a"), List.of(), Duration.ofSeconds(2), REGISTERS);
         deleted(plan, 300, 1);

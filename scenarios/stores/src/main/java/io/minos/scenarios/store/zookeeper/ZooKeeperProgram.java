@@ -10,6 +10,7 @@ import io.minos.scenarios.store.StoreProgram;
 import java.lang.module.ModuleDescriptor.Version;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -116,6 +117,11 @@ record ZooKeeperProgram(Installation installation) implements StoreProgram {
                 SettingRange.of("commitLogCount", "10", SettingRange.DEFAULT),
                 SettingRange.of("snapshotSizeFactor", "0.01", "10", SettingRange.DEFAULT),
                 SettingRange.of("flushDelay", "5", SettingRange.DEFAULT, SettingRange.DEFAULT));
+    }
+
+    @Override
+    public Duration startTime() {
+        return Duration.ofSeconds(1);
     }
 
     @Override
