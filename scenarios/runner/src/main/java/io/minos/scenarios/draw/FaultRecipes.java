@@ -42,7 +42,7 @@ final class FaultRecipes {
                     .with("factor", "10", "30", "50", "80"),
             new FaultRecipe(FaultKind.CLIENT_PARTITION, CONDITION, 3, FOLLOWERS, FOLLOWERS, FOLLOWER, LEADER)
                     .onlyIf(setup -> setup.nodes() > 1),
-            new FaultRecipe(FaultKind.CPU_THROTTLE, CONDITION, 2, LEADER, FOLLOWER, FOLLOWERS)
+            new FaultRecipe(FaultKind.CPU_THROTTLE, CONDITION, 2, LEADER, FOLLOWER, FOLLOWER)
                     .with("percent", "2", "5", "10"),
             new FaultRecipe(FaultKind.SLOW_LINK, CONDITION, 1, FOLLOWER, FOLLOWER, LEADER)
                     .with("rate", "64KiB", "256KiB").onlyIf(setup -> !setup.hasLargeValues()),

@@ -28,6 +28,8 @@ final class IoPointDraw {
     private static final double SWEEPS = 0.2;
     /** Under a light load, what the node did last before the crash is not covered up by later writes. */
     private static final double LIGHT_SWEEPS = 0.25;
+    /** It also leaves the processors to a node that starts. */
+    private static final double LIGHT_SWEEPS_OF_SLOW_NODES = 0.5;
     private static final double LIGHT_RATE = 20;
     private static final String ANY_CALL = "any";
     /** A later call of the load is like an earlier one, and takes longer to reach. */
@@ -61,11 +63,11 @@ final class IoPointDraw {
                 .with((dice, setup) -> parameters(dice, setup, activity(dice))).onlyIf(setup -> !points.isEmpty());
     }
 
-    /** Returns a sweep for some seeds, and nothing for the others. */
-    Optional<Sweep> sweep(Dice dice, Setup setup, Duration load) {
-        if (points.isEmpty() || !dice.chance(SWEEPS)) {
-            return Optional.empty();
-        }
+    boolean isSweep(Dice dice) {
+        return !points.isEmpty() && dice.chance(SWEEPS);
+    }
+
+    Sweep sweep(Dice dice, Setup setup, Duration load) {
         IoActivity favourite = activity(dice);
         // Without its leader a cluster waits for an election, in which it reaches few points.
         Aim aim = dice.oneOf(Aim.FOLLOWER, Aim.FOLLOWER, Aim.RANDOM, Aim.LEADER);
@@ -81,7 +83,8 @@ final class IoPointDraw {
                     new Trigger.Every(Duration.ofMillis(FIRST_MILLIS + i * stepMillis), round, false),
                     Duration.ofMillis(LENGTH_MILLIS), true));
         }
-        return Optional.of(new Sweep(faults, dice.chance(LIGHT_SWEEPS) ? Optional.of(LIGHT_RATE) : Optional.empty()));
+        boolean light = dice.chance(setup.startsSlowly() ? LIGHT_SWEEPS_OF_SLOW_NODES : LIGHT_SWEEPS);
+        return new Sweep(faults, light ? Optional.of(LIGHT_RATE) : Optional.empty());
     }
 
     private IoActivity activity(Dice dice) {

@@ -31,9 +31,11 @@ public final class ScenarioDraw {
     /** Enough for two of etcd's preallocated WAL files and a short load, and quick to fill. */
     private static final long SMALL_DISK_BYTES = 256L << 20;
     private static final Duration ELECTION_WITHOUT_SETTING = Duration.ofSeconds(1);
-    /** A cluster's load is longer by this many start times, so that most of its run is spent under load. */
+    /** The load of three nodes is longer by this many start times, so that most of their run is spent under load. */
     private static final int LOAD_PER_START = 10;
-    private static final long SLOW_START_MILLIS = 1_000;
+    private static final int USUAL_NODES = 3;
+    /** The chance that a setting of a sweep is the one with which the I/O points were learned. */
+    private static final double AS_LEARNED = 0.75;
     private static final long TIMEOUT_MIN_MILLIS = 600;
 
     private final Subject subject;
@@ -76,7 +78,9 @@ public final class ScenarioDraw {
         Scenario base = subject.scenario();
         Dice dice = Dice.of(seed, "load");
         int nodes = Dice.of(seed, "nodes").pick(subject.sizes());
-        Map<String, String> flags = flags(Dice.of(seed, "settings"));
+        Dice points = Dice.of(seed, "io-points");
+        boolean sweeps = ioPoints.isSweep(points);
+        Map<String, String> flags = flags(Dice.of(seed, "settings"), sweeps);
         List<Workload> load = workloads.isEmpty() ? List.of() : WorkloadDraw.of(Dice.of(seed, "workloads"), workloads);
         Duration election = subject.program().flatMap(program -> program.electionTimeout(flags))
                 .orElse(ELECTION_WITHOUT_SETTING);
@@ -90,8 +94,9 @@ public final class ScenarioDraw {
             // A member that joins would run the first version, which an upgraded cluster may refuse.
             allowed = allowed.stream().filter(recipe -> recipe.role() != FaultRecipe.Role.EXCLUSIVE).toList();
         }
-        Optional<IoPointDraw.Sweep> sweep = ioPoints.sweep(Dice.of(seed, "io-points"), setup, duration);
-        if (sweep.isEmpty() && nodes > 1) {
+        Optional<IoPointDraw.Sweep> sweep = sweeps
+                ? Optional.of(ioPoints.sweep(points, setup, duration)) : Optional.empty();
+        if (!sweeps && nodes == USUAL_NODES) {
             duration = duration.plus(start.multipliedBy(LOAD_PER_START));
         }
         faults.addAll(sweep.isPresent() ? sweep.get().faults()
@@ -116,16 +121,20 @@ public final class ScenarioDraw {
         return settings;
     }
 
-    private Map<String, String> flags(Dice dice) {
+    /** The I/O points were learned with the first choice of each range, and with others a sweep misses many. */
+    private Map<String, String> flags(Dice dice, boolean sweeps) {
         Map<String, String> flags = new TreeMap<>(subject.scenario().cluster().flags());
-        settings.forEach(range -> flags.putAll(dice.pick(range.choices())));
+        for (SettingRange range : settings) {
+            Map<String, String> drawn = dice.pick(range.choices());
+            flags.putAll(dice.chance(AS_LEARNED) && sweeps ? range.choices().get(0) : drawn);
+        }
         return flags;
     }
 
     /** A node that starts slowly takes several times as long while the others use all processors. */
     private static double rate(Dice dice, Setup setup) {
         int rate = setup.hasLargeValues() ? dice.oneOf(150, 300) : dice.oneOf(150, 300, 300, 500, 500, 1_000);
-        return setup.startMillis() >= SLOW_START_MILLIS ? rate * 0.4 : rate;
+        return setup.startsSlowly() ? rate * 0.4 : rate;
     }
 
     /** Clients that wait for longer than an outage lasts all hang in its first moments, and see nothing of the rest. */
