@@ -20,11 +20,12 @@ import java.io.OutputStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** What etcd's operators do while clients write, by the calls that {@code etcdctl} makes. */
-final class EtcdOperators implements Operators {
+final class EtcdOperators implements Operators, CompactionProof.Members {
     /** A key that nobody writes. */
     private static final String READ = "compacted";
     /** As the start of a range and as its end. */
@@ -48,31 +49,31 @@ final class EtcdOperators implements Operators {
         return "move-leader was answered";
     }
 
-    /** Afterwards one revision is read that is gone, and one that is kept, which the check of compactions goes by. */
     @Override
     public String compact(String node, long keep) throws IOException {
-        long latest = status(node).getHeader().getRevision();
+        long latest = newestRevision(node);
         long revision = latest - keep;
         if (revision < 2) {
             throw new IOException("there are no more than " + keep + " revisions yet, and all of them are kept");
         }
         ok("compact", operator.ask(node, Operation.of(new Action.Compact(revision))));
-        ok("read at revision " + latest, readAt(node, latest));
-        if (readAt(node, revision - 1).problem().filter(error -> error.name().equals("compacted")).isEmpty()) {
-            throw new IOException("revision " + (revision - 1) + " can still be read after a compaction at " + revision);
-        }
+        new CompactionProof(this).require(node, revision, latest);
         return "compacted at revision " + revision;
     }
 
-    /** Another fault may end the node just after its compaction. The read is linearizable, so any member will do. */
-    private Outcome<Answer> readAt(String node, long revision) {
-        Operation read = Operation.of(new Action.ReadAt(READ, revision, false));
-        Outcome<Answer> first = operator.ask(node, read);
-        if (first.problem().filter(error -> !error.name().equals("compacted")).isEmpty()) {
-            return first;
-        }
-        return nodes.running().map(Member::name).filter(other -> !other.equals(node)).findFirst()
-                .map(other -> operator.ask(other, read)).orElse(first);
+    @Override
+    public List<String> running() {
+        return nodes.running().map(Member::name).toList();
+    }
+
+    @Override
+    public long newestRevision(String node) throws IOException {
+        return status(node).getHeader().getRevision();
+    }
+
+    @Override
+    public Outcome<Answer> readAt(String node, long revision) {
+        return operator.ask(node, Operation.of(new Action.ReadAt(READ, revision, false)));
     }
 
     @Override
