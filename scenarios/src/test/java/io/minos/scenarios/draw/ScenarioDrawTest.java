@@ -144,6 +144,13 @@ class ScenarioDrawTest {
     }
 
     @Test
+    void a_light_load_has_no_workload_whose_check_needs_many_operations() {
+        assertThat(drawn(ScenarioDraw.of(subject(""), List.of()))).filteredOn(scenario -> scenario.rate() < 50)
+                .hasSizeGreaterThan(SEEDS / 20).flatMap(Scenario::workloads).map(workload -> workload.kind())
+                .contains("register", "watch").doesNotContain("lease", "lock", "auth");
+    }
+
+    @Test
     void redis_is_held_only_to_what_it_documents() {
         Scenario drawn = ScenarioDraw.of(subject("cluster: {target: redis}"), List.of()).draw(1).scenario();
         assertThat(drawn.promises().durable()).isFalse();

@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -26,11 +25,6 @@ import java.util.stream.Stream;
  */
 final class IoPointDraw {
     private static final double SWEEPS = 0.2;
-    /** Under a light load, what the node did last before the crash is not covered up by later writes. */
-    private static final double LIGHT_SWEEPS = 0.25;
-    /** It also leaves the processors to a node that starts. */
-    private static final double LIGHT_SWEEPS_OF_SLOW_NODES = 0.5;
-    private static final double LIGHT_RATE = 20;
     private static final String ANY_CALL = "any";
     /** A later call of the load is like an earlier one, and takes longer to reach. */
     private static final int COUNT_MAX = 30;
@@ -41,9 +35,6 @@ final class IoPointDraw {
             IoAction.TORN_WRITE, 4.0, IoAction.DELAY, 1.5, IoAction.EIO, 1.0, IoAction.ENOSPC, 1.0);
     /** A full disk does not keep a file from being removed or cut. */
     private static final Set<String> NEED_NO_SPACE = Set.of("unlink", "ftruncate");
-
-    /** The faults of a sweep, and the rate of its load if it is a light one. */
-    record Sweep(List<FaultSpec> faults, Optional<Double> rate) {}
 
     private final Subject subject;
     /** Those at which some action is allowed. */
@@ -67,7 +58,7 @@ final class IoPointDraw {
         return !points.isEmpty() && dice.chance(SWEEPS);
     }
 
-    Sweep sweep(Dice dice, Setup setup, Duration load) {
+    List<FaultSpec> sweep(Dice dice, Setup setup, Duration load) {
         IoActivity favourite = activity(dice);
         // Without its leader a cluster waits for an election, in which it reaches few points.
         Aim aim = dice.oneOf(Aim.FOLLOWER, Aim.FOLLOWER, Aim.RANDOM, Aim.LEADER);
@@ -83,8 +74,7 @@ final class IoPointDraw {
                     new Trigger.Every(Duration.ofMillis(FIRST_MILLIS + i * stepMillis), round, false),
                     Duration.ofMillis(LENGTH_MILLIS), true));
         }
-        boolean light = dice.chance(setup.startsSlowly() ? LIGHT_SWEEPS_OF_SLOW_NODES : LIGHT_SWEEPS);
-        return new Sweep(faults, light ? Optional.of(LIGHT_RATE) : Optional.empty());
+        return faults;
     }
 
     private IoActivity activity(Dice dice) {

@@ -36,6 +36,12 @@ public final class ScenarioDraw {
     private static final int USUAL_NODES = 3;
     /** The chance that a setting of a sweep is the one with which the I/O points were learned. */
     private static final double AS_LEARNED = 0.75;
+    /** Under a light load, what a node did last before its crash is not covered up by later writes. */
+    private static final double LIGHT_SWEEPS = 0.25;
+    /** It also leaves the processors to a node that starts. */
+    private static final double LIGHT_SWEEPS_OF_SLOW_NODES = 0.5;
+    private static final double LIGHT_RATE = 20;
+    private static final Duration SLOW_START = Duration.ofSeconds(1);
     private static final long TIMEOUT_MIN_MILLIS = 600;
 
     private final Subject subject;
@@ -81,10 +87,13 @@ public final class ScenarioDraw {
         Dice points = Dice.of(seed, "io-points");
         boolean sweeps = ioPoints.isSweep(points);
         Map<String, String> flags = flags(Dice.of(seed, "settings"), sweeps);
-        List<Workload> load = workloads.isEmpty() ? List.of() : WorkloadDraw.of(Dice.of(seed, "workloads"), workloads);
+        Duration start = subject.program().map(StoreProgram::startTime).orElse(Duration.ZERO);
+        boolean startsSlowly = start.compareTo(SLOW_START) >= 0;
+        boolean light = points.chance(startsSlowly ? LIGHT_SWEEPS_OF_SLOW_NODES : LIGHT_SWEEPS) && sweeps;
+        List<Workload> load = workloads.isEmpty() ? List.of()
+                : WorkloadDraw.of(Dice.of(seed, "workloads"), light ? WorkloadDraw.forLightLoad(workloads) : workloads);
         Duration election = subject.program().flatMap(program -> program.electionTimeout(flags))
                 .orElse(ELECTION_WITHOUT_SETTING);
-        Duration start = subject.program().map(StoreProgram::startTime).orElse(Duration.ZERO);
         var setup = new Setup(nodes, election.toMillis(), start.toMillis(), load, subject.offer(nodes));
         Duration duration = Duration.ofSeconds(dice.between(10, 16) + (election.toMillis() >= 1_000 ? 4L : 0L));
         List<FaultRecipe> allowed = recipes.stream()
@@ -94,19 +103,17 @@ public final class ScenarioDraw {
             // A member that joins would run the first version, which an upgraded cluster may refuse.
             allowed = allowed.stream().filter(recipe -> recipe.role() != FaultRecipe.Role.EXCLUSIVE).toList();
         }
-        Optional<IoPointDraw.Sweep> sweep = sweeps
-                ? Optional.of(ioPoints.sweep(points, setup, duration)) : Optional.empty();
         if (!sweeps && nodes == USUAL_NODES) {
             duration = duration.plus(start.multipliedBy(LOAD_PER_START));
         }
-        faults.addAll(sweep.isPresent() ? sweep.get().faults()
+        faults.addAll(sweeps ? ioPoints.sweep(points, setup, duration)
                 : FaultDraw.of(Dice.of(seed, "faults"), setup, allowed, duration));
 
         boolean ownPace = base.cluster().isMaelstrom();
         var cluster = new Scenario.Cluster(base.cluster().target(), nodes, flags, diskBytes(faults),
                 base.cluster().hosts(), connections(Dice.of(seed, "connections"), setup));
         var scenario = new Scenario(NAME, "drawn from seed " + seed, cluster, load, faults, duration,
-                ownPace ? base.rate() : sweep.flatMap(IoPointDraw.Sweep::rate).orElse(rate(dice, setup)),
+                ownPace ? base.rate() : light ? LIGHT_RATE : rate(dice, setup, startsSlowly),
                 ownPace ? base.concurrency() : dice.oneOf(12, 16, 24, 24, 32, 40) + WorkloadDraw.waitingClients(load),
                 ownPace ? base.timeout() : timeout(dice, setup),
                 subject.offer().supports(F.COMPACT) && !ownPace && dice.chance(0.65)
@@ -132,9 +139,9 @@ public final class ScenarioDraw {
     }
 
     /** A node that starts slowly takes several times as long while the others use all processors. */
-    private static double rate(Dice dice, Setup setup) {
+    private static double rate(Dice dice, Setup setup, boolean startsSlowly) {
         int rate = setup.hasLargeValues() ? dice.oneOf(150, 300) : dice.oneOf(150, 300, 300, 500, 500, 1_000);
-        return setup.startsSlowly() ? rate * 0.4 : rate;
+        return startsSlowly ? rate * 0.4 : rate;
     }
 
     /** Clients that wait for longer than an outage lasts all hang in its first moments, and see nothing of the rest. */

@@ -13,12 +13,6 @@ import java.util.stream.IntStream;
  * @param startMillis about how long a node takes to start
  */
 record Setup(int nodes, long electionMillis, long startMillis, List<Workload> workloads, Offer offer) {
-    private static final long SLOW_START_MILLIS = 1_000;
-
-    boolean startsSlowly() {
-        return startMillis >= SLOW_START_MILLIS;
-    }
-
     boolean hasLeases() {
         return workloads.stream().anyMatch(workload ->
                 workload instanceof Workload.Lease || workload instanceof Workload.Lock);

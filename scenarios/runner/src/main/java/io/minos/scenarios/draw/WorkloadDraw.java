@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Draws a subset of the workloads, each with a subset of its shapes of request. */
 final class WorkloadDraw {
@@ -20,6 +21,7 @@ final class WorkloadDraw {
 
     /** More would leave each workload too few operations in a short run. */
     private static final int SHARING_MAX = 6;
+    private static final Set<String> NEED_MANY_OPERATIONS = Set.of("lease", "lock", "auth");
 
     private static final List<Recipe> RECIPES = List.of(
             new Recipe(0.75, dice -> new Workload.Register(dice.between(2, 5), dice.between(1, 6),
@@ -71,6 +73,11 @@ final class WorkloadDraw {
             drawn.removeIf(Workload.Watch.class::isInstance);
         }
         return drawn;
+    }
+
+    /** Leaves out the kinds whose checks end UNKNOWN unless many operations succeed. */
+    static Set<String> forLightLoad(Set<String> kinds) {
+        return kinds.stream().filter(kind -> !NEED_MANY_OPERATIONS.contains(kind)).collect(Collectors.toSet());
     }
 
     private static Workload watch(Dice dice) {
