@@ -1,6 +1,5 @@
 package io.minos.scenarios.draw;
 
-import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Target;
 import java.util.Collections;
 import java.util.List;
@@ -16,10 +15,9 @@ enum Aim {
 
     /** Returns a target for each line of the scenario file. Each line that names a follower hits another one. */
     List<Target> targets(Setup setup) {
-        boolean hasRoles = setup.nodes() > 1 && setup.offer().lacks(Capability.LEADER).isEmpty();
         if (this == ALL) {
             return List.of(new Target.All());
-        } else if (this == RANDOM || !hasRoles) {
+        } else if (this == RANDOM || !setup.hasRoles()) {
             return List.of(new Target.Any());
         } else if (this == LEADER) {
             return List.of(new Target.Leader());

@@ -2,7 +2,6 @@ package io.minos.scenarios.draw;
 
 import static io.minos.scenarios.draw.FaultTimetable.after;
 
-import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;
@@ -65,8 +64,8 @@ final class FaultDraw {
         this.setup = setup;
         this.loadMillis = load.toMillis();
         // What shapes the run is drawn first, where neighbouring seeds share the choices out.
-        boolean hasRoles = setup.nodes() >= 3 && setup.offer().lacks(Capability.LEADER).isEmpty();
-        sequenceShare = dice.oneOf(0.0, 0.5, 0.8, 1.0) * (hasRoles ? 1 : 0);
+        double share = dice.oneOf(0.0, 0.5, 0.8, 1.0);
+        sequenceShare = setup.hasRoles() && setup.nodes() >= 3 ? share : 0;
         boolean withWindows = dice.chance(WITH_CRASH_WINDOWS);
         boolean withExclusive = dice.chance(WITH_EXCLUSIVE);
         endsWithRestart = dice.chance(WITH_FINAL_RESTART);

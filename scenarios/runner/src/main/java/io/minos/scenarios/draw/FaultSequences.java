@@ -24,7 +24,7 @@ import java.util.function.LongUnaryOperator;
  * of the steps are still drawn.
  */
 final class FaultSequences {
-    /** A lease of the shortest kind that is drawn has ended by then, also by the clock of a new leader. */
+    /** A lease of the shortest kind that is drawn has ended by then, as the sleeper sees it. */
     private static final long LEASE_ENDED_MILLIS = 2_600;
 
     private final Dice dice;

@@ -1,5 +1,6 @@
 package io.minos.scenarios.draw;
 
+import io.minos.nemesis.cluster.Capability;
 import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.scenario.ApiWorkload;
 import io.minos.scenarios.scenario.Workload;
@@ -13,6 +14,11 @@ import java.util.stream.IntStream;
  * @param startMillis about how long a node takes to start
  */
 record Setup(int nodes, long electionMillis, long startMillis, List<Workload> workloads, Offer offer) {
+    /** Returns whether a fault can be aimed at the leader or at a follower. */
+    boolean hasRoles() {
+        return nodes > 1 && offer.lacks(Capability.LEADER).isEmpty();
+    }
+
     boolean hasLeases() {
         return workloads.stream().anyMatch(workload ->
                 workload instanceof Workload.Lease || workload instanceof Workload.Lock);
