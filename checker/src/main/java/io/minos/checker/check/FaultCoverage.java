@@ -70,12 +70,15 @@ final class FaultCoverage {
     private long nanosWithHealthyMajority() {
         int nodes = history.run().path("nodes").size();
         long[] times = faults.stream().flatMapToLong(fault -> LongStream.of(fault.injectedNanos(), end(fault))).sorted().toArray();
+        List<String> backends = BackendNodes.of(history);
         long longest = 0;
         for (int i = 1; i < times.length; i++) {
             long from = times[i - 1];
             Set<String> hit = new HashSet<>();
             faults.stream().filter(fault -> fault.injectedNanos() <= from && from < end(fault)).forEach(fault -> hit.addAll(fault.target()));
-            if (!hit.isEmpty() && hit.size() * 2 < nodes) longest = Math.max(longest, times[i] - from);
+            long hitBackends = backends.stream().filter(hit::contains).count();
+            boolean spared = (hit.size() - hitBackends) * 2 < nodes && (hitBackends == 0 || hitBackends * 2 < backends.size());
+            if (!hit.isEmpty() && spared) longest = Math.max(longest, times[i] - from);
         }
         return longest;
     }

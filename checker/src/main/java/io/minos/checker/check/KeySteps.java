@@ -80,7 +80,7 @@ final class KeySteps {
         Optional<RevisionOwners.Owner> owner = owners.of(operation);
         if (owner.isPresent()) {
             wrote(operation, owner.get().revision());
-        } else if (hasRevision) {
+        } else if (hasRevision || operation.ok() && operation.action() instanceof Action.ReadAt) {
             read(operation, operation.revision());
         } else {
             Changes.of(operation).forEach(change -> key(change.key()).indeterminate().add(change));
@@ -227,7 +227,7 @@ final class KeySteps {
     }
 
     private void seen(Operation operation, String key, @Nullable Seen seen, long revision) {
-        if (seen == null) return;
+        if (seen == null || revision == 0 && seen.missing()) return;
         Kv kv = seen.kv();
         if (kv == null) claim(operation, key, MISSING, revision);
         else shown(operation, null, kv, revision);

@@ -30,6 +30,9 @@ import java.time.Duration;
  * </ul>
  */
 public final class LeaseCheck implements Check {
+    /** The field of the run event that is true if every request on a lease may renew it, as in a session of ZooKeeper. */
+    public static final String RENEWED_BY_USE = "leasesRenewedByUse";
+
     private static final double DRIFT = 0.01;
     static final Duration END_BOUND = Duration.ofSeconds(8);
 

@@ -30,6 +30,9 @@ final class Leases {
         /** Requests that were refused because there is no such lease: puts and, without revisions, all others. */
         final List<Operation> refused = new ArrayList<>();
 
+        /** When the last request on it ended, in a store in which that may have renewed it; otherwise 0. */
+        long lastUsedNanos;
+
         Lease(long id) {
             this.id = id;
         }
@@ -46,7 +49,7 @@ final class Leases {
 
         /** When somebody can last have renewed it. What a request of unknown outcome did later, a fault has held up. */
         long lastRenewedNanos() {
-            long last = grants.get(0).completedNanos();
+            long last = Math.max(grants.get(0).completedNanos(), lastUsedNanos);
             for (Operation alive : keepAlives) if (!toldGone(alive)) last = Math.max(last, alive.completedNanos());
             return last;
         }
@@ -107,6 +110,7 @@ final class Leases {
     private Leases(History history) {
         hasRevisions = Told.hasRevisions(history);
         for (Operation operation : history.operations(LeaseAction.class)) asked(operation, (LeaseAction) operation.action());
+        if (history.run().path(LeaseCheck.RENEWED_BY_USE).asBoolean()) history.operations(LeaseAction.class).forEach(this::used);
         for (Operation operation : history.operations(LeaseAction.Revoke.class, LockAction.Try.class)) {
             if (hasRevisions || !operation.failed() || !NO_LEASE.equals(operation.error())) continue;
             long id = operation.action() instanceof LeaseAction revoke ? revoke.lease() : Changes.lease(operation);
@@ -124,6 +128,11 @@ final class Leases {
         } else if (!operation.failed() && !action.readOnly()) {
             (action instanceof LeaseAction.Grant ? lease.grants : action instanceof LeaseAction.KeepAlive ? lease.keepAlives : lease.revokes).add(operation);
         }
+    }
+
+    private void used(Operation operation) {
+        Lease lease = lease(((LeaseAction) operation.action()).lease());
+        lease.lastUsedNanos = Math.max(lease.lastUsedNanos, operation.completedNanos());
     }
 
     private Lease lease(long id) {

@@ -57,7 +57,10 @@ public final class NodeLogs implements Check {
             new Sign("panic", "Exception in thread", "^Exception in thread \""),
             new Sign("panic", "variant ", "\\b[Ii]nvariant (violated|broken|failed)"),
             new Sign(STACK_TRACE, "at ", "^\\s*+at [\\w.$/]+\\.[\\w$<>]++\\((\\w+\\.java:\\d+|Native Method|Unknown Source)\\)"),
-            new Sign("fatal", "FATAL", "\\bFATAL\\b"),
+            // PostgreSQL's FATAL, in its own log or quoted by a client, ends only one session.
+            new Sign("fatal", "FATAL", "\\bFATAL\\b(?!:  |.*\\(SQLSTATE )"),
+            new Sign("panic", "PANIC:  ", "\\] PANIC:  "),
+            new Sign("fatal", "terminated by signal", "\\] LOG:  .* was terminated by signal (4|6|7|8|11)\\b"),
             new Sign("fatal", "cannot go on", " ERROR .*" + REFERENCE_PANIC)); // the reference node's
 
     /** With this an entry of a log begins. What Go prints of a panic and Java of an exception, after the entry about it, has no such lines. */

@@ -29,6 +29,7 @@ final class StreamJudge {
     private final Action.Watch watch;
     private final Timeline timeline;
     private final CompactionRequests compactions;
+    private final ReplacedValues replaced;
     private final Ruling ruling;
     private final WatchedKeys keys;
     /** Null unless the watch is on a key space of calls. */
@@ -51,9 +52,11 @@ final class StreamJudge {
     /** The greatest progress that was reported for this watch alone, and not in response to a progress request. */
     private long ownBookmark;
     private long prevsExcused;
+    private long skipped;
 
     StreamJudge(WatchStream stream, Timeline timeline, @Nullable KeySpaceEvents space, CompactionRequests compactions,
-            boolean besideNegativeStart, Ruling ruling) {
+            ReplacedValues replaced, boolean besideNegativeStart, Ruling ruling) {
+        this.replaced = replaced;
         this.keys = stream.watch().keys();
         this.space = space;
         this.besideNegativeStart = besideNegativeStart;
@@ -220,7 +223,7 @@ final class StreamJudge {
      * reported by {@link #missing()}.
      */
     private void follows(Response response, WatchEvent event, @Nullable WatchEvent last, Place place) {
-        if (last == null || place.before() == null || place.before().revision() != last.revision()) return;
+        if (replaced.arePossible() || last == null || place.before() == null || place.before().revision() != last.revision()) return;
         long version = event.kv().version();
         // A filter hides the put between two deletions, and the deletion before a creation.
         if (watch.noPut() || watch.noDelete() && version == 1) return;
@@ -234,7 +237,7 @@ final class StreamJudge {
     void missing(UndatedDeletions.Deletion deletion) {
         long start = first > 0 ? first : firstDelivered;
         long end = covered();
-        if (start == 0 || start > deletion.after() + 1 || end < deletion.by() || !wants(deletion.key(), true)) return;
+        if (replaced.arePossible() || start == 0 || start > deletion.after() + 1 || end < deletion.by() || !wants(deletion.key(), true)) return;
         String summary = "The deletion of " + deletion.key() + " after revision " + deletion.after() + " and by revision " + deletion.by()
                 + " was never delivered; the stream went on to revision " + end + ".";
         Known proof = new Known(deletion.key(), deletion.by(), null, null, Timeline.Source.READ, deletion.proof().index(), 0, List.of());
@@ -270,8 +273,23 @@ final class StreamJudge {
         long start = first > 0 ? first : firstDelivered;
         if (start == 0) return 0;
         List<Place> due = timeline.between(watch.prefix(), start, covered()).stream().filter(this::wants).toList();
-        for (Place place : due) if (!delivered.get(place.number())) missing(place.known());
-        return due.size();
+        int passing = 0;
+        for (Place place : due) {
+            if (delivered.get(place.number())) continue;
+            while (!passes(stream.responses().get(passing), place.revision())) passing++;
+            if (replaced.mayBeGone(place.known(), stream.responses().get(passing).index())) skipped++;
+            else missing(place.known());
+        }
+        return due.size() - skipped;
+    }
+
+    private static boolean passes(Response response, long revision) {
+        return response.progress() && response.revision() >= revision || response.events().stream().anyMatch(event -> event.revision() >= revision);
+    }
+
+    /** Returns the number of events that the stream left out because later writes may have replaced their values. */
+    long skipped() {
+        return skipped;
     }
 
     private void missing(Known known) {
@@ -293,7 +311,7 @@ final class StreamJudge {
             Known known = place.known();
             long since = Math.max(known.provenAt(), Math.max(healedNanos, request.invokedNanos()));
             long waited = request.completedNanos() - since;
-            if (waited < boundNanos + watch.readPauseMillis() * 1_000_000 || !wants(place)) continue;
+            if (waited < boundNanos + watch.readPauseMillis() * 1_000_000 || !wants(place) || replaced.mayHaveExpired(known)) continue;
             anomaly("live", gap(null), "Not told within " + waited / 1_000_000 + " ms: " + known + ".", known.key(), null, List.of(known));
         }
     }

@@ -26,17 +26,16 @@ public final class WatchCheck implements Check {
     public static final String NO_ORDER =
             "the store has no revisions and does not promise sequential reads, so the order of events is open";
 
-    private static final Duration LIVE_BOUND = Duration.ofSeconds(5);
 
-    private final long liveBoundNanos;
+    private final Duration liveBound;
 
     public WatchCheck() {
-        this(LIVE_BOUND);
+        this(Duration.ZERO);
     }
 
-    /** @param liveBound how soon after it happened, and after all faults were healed, an event must have been delivered */
+    /** @param liveBound how soon after it happened, and after all faults were healed, an event must have been delivered; zero: as the run event says */
     public WatchCheck(Duration liveBound) {
-        this.liveBoundNanos = liveBound.toNanos();
+        this.liveBound = liveBound;
     }
 
     @Override
@@ -57,6 +56,7 @@ public final class WatchCheck implements Check {
 
     @Override
     public CheckResult check(History history, Budget budget) {
+        long liveBoundNanos = (liveBound.isZero() ? WatchLimits.of(history).delay() : liveBound).toNanos();
         if (!Told.hasRevisions(history)) return new UnversionedWatches(name(), history, liveBoundNanos).judge();
         Ruling ruling = new Ruling(name(), "A watcher is told every change of its keys from its start, once, whole, in order, with the value before it, and in good time.", history);
         WatchProtocol.check(history, ruling);
@@ -75,14 +75,16 @@ public final class WatchCheck implements Check {
         long expected = 0;
         long progress = 0;
         long excused = 0;
+        long skipped = 0;
         for (WatchStream stream : history.watches()) {
             KeySpaceEvents space = stream.watch().binary() ? spaces.get(spaceOf(stream, spaces.keySet())) : null;
             StreamJudge judge = new StreamJudge(stream, space == null ? Timeline.of(history) : space.timeline(), space,
-                    CompactionRequests.of(history), negative.stream().anyMatch(other -> overlapOnOneNode(stream, other)), ruling);
+                    CompactionRequests.of(history), ReplacedValues.of(history), negative.stream().anyMatch(other -> overlapOnOneNode(stream, other)), ruling);
             judge.received();
             expected += judge.missing();
             undated.forEach(judge::missing);
             excused += judge.prevsExcused();
+            skipped += judge.skipped();
             judge.late(healed, liveBoundNanos);
             events += stream.responses().stream().mapToLong(response -> response.events().size()).sum();
             progress += stream.responses().stream().filter(WatchStream.Response::progress).count();
@@ -95,6 +97,7 @@ public final class WatchCheck implements Check {
         ruling.fact("eventsProvenAndExpected", expected);
         if (events == 0) ruling.doubt("no watcher was told of any change");
         return ruling.result(Quantity.of(events, "event") + " on " + Quantity.of(history.watches().size(), "stream") + "; all " + expected + " that others prove were delivered"
+                + (skipped == 0 ? "" : "; " + skipped + " more were skipped, which later writes may have replaced")
                 + (excused == 0 ? "" : "; " + excused + " without a previous value, which a compaction may have removed"));
     }
 

@@ -1,6 +1,6 @@
 package io.minos.checker.registry;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.checker.check.BackendNodes;
 import io.minos.checker.history.History;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,10 +28,12 @@ public record CheckContext(Map<String, Supplier<Stream<String>>> logs, List<Stri
     /** Returns the context of a run in which every node should have left a log that is not empty. */
     public static CheckContext expectingLogs(History history, Map<String, Supplier<Stream<String>>> logs) {
         List<String> missing = new ArrayList<>();
-        for (JsonNode node : history.run().path("nodes")) {
-            Supplier<Stream<String>> log = logs.get(node.asText());
-            if (log == null) missing.add("there is no log of " + node.asText());
-            else if (isEmpty(log)) missing.add("the log of " + node.asText() + " is empty");
+        List<String> nodes = new ArrayList<>(BackendNodes.of(history));
+        history.run().path("nodes").forEach(node -> nodes.add(node.asText()));
+        for (String node : nodes) {
+            Supplier<Stream<String>> log = logs.get(node);
+            if (log == null) missing.add("there is no log of " + node);
+            else if (isEmpty(log)) missing.add("the log of " + node + " is empty");
         }
         return new CheckContext(logs, missing, OptionalDouble.empty());
     }

@@ -40,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  * shared n1 n2 n3 (first)  nodes of a store that others write to as well
  * limits newLeader=1500 … (first)   the longest that availability may be away, ms
  * hypothesis 5s newLeader=1500 … (first)   the same, with what was to stay true
+ * facts watchHistory=1 nodes=n1,n2 … (first)   fields of the run event
  * abort why                the run had gone too far
  * 0 member-list a b c* …   and other words of operators: see {@link OperatorNotation}
  * log n1 commit 2 1a 1b    n1's log: see {@link OperatorNotation}
@@ -79,6 +80,7 @@ public final class Notation {
         String head = parts[0];
         if (head.startsWith("+")) nanos += Long.parseLong(head.substring(1)) * 1_000_000;
         else if (head.equals("nodes") || head.equals("simulated") || head.equals("strict") || head.equals("shared") || head.equals("limits") || head.equals("hypothesis")) run(parts);
+        else if (head.equals("facts")) facts(parts);
         else if (head.equals("abort")) event(Event.RUNNER, null, Event.Type.INFO, F.ABORT, JSON.createObjectNode().put("reason", parts[1]), 0);
         else if (head.equals("fault")) event(Event.NEMESIS, null, Event.Type.INFO, F.FAULT_INJECT, fault(parts), 0);
         else if (head.equals("active")) event(Event.NEMESIS, null, Event.Type.INFO, F.FAULT_ACTIVE, JSON.createObjectNode().put("id", parts[1]), 0);
@@ -100,6 +102,16 @@ public final class Notation {
         if (parts[0].equals("hypothesis")) run.put("hypothesis", parts[1]);
         if (parts[0].equals("limits") || parts[0].equals("hypothesis")) limits(parts, run);
         else for (int i = 1; i < parts.length; i++) run.withArray("nodes").add(parts[i]);
+        event(Event.RUNNER, null, Event.Type.INFO, F.RUN, run, 0);
+    }
+
+    private void facts(String[] parts) {
+        ObjectNode run = JSON.createObjectNode();
+        for (int i = 1; i < parts.length; i++) {
+            String[] field = parts[i].split("=");
+            if (field[0].equals("nodes")) List.of(field[1].split(",")).forEach(run.putArray("nodes")::add);
+            else run.put(field[0], field[1].replace(",", ", "));
+        }
         event(Event.RUNNER, null, Event.Type.INFO, F.RUN, run, 0);
     }
 

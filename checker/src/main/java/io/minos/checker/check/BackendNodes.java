@@ -1,0 +1,17 @@
+package io.minos.checker.check;
+
+import io.minos.checker.history.History;
+import java.util.List;
+
+/** The nodes of a run that keep the data for those in its {@code nodes}, and that no client reaches. */
+public final class BackendNodes {
+    /** The field of the run event with their names, separated by commas. */
+    public static final String FACT = "backends";
+
+    private BackendNodes() {}
+
+    public static List<String> of(History history) {
+        String names = history.run().path(FACT).asText();
+        return names.isEmpty() ? List.of() : List.of(names.split(", "));
+    }
+}
