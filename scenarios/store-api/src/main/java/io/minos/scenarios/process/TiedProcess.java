@@ -116,7 +116,10 @@ public final class TiedProcess {
      */
     public synchronized List<String> end() throws IOException {
         if (left == null) {
+            // PostgreSQL's children leave the group and overwrite their environment, so the reaper would miss them.
+            List<ProcessHandle> descendants = root.isAlive() ? root.descendants().toList() : List.of();
             root.destroyForcibly();
+            descendants.forEach(ProcessHandle::destroyForcibly);
             try {
                 left = reap();
             } catch (InterruptedException e) {
