@@ -4,7 +4,7 @@ package io.minos.client;
 public final class CallFailedException extends RuntimeException {
     private final CallError error;
 
-    CallFailedException(CallError error) {
+    public CallFailedException(CallError error) {
         super(error.toString());
         this.error = error;
     }

@@ -27,6 +27,11 @@ public interface Store {
         throw new UnsupportedOperationException("this store has no watches");
     }
 
+    /** Returns the watch that this store can serve in place of that one, for example one without previous values. */
+    default WatchSpec supported(WatchSpec spec) {
+        return spec;
+    }
+
     /** Releases this client's connections, when it has nothing under way and will not be used again. */
     default void disconnect() {}
 

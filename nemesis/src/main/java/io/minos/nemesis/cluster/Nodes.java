@@ -15,6 +15,11 @@ public interface Nodes {
     /** Returns whether the node answers a request that needs no other node, sent past all network faults. */
     boolean answers(String node, Duration deadline);
 
+    /** Returns those of the nodes that keep the data for the others, and have no clients; empty in most stores. */
+    default List<String> backends() {
+        return List.of();
+    }
+
     /** Returns a slot for one more node. Clients do not use it, and no fault is aimed at it. */
     default Optional<String> spare() {
         return Optional.empty();

@@ -195,6 +195,16 @@ public enum FaultKind {
         return particulars.part() == Part.LINKS;
     }
 
+    /** Returns whether it can have an effect only on a node that clients reach. */
+    public boolean needsClients() {
+        return particulars.part() == Part.CLIENTS;
+    }
+
+    /** Returns whether it can have an effect only on a node that keeps data. */
+    public boolean needsData() {
+        return particulars.part() == Part.DISK || this == POWER_CUT || this == IO_POINT || needs().contains(Capability.FILES);
+    }
+
     public static FaultKind parse(String text) {
         return Arrays.stream(values()).filter(kind -> kind.text().equals(text)).findFirst().orElseThrow(() ->
                 new IllegalArgumentException("unknown fault " + text + "; there are "

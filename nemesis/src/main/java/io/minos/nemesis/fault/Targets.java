@@ -51,11 +51,19 @@ record Targets(Capabilities cluster, BiPredicate<FaultKind, String> inForce, Pre
         }
         List<String> free = free(spec.kind());
         boolean allAreMeant = target instanceof Target.Named || target instanceof Target.All && spec.kind().particulars().part() != Part.PROCESS;
-        List<String> chosen = target.choose(allAreMeant || free.isEmpty() ? cluster.names() : free, leader, random);
+        List<String> chosen = target.choose(target instanceof Target.Named ? cluster.names()
+                : allAreMeant || free.isEmpty() ? eligible(spec.kind()) : free, leader, random);
         if (!allowed.test(chosen)) {
             throw new IllegalStateException("with " + String.join(", ", chosen) + " more nodes would be under faults than the blast radius allows");
         }
         return chosen;
+    }
+
+    /** Where there are backends, only they have data, and only the other nodes have clients. */
+    private List<String> eligible(FaultKind kind) {
+        List<String> backends = cluster.nodes().backends();
+        return backends.isEmpty() ? cluster.names() : cluster.names().stream()
+                .filter(node -> backends.contains(node) ? !kind.needsClients() : !kind.needsData()).toList();
     }
 
     /** A process can have only one tracer. */
@@ -66,7 +74,7 @@ record Targets(Capabilities cluster, BiPredicate<FaultKind, String> inForce, Pre
     private List<String> free(FaultKind kind) {
         Part part = kind.particulars().part();
         List<FaultKind> inTheWay = Arrays.stream(FaultKind.values()).filter(other -> other.particulars().breaks(part) || shareTracer(kind, other)).toList();
-        return cluster.names().stream()
+        return eligible(kind).stream()
                 .filter(node -> inTheWay.stream().noneMatch(other -> inForce.test(other, node)))
                 .filter(node -> allowed.test(List.of(node)))
                 .filter(node -> part != Part.PROCESS || cluster.pid(node).isPresent())

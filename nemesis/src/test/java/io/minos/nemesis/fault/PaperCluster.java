@@ -22,6 +22,7 @@ final class PaperCluster implements ClusterControl {
     Optional<String> leader = Optional.of("n1");
     Path outputs = Path.of("target", "commands");
     Host machine = Host.HERE;
+    List<String> backends = List.of();
 
     @Override
     public List<String> nodes() {
@@ -75,4 +76,9 @@ final class PaperCluster implements ClusterControl {
 
     @Override
     public void recoverSpace(String ballastPrefix) {}
+
+    @Override
+    public List<String> backends() {
+        return backends;
+    }
 }

@@ -99,4 +99,13 @@ final class TargetsTest {
         assertThat(one.any(spec(FaultKind.PARTITION, "random").with("links", "n1-n2"), Optional.empty())).isFalse();
         assertThatThrownBy(() -> one.choose(spec(FaultKind.KILL, "leader"), cluster.leader(), new SplittableRandom(3))).as("a new leader, in the last moment").hasMessageContaining("blast radius");
     }
+
+    @Test
+    void only_backends_have_data_and_only_the_others_have_clients() {
+        cluster.backends = List.of("n1");
+
+        assertThat(chosen(spec(FaultKind.POWER_CUT, "random"))).containsExactly("n1");
+        assertThat(chosen(spec(FaultKind.CLIENT_PARTITION, "all"))).containsExactly("n2", "n3");
+        assertThat(chosen(spec(FaultKind.KILL, "random"))).containsExactly("n1", "n2", "n3");
+    }
 }

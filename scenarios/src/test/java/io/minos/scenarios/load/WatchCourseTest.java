@@ -102,4 +102,13 @@ class WatchCourseTest {
             return old.next();
         }).limit(30).toList();
     }
+
+    @Test
+    void a_stream_that_breaks_is_resumed_after_its_last_bookmark() {
+        course.next();
+        course.received(eventAt(9, 12));
+        course.received(new WatchStream.Message("w0", 30, false, false, 0, "", true, List.of()));
+        course.ended(BROKEN);
+        assertThat(course.next().startRevision()).isEqualTo(31);
+    }
 }

@@ -5,6 +5,7 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.scenario.Connections;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.store.Backends;
 import io.minos.scenarios.store.StoreProgram;
 import java.net.URI;
 import java.nio.file.Path;
@@ -16,6 +17,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Describes the cluster that Minos is to start.
@@ -82,6 +85,15 @@ public record ClusterSpec(StoreProgram program, Scenario.Cluster cluster, Path d
     public boolean isPreparedFor(FaultKind kind) {
         return kind.needsDevices() ? faults.stream().anyMatch(FaultKind::needsDevices)
                 : faults.contains(kind) || (kind != FaultKind.MEMBER_ADD_LEARNER && kind != FaultKind.DNS_FAILURE);
+    }
+
+    List<String> backends() {
+        return Backends.names(program.backends(cluster.nodes()));
+    }
+
+    /** Returns the nodes that form the cluster, in the order in which they start. */
+    List<String> founders() {
+        return Stream.concat(backends().stream(), IntStream.rangeClosed(1, cluster.nodes()).mapToObj(i -> "n" + i)).toList();
     }
 
     boolean hasSmallQuota() {

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A place whose nodes are processes of this machine, each with a file system of its own. */
 abstract class LocalNodes implements Placement {
@@ -39,8 +39,8 @@ abstract class LocalNodes implements Placement {
 
     LocalNodes(ClusterSpec spec) throws IOException {
         this.spec = spec;
-        int count = spec.cluster().nodes() + (spec.faults().contains(FaultKind.MEMBER_ADD_LEARNER) ? 1 : 0);
-        names = IntStream.rangeClosed(1, count).mapToObj(i -> "n" + i).toList();
+        names = Stream.concat(spec.founders().stream(), Stream.of("n" + (spec.cluster().nodes() + 1))
+                .filter(spare -> spec.faults().contains(FaultKind.MEMBER_ADD_LEARNER))).toList();
         directory = spec.directory().resolve("disks");
         disks = NodeDisks.open(directory, names, spec.cluster().diskBytes(),
                 spec.faults().stream().anyMatch(FaultKind::needsDevices));
@@ -58,7 +58,7 @@ abstract class LocalNodes implements Placement {
                 : disks.bounded() ? OptionalLong.empty() : OptionalLong.of(disks.bytesEach());
         for (NodeAddress node : addresses) {
             Map<String, List<InetSocketAddress>> reached = new LinkedHashMap<>();
-            for (NodeAddress known : addresses.subList(0, Math.max(spec.cluster().nodes(), places.size() + 1))) {
+            for (NodeAddress known : addresses.subList(0, Math.max(spec.founders().size(), places.size() + 1))) {
                 reached.put(known.name(), peers.of(node.name(), known));
             }
             places.add(new NodePlace(node.name(), disks.dataDir(node.name()), node.peers(), node.client(), reached,

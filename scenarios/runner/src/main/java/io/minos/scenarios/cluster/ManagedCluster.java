@@ -1,6 +1,7 @@
 package io.minos.scenarios.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.check.BackendNodes;
 import io.minos.checker.check.OmittedFields;
 import io.minos.checker.check.RevisionMonotonic;
 import io.minos.checker.history.Action;
@@ -30,6 +31,7 @@ import io.minos.scenarios.cluster.SystemUnderTest.Leadership;
 import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.scenario.Hosts;
+import io.minos.scenarios.store.Backends;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreNodes;
@@ -90,9 +92,12 @@ public class ManagedCluster implements SystemUnderTest {
                 : hosts.get().areNamespaces() ? new InNamespaces(spec) : new OtherHosts(spec, hosts.get());
         List<NodePlace> places = places();
         roster = new Roster(places.stream().map(place -> member(place, withheld)).toList(),
-                spec.cluster().nodes());
+                spec.founders().size());
         store = spec.program().nodes(places, node -> roster.member(node).process().isAlive(), this::recorded,
                 spec.directory());
+        Map<String, String> flags = new HashMap<>(spec.program().flagsWhenJudged());
+        flags.putAll(spec.cluster().flags());
+        store.useFlags(flags);
         spec.cluster().connections().gatewayPercent().ifPresent(store::useGateway);
         store.announceDirectAccess(placement::directAccess);
         processes = new NodeLifecycle(roster, store, placement);
@@ -232,6 +237,9 @@ public class ManagedCluster implements SystemUnderTest {
         if (!spec.program().support().omittedFields().isEmpty()) {
             facts.put(OmittedFields.FACT, String.join(", ", spec.program().support().omittedFields()));
         }
+        if (!spec.backends().isEmpty()) {
+            facts.put(BackendNodes.FACT, String.join(", ", spec.backends()));
+        }
         facts.putAll(store.facts());
         if (spec.cluster().connections().tls()) {
             facts.put("tls", "for clients and peers, each with a certificate");
@@ -249,7 +257,7 @@ public class ManagedCluster implements SystemUnderTest {
 
     @Override
     public List<String> nodes() {
-        return roster.names();
+        return roster.names().stream().filter(node -> !Backends.includes(node)).toList();
     }
 
     @Override
@@ -299,7 +307,7 @@ public class ManagedCluster implements SystemUnderTest {
     @Override
     public void recover() throws IOException {
         IOException failure = null;
-        for (String node : nodes()) {
+        for (String node : roster.names()) {
             try {
                 if (processes.pid(node).isEmpty()) {
                     processes.start(node);
@@ -336,6 +344,9 @@ public class ManagedCluster implements SystemUnderTest {
     public void stop() throws IOException {
         Optional<String> leader = capabilities.leader();
         store.hangUp();
+        if (!spec.backends().isEmpty()) {
+            Roster.stop(roster.alive().filter(member -> !Backends.includes(member.name())));
+        }
         placement.refusePeers(true); // etcd would wait a second for a peer's connection that is open and unused
         Roster.stop(roster.alive().filter(member -> !leader.equals(Optional.of(member.name()))));
         Roster.stop(roster.alive());
@@ -353,7 +364,7 @@ public class ManagedCluster implements SystemUnderTest {
 
     @Override
     public void keepData() throws IOException {
-        for (String node : nodes()) {
+        for (String node : roster.names()) {
             placement.fetch(node, spec.directory().resolve(node + ".data"));
         }
     }

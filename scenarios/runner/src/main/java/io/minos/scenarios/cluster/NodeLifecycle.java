@@ -10,6 +10,7 @@ import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.StoreNodes;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -49,11 +50,15 @@ final class NodeLifecycle implements Processes {
     /** Starts all nodes and returns when each of them serves. */
     void startAll(Recorder to) throws IOException {
         recorder = to;
-        launchFounders();
-        long deadline = System.nanoTime() + READY_WITHIN.toNanos();
-        for (Member member : roster.founders()) {
-            awaitAnswer(member, roster.founders(), deadline, new FirstStart());
-            record(member.name(), "ready", store.reason(member.name()));
+        List<Member> started = new ArrayList<>();
+        for (List<Member> tier : roster.tiers()) {
+            launchFounders(tier, started.isEmpty());
+            started.addAll(tier);
+            long deadline = System.nanoTime() + READY_WITHIN.toNanos();
+            for (Member member : tier) {
+                awaitAnswer(member, started, deadline, new FirstStart());
+                record(member.name(), "ready", store.reason(member.name()));
+            }
         }
     }
 
@@ -91,11 +96,11 @@ final class NodeLifecycle implements Processes {
     }
 
     /** Starts the nodes that form the cluster, and keeps them apart while they would only wait for each other. */
-    private void launchFounders() throws IOException {
-        boolean apart = placement.seesData() && roster.founders().stream().anyMatch(this::isBootstrapping);
+    private void launchFounders(List<Member> tier, boolean first) throws IOException {
+        boolean apart = first && placement.seesData() && tier.stream().anyMatch(this::isBootstrapping);
         placement.refusePeers(apart);
         try {
-            for (Member member : roster.founders()) {
+            for (Member member : tier) {
                 launch(member);
             }
             long deadline = System.nanoTime() + BOOTSTRAP_WITHIN.toNanos();

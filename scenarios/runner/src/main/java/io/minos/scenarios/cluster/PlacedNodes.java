@@ -19,6 +19,11 @@ record PlacedNodes(ClusterSpec spec, Roster roster, StoreNodes store, Placement 
     }
 
     @Override
+    public List<String> backends() {
+        return spec.backends();
+    }
+
+    @Override
     public boolean answers(String node, Duration deadline) {
         return store.answers(node, deadline);
     }

@@ -1,5 +1,6 @@
 package io.minos.scenarios.cluster;
 
+import io.minos.scenarios.store.Backends;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -8,7 +9,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The cluster's members, by name, in order. Thread-safe. */
@@ -32,6 +35,15 @@ final class Roster {
         return founders;
     }
 
+    /** Returns the groups in which the founders start for the first time, each when those before it serve. */
+    List<List<Member>> tiers() {
+        return List.copyOf(founders.stream().collect(Collectors.groupingBy(Roster::tier, TreeMap::new, Collectors.toList())).values());
+    }
+
+    private static int tier(Member member) {
+        return Backends.includes(member.name()) ? 0 : member.name().equals("n1") && member.start().program().startsFirstNodeAlone() ? 1 : 2;
+    }
+
     Optional<String> spare() {
         return members.keySet().stream().skip(founders.size()).findFirst();
     }
@@ -40,7 +52,8 @@ final class Roster {
     Map<String, Path> logs() {
         Map<String, Path> logs = new LinkedHashMap<>();
         members.forEach((name, member) -> logs.put(name, member.process().log()));
-        spare().filter(name -> Files.notExists(logs.get(name))).ifPresent(logs::remove);
+        // A spare may never have started, and no node does while its backends do not serve.
+        logs.values().removeIf(Files::notExists);
         return logs;
     }
 
@@ -75,6 +88,7 @@ final class Roster {
 
     /** Without one most stores serve nobody: the first nodes of a cluster that was killed whole cannot be waited for. */
     boolean majorityRuns() {
-        return founders.stream().filter(member -> member.process().isAlive()).count() > founders.size() / 2;
+        List<Member> voters = Backends.includes(founders.get(0).name()) ? tiers().get(0) : founders;
+        return voters.stream().filter(member -> member.process().isAlive()).count() > voters.size() / 2;
     }
 }

@@ -19,7 +19,7 @@ final class ThisMachine extends LocalNodes {
         super(spec);
         dialers = new Dialers(pids);
         try {
-            List<NodeAddress> addresses = Addresses.free(spec.program(), names.size());
+            List<NodeAddress> addresses = Addresses.free(spec.program(), names);
             fabric = spec.toxiproxy().isPresent() ? Fabric.external(spec.toxiproxy().get(), addresses, dialers)
                     : Fabric.embedded(addresses, dialers, spec.random());
             place(addresses, (dialer, node) -> spec.program().addressesByDialer() && !dialer.equals(node.name())

@@ -1,5 +1,6 @@
 package io.minos.scenarios.draw;
 
+import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.F;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
@@ -22,6 +23,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** Draws scenarios for one store. The same seed gives the same scenario on machines that allow the same faults. */
@@ -43,21 +45,25 @@ public final class ScenarioDraw {
     private static final double LIGHT_RATE = 20;
     private static final Duration SLOW_START = Duration.ofSeconds(1);
     private static final long TIMEOUT_MIN_MILLIS = 600;
+    private static final Duration SLOW_ELECTION = Duration.ofSeconds(2);
+    /** Faults last several election timeouts, so a slow store's load is longer by this many. */
+    private static final int LOAD_PER_SLOW_ELECTION = 6;
 
     private final Subject subject;
     private final MixedVersions versions;
     private final Map<String, String> unsupportedWorkloads;
     private final Set<String> workloads = new TreeSet<>();
     private final List<SettingRange> settings;
+    private final IoPoints learned;
     private final IoPointDraw ioPoints;
-    private final List<FaultRecipe> recipes;
+    /** The drawn flags decide what the store guarantees, and so which actions a point allows. */
+    private final Map<Guarantees, IoPointDraw> ioPointsByPromises = new ConcurrentHashMap<>();
 
     private ScenarioDraw(Subject subject, MixedVersions versions, IoPoints learned) {
         this.subject = subject;
         this.versions = versions;
+        this.learned = learned;
         ioPoints = new IoPointDraw(subject, learned);
-        recipes = Stream.of(FaultRecipes.RECIPES, FaultRecipes.damage(subject), List.of(ioPoints.recipe()))
-                .flatMap(List::stream).toList();
         unsupportedWorkloads = subject.unsupportedWorkloads();
         ScenarioFile.workloads().forEach(workload -> workloads.add(workload.kind()));
         workloads.removeAll(unsupportedWorkloads.keySet());
@@ -80,6 +86,11 @@ public final class ScenarioDraw {
         return new ScenarioDraw(subject, versions, learned);
     }
 
+    private List<FaultRecipe> recipes(IoPointDraw points) {
+        return Stream.of(FaultRecipes.RECIPES, FaultRecipes.damage(subject), List.of(points.recipe()))
+                .flatMap(List::stream).toList();
+    }
+
     public DrawnScenario draw(long seed) {
         Scenario base = subject.scenario();
         Dice dice = Dice.of(seed, "load");
@@ -87,6 +98,8 @@ public final class ScenarioDraw {
         Dice points = Dice.of(seed, "io-points");
         boolean sweeps = ioPoints.isSweep(points);
         Map<String, String> flags = flags(Dice.of(seed, "settings"), sweeps);
+        Subject configured = subject.with(flags);
+        IoPointDraw covered = ioPointsByPromises.computeIfAbsent(configured.promises(), any -> new IoPointDraw(configured, learned));
         Duration start = subject.program().map(StoreProgram::startTime).orElse(Duration.ZERO);
         boolean startsSlowly = start.compareTo(SLOW_START) >= 0;
         boolean light = points.chance(startsSlowly ? LIGHT_SWEEPS_OF_SLOW_NODES : LIGHT_SWEEPS) && sweeps;
@@ -96,29 +109,33 @@ public final class ScenarioDraw {
                 .orElse(ELECTION_WITHOUT_SETTING);
         var setup = new Setup(nodes, election.toMillis(), start.toMillis(), load, subject.offer(nodes));
         Duration duration = Duration.ofSeconds(dice.between(10, 16) + (election.toMillis() >= 1_000 ? 4L : 0L));
-        List<FaultRecipe> allowed = recipes.stream()
-                .filter(recipe -> subject.whyNot(recipe.kind(), nodes).isEmpty()).toList();
+        boolean electsSlowly = election.compareTo(SLOW_ELECTION) > 0;
+        if (electsSlowly) {
+            duration = duration.plus(election.multipliedBy(LOAD_PER_SLOW_ELECTION));
+        }
+        List<FaultRecipe> allowed = recipes(covered).stream()
+                .filter(recipe -> configured.whyNot(recipe.kind(), nodes).isEmpty()).toList();
         List<FaultSpec> faults = new ArrayList<>(versions.upgrades(Dice.of(seed, "versions"), setup));
         if (!faults.isEmpty()) {
             // A member that joins would run the first version, which an upgraded cluster may refuse.
             allowed = allowed.stream().filter(recipe -> recipe.role() != FaultRecipe.Role.EXCLUSIVE).toList();
         }
-        if (!sweeps && nodes == USUAL_NODES) {
+        if (!sweeps && (nodes == USUAL_NODES || subject.hasBackends())) {
             duration = duration.plus(start.multipliedBy(LOAD_PER_START));
         }
-        faults.addAll(sweeps ? ioPoints.sweep(points, setup, duration)
+        faults.addAll(sweeps ? covered.sweep(points, setup, duration)
                 : FaultDraw.of(Dice.of(seed, "faults"), setup, allowed, duration));
 
         boolean ownPace = base.cluster().isMaelstrom();
         var cluster = new Scenario.Cluster(base.cluster().target(), nodes, flags, diskBytes(faults),
                 base.cluster().hosts(), connections(Dice.of(seed, "connections"), setup));
         var scenario = new Scenario(NAME, "drawn from seed " + seed, cluster, load, faults, duration,
-                ownPace ? base.rate() : light ? LIGHT_RATE : rate(dice, setup, startsSlowly),
+                ownPace ? base.rate() : light ? LIGHT_RATE : rate(dice, setup, startsSlowly || electsSlowly),
                 ownPace ? base.concurrency() : dice.oneOf(12, 16, 24, 24, 32, 40) + WorkloadDraw.waitingClients(load),
                 ownPace ? base.timeout() : timeout(dice, setup),
                 subject.offer().supports(F.COMPACT) && !ownPace && dice.chance(0.65)
                         ? Duration.ofMillis(dice.scaled(200, 3_000)) : Duration.ZERO,
-                List.of(), base.limits(), OptionalLong.of(seed), Experiment.NONE, subject.promises(),
+                List.of(), base.limits(), OptionalLong.of(seed), Experiment.NONE, configured.promises(),
                 base.avoidKnownBugs());
         return new DrawnScenario(ScenarioText.of(scenario).toString(), scenario);
     }
@@ -146,7 +163,8 @@ public final class ScenarioDraw {
 
     /** Clients that wait for longer than an outage lasts all hang in its first moments, and see nothing of the rest. */
     private static Duration timeout(Dice dice, Setup setup) {
-        return Duration.ofMillis(Math.max(TIMEOUT_MIN_MILLIS, setup.electionMillis()) * dice.oneOf(2, 2, 2, 3, 3, 8) / 2);
+        long election = setup.electionMillis() > SLOW_ELECTION.toMillis() ? ELECTION_WITHOUT_SETTING.toMillis() : setup.electionMillis();
+        return Duration.ofMillis(Math.max(TIMEOUT_MIN_MILLIS, election) * dice.oneOf(2, 2, 2, 3, 3, 8) / 2);
     }
 
     private long diskBytes(List<FaultSpec> faults) {
@@ -193,7 +211,7 @@ public final class ScenarioDraw {
                 ScenarioFile.workloads().stream().filter(workload -> workloads.contains(workload.kind())).toList(),
                 subject.offer());
         for (FaultKind kind : FaultKind.values()) {
-            subject.whyNot(kind, largest.nodes()).or(() -> whyNoRecipe(kind, largest))
+            subject.with(firstChoices()).whyNot(kind, largest.nodes()).or(() -> whyNoRecipe(kind, largest))
                     .ifPresent(reason -> reasons.put(Feature.of(kind), reason));
         }
         MomentRecipe.RECIPES.forEach(recipe ->
@@ -204,9 +222,16 @@ public final class ScenarioDraw {
         return reasons;
     }
 
+    /** A store lists its safest settings first. */
+    private Map<String, String> firstChoices() {
+        Map<String, String> flags = new TreeMap<>(subject.scenario().cluster().flags());
+        settings.forEach(range -> flags.putAll(range.choices().get(0)));
+        return flags;
+    }
+
     private Optional<String> whyNoRecipe(FaultKind kind, Setup setup) {
         boolean drawn = kind == FaultKind.UPGRADE ? versions.areSeveral()
-                : recipes.stream().anyMatch(recipe -> recipe.kind() == kind && recipe.applies().test(setup));
+                : recipes(ioPoints).stream().anyMatch(recipe -> recipe.kind() == kind && recipe.applies().test(setup));
         return drawn ? Optional.empty() : Optional.of(FaultRecipes.NOT_DRAWN
                 .getOrDefault(kind, "goes beyond what this cluster guarantees"));
     }

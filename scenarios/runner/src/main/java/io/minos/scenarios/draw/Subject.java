@@ -56,17 +56,26 @@ record Subject(Scenario scenario, Optional<StoreProgram> program, Offer offer) {
     List<Integer> sizes() {
         Scenario.Cluster cluster = scenario.cluster();
         boolean fixed = cluster.nodes() == 1 || cluster.hosts().filter(hosts -> !hosts.areNamespaces()).isPresent();
-        return fixed ? List.of(cluster.nodes()) : List.of(1, 3, 3, 3, 3, 3, 3, 5);
+        return fixed ? List.of(cluster.nodes()) : hasBackends() ? List.of(1, 1, 2, 2, 2, 2, 2, 3) : List.of(1, 3, 3, 3, 3, 3, 3, 5);
+    }
+
+    boolean hasBackends() {
+        return program.filter(store -> store.backends(1) > 0).isPresent();
     }
 
     Offer offer(int nodes) {
-        return nodes == 1 ? Plan.SINGLE_NODE.and(offer) : offer;
+        return nodes == 1 && !hasBackends() ? Plan.SINGLE_NODE.and(offer) : offer;
     }
 
     /** Returns the scenario's promises or, if it states none, those that the store documents. */
     Guarantees promises() {
         return scenario.promises().stated() ? scenario.promises()
-                : program.map(StoreProgram::documentedPromises).orElse(Guarantees.UNSTATED);
+                : program.map(store -> store.documentedPromises(scenario.cluster().flags())).orElse(Guarantees.UNSTATED);
+    }
+
+    /** Returns the same store with these flags, on which its guarantees may depend. */
+    Subject with(Map<String, String> flags) {
+        return new Subject(scenario.withFlags(flags), program, offer);
     }
 
     /** Returns the store's ranges, without those of which the scenario has set a flag. */

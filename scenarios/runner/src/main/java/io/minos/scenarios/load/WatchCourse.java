@@ -59,6 +59,8 @@ public final class WatchCourse {
     public boolean received(WatchStream.Message response) {
         if (!response.events().isEmpty()) {
             seen = response.events().get(response.events().size() - 1).revision();
+        } else if (response.progress() && response.watchId() == null) {
+            seen = Math.max(seen, response.revision()); // Clients of Kubernetes resume from a bookmark.
         } else if (startRevision == 0 && response.created()) {
             // from now on is from the revision after the one that the creation tells
             seen = response.revision();

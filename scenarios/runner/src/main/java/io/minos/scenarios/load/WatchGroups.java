@@ -108,8 +108,8 @@ public final class WatchGroups {
             asksProgress = spec.asksProgress();
             drawnMax = store.supportsWatchOptions() ? workload.perStream() - 1 : 0;
             shared = store.openWatchStream("s" + nextWatch, TICK.multipliedBy(slow ? PAUSE_TICKS : 0)).orElse(null);
-            first = new Watch(new WatchSpec(spec.prefix(), spec.startRevision(), spec.prevKv(), asksProgress,
-                    WatchOptions.wholePrefix(keySpaces.contains(spec.prefix()))), sink);
+            first = new Watch(store.supported(new WatchSpec(spec.prefix(), spec.startRevision(), spec.prevKv(), asksProgress,
+                    WatchOptions.wholePrefix(keySpaces.contains(spec.prefix())))), sink);
             if (workload.askProgress()) {
                 requestProgress();
             }

@@ -105,8 +105,10 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
             });
         }
         Offer offer = offer(asked.name(), asked.cluster(), program, askHosts);
-        if (asked.cluster().nodes() > 1) {
-            return of(asked, offer);
+        int backends = program.backends(asked.cluster().nodes());
+        Scenario fitted = BackendFaults.fitted(asked, backends);
+        if (asked.cluster().nodes() + backends > 1) {
+            return of(fitted, offer);
         }
         Plan alone = of(asked, SINGLE_NODE.and(offer));
         if (alone.scenario().faults().stream().anyMatch(fault -> fault.target() instanceof Target.Follower)) {
@@ -135,8 +137,15 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
      * @throws ScenarioException if there can be no cluster in that place
      */
     public static Offer offer(String name, Scenario.Cluster cluster, StoreProgram program, boolean askHosts) {
+        program.refusal(cluster.flags()).ifPresent(why -> {
+            throw new ScenarioException(name + ": cluster.flags: " + why);
+        });
         if (program.isSingleNode() && cluster.nodes() > 1) {
             throw new ScenarioException(name + ": " + program.name() + " forms no cluster; ask for one node");
+        }
+        if (program.backends(cluster.nodes()) > 0 && Place.of(cluster) == Place.HOSTS) {
+            throw new ScenarioException(name + ": " + program.name() + " has backends, for which --hosts has no place;"
+                    + " run it on this machine, or with --hosts namespaces");
         }
         if (Place.of(cluster) == Place.NAMESPACES) {
             NamespacePrivileges.missing().ifPresent(missing -> {

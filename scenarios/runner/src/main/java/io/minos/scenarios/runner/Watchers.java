@@ -1,5 +1,6 @@
 package io.minos.scenarios.runner;
 
+import io.minos.checker.check.WatchLimits;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.history.WatchStream;
@@ -16,6 +17,7 @@ import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -33,7 +35,8 @@ import org.jspecify.annotations.Nullable;
 final class Watchers implements AutoCloseable {
     private static final Duration REST = Duration.ofMillis(200);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
-    private static final Duration CAUGHT_UP_WITHIN = Duration.ofSeconds(6);
+    /** Streams get this much longer to catch up than the check allows them. */
+    private static final Duration BEYOND_DELAY = Duration.ofSeconds(1);
     private static final Duration END_WITHIN = Duration.ofSeconds(10);
 
     private final SystemUnderTest system;
@@ -86,7 +89,8 @@ final class Watchers implements AutoCloseable {
      */
     void awaitRevision(ToLongFunction<String> lastRevisionOfPrefix) throws InterruptedException {
         onTheThread(this::settle, Duration.ZERO);
-        long deadline = System.nanoTime() + CAUGHT_UP_WITHIN.toNanos();
+        Map<String, String> facts = system.facts();
+        long deadline = System.nanoTime() + WatchLimits.of(name -> facts.getOrDefault(name, "")).delay().plus(BEYOND_DELAY).toNanos();
         while (System.nanoTime() < deadline && !watchers.stream().allMatch(watcher -> watcher.hasSeen(lastRevisionOfPrefix))) {
             Thread.sleep(20);
         }

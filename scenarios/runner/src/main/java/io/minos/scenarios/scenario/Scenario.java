@@ -222,6 +222,12 @@ public record Scenario(
                 new Cluster(cluster.target(), cluster.nodes(), cluster.flags(), cluster.diskBytes(), cluster.hosts(), others)));
     }
 
+    /** Returns the same scenario with other flags for the nodes. */
+    public Scenario withFlags(Map<String, String> others) {
+        return with(Map.of("cluster", new Cluster(cluster.target(), cluster.nodes(), others, cluster.diskBytes(),
+                cluster.hosts(), cluster.connections())));
+    }
+
     /** The same with other faults. */
     public Scenario withFaults(List<FaultSpec> others) {
         return with(Map.of("faults", others));

@@ -3,6 +3,7 @@ package io.minos.scenarios.scenario;
 import io.minos.checker.registry.CheckRegistry;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;
+import io.minos.scenarios.store.Backends;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +63,7 @@ public final class ScenarioValidator {
     }
 
     private void requireNode(String node, String path, List<String> others) {
-        if (!nodes.contains(node)) {
+        if (!nodes.contains(node) && !Backends.includes(node)) { // Which backends there are is for the plan to say.
             List<String> allowed = new ArrayList<>(others);
             allowed.addAll(nodes);
             throw new ScenarioException(file, path, "cannot name \"" + node + "\"; allowed are " + String.join(", ", allowed) + Spelling.hint(node, others));

@@ -37,6 +37,12 @@ public interface StoreNodes extends Closeable {
         return connect(node, addresses, timeout);
     }
 
+    /**
+     * Tells the flags that the nodes get, for those that clients or the setup must know. It is called before any node
+     * starts.
+     */
+    default void useFlags(Map<String, String> flags) {}
+
     /** Sets the share of the clients that use etcd's JSON gateway, 0 to 100. It is called before any node starts. */
     default void useGateway(int percent) {}
 

@@ -83,7 +83,7 @@ public interface StoreProgram {
         return environment(node);
     }
 
-    /** Returns the settings that a hunt may draw. Each choice must keep the store's guarantees. */
+    /** Returns the settings that a hunt may draw. The first choice of each must give the strongest guarantees. */
     default List<SettingRange> settingRanges() {
         return List.of();
     }
@@ -101,6 +101,16 @@ public interface StoreProgram {
     /** Returns what the store's documentation guarantees. A hunt expects no more, unless its scenario file does. */
     default Guarantees documentedPromises() {
         return Guarantees.UNSTATED;
+    }
+
+    /** Returns the same for nodes with these flags, for a store whose guarantees depend on its settings. */
+    default Guarantees documentedPromises(Map<String, String> flags) {
+        return documentedPromises();
+    }
+
+    /** Returns what is wrong with a scenario's flags, in one sentence. Flags that a node checks itself need no check. */
+    default Optional<String> refusal(Map<String, String> flags) {
+        return Optional.empty();
     }
 
     /** The files, below a node's data directory, of the log in which it keeps what it has promised: a pattern for the {@code -path} of {@code find}. */
@@ -160,6 +170,16 @@ public interface StoreProgram {
     /** Returns what a probe has found it to support of etcd's API, if it speaks only a part of that. */
     default ApiSupport support() {
         return ApiSupport.FULL;
+    }
+
+    /** Returns how many {@link Backends} stand behind so many nodes. They start first, and no client reaches them. */
+    default int backends(int nodes) {
+        return 0;
+    }
+
+    /** Returns whether the first node must serve before the others start, because it prepares the backends. */
+    default boolean startsFirstNodeAlone() {
+        return false;
     }
 
     /** Returns whether it cannot form a cluster, so that every scenario runs on one node. */

@@ -1,0 +1,32 @@
+package io.minos.scenarios.plan;
+
+import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.fault.Target;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.store.Backends;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Fits the faults of a scenario to a cluster with {@link Backends}, in which not every node has clients or data. */
+final class BackendFaults {
+    private BackendFaults() {}
+
+    /** @throws ScenarioException if a fault names a backend that the cluster does not have */
+    static Scenario fitted(Scenario scenario, int count) {
+        List<String> backends = Backends.names(count);
+        scenario.faults().stream().flatMap(fault -> Stream.concat(fault.target().named(), fault.namedNodes().stream()))
+                .filter(node -> Backends.includes(node) && !backends.contains(node)).findFirst().ifPresent(node -> {
+                    throw new ScenarioException(scenario.name() + ": a fault names " + node + ", and the cluster has "
+                            + (count == 0 ? "no backends; its nodes are n1, n2 and so on" : "the backends " + String.join(", ", backends)));
+                });
+        return count == 0 ? scenario : scenario.withFaults(scenario.faults().stream()
+                .map(fault -> hasNoTarget(fault, count) ? fault.withTarget(new Target.Any()) : fault).toList());
+    }
+
+    /** The leader is a backend, so it has no clients, and a single backend has no follower with data. */
+    private static boolean hasNoTarget(FaultSpec fault, int backends) {
+        return fault.kind().needsClients() ? fault.target() instanceof Target.Leader
+                : fault.kind().needsData() && backends == 1 && fault.target() instanceof Target.Follower;
+    }
+}
