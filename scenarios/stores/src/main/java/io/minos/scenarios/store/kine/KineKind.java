@@ -14,11 +14,16 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Finds the kine on the PATH, or the one at a path, and probes it once. Its versions differ in what they support. */
 public final class KineKind implements StoreKind {
     private static final Map<Path, ApiSupport> PROBED = new HashMap<>();
+    private static final Pattern OVER_POSTGRES = Pattern.compile("(?:(.+)\\+)?" + Postgres.NAME + "(?::(.+))?");
     private static final Duration SERVES_WITHIN = Duration.ofSeconds(30);
 
     @Override
@@ -28,14 +33,18 @@ public final class KineKind implements StoreKind {
 
     @Override
     public List<String> targets() {
-        return List.of("kine", "kine:PATH");
+        return List.of("kine", "kine:PATH", "kine:postgres", "kine:PATH+postgres");
     }
 
     @Override
-    public StoreProgram program(String path) throws IOException {
-        Path executable = Executables.find("kine", path,
+    public StoreProgram program(String detail) throws IOException {
+        Matcher overPostgres = OVER_POSTGRES.matcher(detail);
+        boolean hasServer = overPostgres.matches();
+        Path executable = Executables.find("kine", hasServer ? Objects.requireNonNullElse(overPostgres.group(1), "") : detail,
                 "there is no kine on the PATH; install it from a release of k3s-io/kine, or give --target kine:PATH");
-        return new KineProgram(executable, support(executable));
+        Optional<Postgres> server = hasServer
+                ? Optional.of(Postgres.find(Objects.requireNonNullElse(overPostgres.group(2), ""))) : Optional.empty();
+        return new KineProgram(executable, support(executable), server);
     }
 
     private static synchronized ApiSupport support(Path executable) throws IOException {

@@ -3,6 +3,7 @@ package io.minos.scenarios.store.kine;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.minos.client.CallError;
+import io.minos.client.Endpoint;
 import io.minos.client.GrpcEndpoint;
 import io.minos.client.GrpcTransport;
 import io.minos.client.Rpc;
@@ -10,27 +11,49 @@ import io.minos.client.coverage.RequestCounter;
 import io.minos.client.operation.EtcdStore;
 import io.minos.client.operation.KubernetesRequests;
 import io.minos.client.operation.Store;
+import io.minos.etcd.api.MemberListRequest;
 import io.minos.etcd.api.PutRequest;
+import io.minos.scenarios.store.Backends;
+import io.minos.scenarios.store.Leader;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreNodes;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
-/** Speaks gRPC to the one node of a kine, which has no gateway, no leader and no operators' API. */
+/** Speaks gRPC to kines, which have no gateway, no elections and no operators' API. */
 final class KineNodes implements StoreNodes {
     private static final Duration SERVES_WITHIN = Duration.ofSeconds(1);
     private static final Duration PUT_WITHIN = Duration.ofSeconds(3);
 
     private final GrpcTransport transport = GrpcTransport.start("kine");
     private final RequestCounter requests = new RequestCounter();
-    private final InetSocketAddress address;
+    private final Map<String, InetSocketAddress> addresses;
+    private final Optional<Postgres> postgres;
     private volatile String reason = "";
+    private volatile boolean plainPuts = true;
 
-    KineNodes(NodePlace place) {
-        address = place.client();
+    KineNodes(List<NodePlace> places, Optional<Postgres> postgres) {
+        addresses = places.stream().collect(Collectors.toMap(NodePlace::name, NodePlace::client));
+        this.postgres = postgres;
+    }
+
+    private InetSocketAddress address(String node) {
+        return Objects.requireNonNull(addresses.get(node));
+    }
+
+    @Override
+    public Map<String, String> facts() {
+        return postgres.map(server -> Map.of(Backends.PROGRAM, server.version())).orElse(Map.of());
+    }
+
+    @Override
+    public Optional<Leader> leader() {
+        return postgres.map(server -> new Leader(Backends.names(1).get(0), 1));
     }
 
     private GrpcEndpoint endpoint(InetSocketAddress at, Duration timeout) {
@@ -39,7 +62,13 @@ final class KineNodes implements StoreNodes {
 
     @Override
     public Store connect(String node, Map<String, InetSocketAddress> entrances, Duration timeout) {
-        return new EtcdStore(requests.counting(endpoint(Objects.requireNonNull(entrances.get(node)), timeout)));
+        Endpoint counted = requests.counting(endpoint(Objects.requireNonNull(entrances.get(node)), timeout));
+        return plainPuts ? new EtcdStore(counted) : new ConditionalWrites(counted, new EtcdStore(counted), timeout);
+    }
+
+    @Override
+    public void useFlags(Map<String, String> flags) {
+        plainPuts = !"false".equals(flags.get(KineProgram.PLAIN_PUTS));
     }
 
     @Override
@@ -49,7 +78,7 @@ final class KineNodes implements StoreNodes {
 
     @Override
     public boolean serves(String node) {
-        return answers(node, SERVES_WITHIN);
+        return postgres.isPresent() && Backends.includes(node) ? answers(node, SERVES_WITHIN) : reads(node, SERVES_WITHIN);
     }
 
     @Override
@@ -59,21 +88,30 @@ final class KineNodes implements StoreNodes {
 
     @Override
     public boolean answers(String node, Duration within) {
-        Optional<String> problem = problemOf(Rpc.RANGE, KubernetesRequests.get("ready"), within);
+        if (postgres.isEmpty()) {
+            return reads(node, within);
+        }
+        // kine lists its members without its database.
+        return Backends.includes(node) ? postgres.get().acceptsConnections(address(node), within)
+                : problemOf(node, Rpc.MEMBER_LIST, MemberListRequest.getDefaultInstance(), within).isEmpty();
+    }
+
+    private boolean reads(String node, Duration within) {
+        Optional<String> problem = problemOf(node, Rpc.RANGE, KubernetesRequests.get("ready"), within);
         reason = problem.orElse("");
         return problem.isEmpty();
     }
 
     @Override
     public Optional<String> put(String node, String key, byte[] value) {
-        return problemOf(Rpc.PUT,
+        return problemOf(postgres.isPresent() && Backends.includes(node) ? "n1" : node, Rpc.PUT,
                 PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).setValue(ByteString.copyFrom(value))
                         .build(),
                 PUT_WITHIN);
     }
 
-    private <Q extends Message> Optional<String> problemOf(Rpc<Q, ?> rpc, Q request, Duration within) {
-        GrpcEndpoint endpoint = endpoint(address, within);
+    private <Q extends Message> Optional<String> problemOf(String node, Rpc<Q, ?> rpc, Q request, Duration within) {
+        GrpcEndpoint endpoint = endpoint(address(node), within);
         try {
             return endpoint.call(rpc, request).join().problem().map(CallError::toString);
         } finally {

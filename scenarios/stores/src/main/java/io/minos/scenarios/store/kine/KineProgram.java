@@ -1,15 +1,20 @@
 package io.minos.scenarios.store.kine;
 
+import io.minos.checker.check.Guarantees;
+import io.minos.checker.history.F;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.scenarios.process.Question;
 import io.minos.scenarios.store.ApiSupport;
+import io.minos.scenarios.store.Backends;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
+import io.minos.scenarios.store.SettingRange;
 import io.minos.scenarios.store.StoreNodes;
 import io.minos.scenarios.store.StoreProgram;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -19,11 +24,26 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** One kine with its SQLite database. */
-record KineProgram(Path executable, ApiSupport support) implements StoreProgram {
+/**
+ * One kine with its SQLite database, or several in front of one PostgreSQL server.
+ *
+ * @param postgres empty for SQLite
+ */
+record KineProgram(Path executable, ApiSupport support, Optional<Postgres> postgres) implements StoreProgram {
+    /** A flag of Minos's own. If it is false, clients write by {@link ConditionalWrites}. */
+    static final String PLAIN_PUTS = "client.plain-puts";
+    /** A flag of Minos's own for SQLite's pragma, which kine takes only as a part of its endpoint. */
+    private static final String SYNCHRONOUS = "sqlite.synchronous";
+    /** kine's default endpoint (drivers/sqlite/sqlite.go), without the value of that pragma. */
+    private static final String SQLITE = "sqlite://./db/state.db?_journal_mode=WAL&_busy_timeout=30000&_txlock=immediate"
+            + "&_stmt_cache_size=20&cache=shared&_synchronous=";
     private static final Pattern VERSION = Pattern.compile("version v?(\\S+)");
     /** kine opens {@code ./db/state.db} with its own settings for SQLite only if no endpoint is named. */
-    private static final String IN_DIRECTORY = "mkdir -p \"$1\" && cd \"$1\" && shift && exec \"$@\"";
+    private static final String IN_DIRECTORY = "mkdir -p \"$1/db\" && cd \"$1\" && shift && exec \"$@\"";
+
+    KineProgram(Path executable, ApiSupport support) {
+        this(executable, support, Optional.empty());
+    }
 
     @Override
     public String name() {
@@ -41,21 +61,83 @@ record KineProgram(Path executable, ApiSupport support) implements StoreProgram 
         return Optional.of(executable);
     }
 
+    /** A kine lists only itself as a member, so the lists of several cannot be compared. */
     @Override
     public boolean answers(String f) {
-        return support.supports(f);
+        return support.supports(f) && !(postgres.isPresent() && f.equals(F.MEMBER_LIST));
     }
 
     @Override
     public boolean isSingleNode() {
-        return new KineKind().wouldBeSingleNode();
+        return postgres.isEmpty();
+    }
+
+    @Override
+    public int backends(int nodes) {
+        return postgres.isPresent() ? 1 : 0;
+    }
+
+    /** Of several kines that create the tables at the same time, all but one may exit. */
+    @Override
+    public boolean startsFirstNodeAlone() {
+        return postgres.isPresent();
+    }
+
+    @Override
+    public boolean peersUseClientPort() {
+        return postgres.isPresent();
+    }
+
+    /** The password stays out of the command line. */
+    @Override
+    public Map<String, String> environment(NodePlace node) {
+        return postgres.isEmpty() ? Map.of() : Backends.includes(node.name()) ? Postgres.environment()
+                : Map.of("KINE_ENDPOINT", Postgres.url(Backends.seenFrom(node).get(0)));
+    }
+
+    @Override
+    public Optional<String> refusal(Map<String, String> flags) {
+        if (!flags.getOrDefault(PLAIN_PUTS, "true").matches("true|false")) {
+            return Optional.of(PLAIN_PUTS + " must be true or false");
+        }
+        return Optional.ofNullable(flags.get(SYNCHRONOUS))
+                .filter(value -> postgres.isPresent() || !value.matches("(?i)off|normal|full|extra"))
+                .map(value -> SYNCHRONOUS + " is for kine on SQLite, and must be off, normal, full or extra");
+    }
+
+    @Override
+    public List<SettingRange> settingRanges() {
+        return List.of(postgres.isEmpty() ? SettingRange.of(SYNCHRONOUS, "full", SettingRange.DEFAULT)
+                        : SettingRange.of("datastore-max-open-connections", SettingRange.DEFAULT, "4"),
+                SettingRange.of("poll-batch-size", SettingRange.DEFAULT, "5"), SettingRange.of(PLAIN_PUTS, "false"));
+    }
+
+    /** SQLite documents that with kine's default, {@code synchronous=NORMAL}, a power cut may undo transactions. */
+    @Override
+    public Guarantees documentedPromises(Map<String, String> flags) {
+        if (postgres.isPresent()) {
+            return Postgres.syncs(Backends.flags(flags)) ? Guarantees.UNSTATED
+                    : Guarantees.UNSTATED.without("power-cut").without("kill");
+        }
+        return flags.getOrDefault(SYNCHRONOUS, "").matches("(?i)full|extra") ? Guarantees.UNSTATED
+                : Guarantees.UNSTATED.without("power-cut");
+    }
+
+    @Override
+    public Guarantees documentedPromises() {
+        return documentedPromises(Map.of());
     }
 
     /** By default kine listens on all addresses, for clients and for metrics. */
     @Override
     public List<String> command(NodePlace node, Map<String, String> flags) {
+        if (postgres.isPresent() && Backends.includes(node.name())) {
+            return postgres.get().command(node, Backends.flags(flags));
+        }
         Map<String, String> all = new TreeMap<>(Map.of("metrics-bind-address", "0"));
-        all.putAll(flags);
+        all.putAll(Backends.otherFlags(flags));
+        all.remove(PLAIN_PUTS);
+        Optional.ofNullable(all.remove(SYNCHRONOUS)).ifPresent(value -> all.put("endpoint", SQLITE + value.toUpperCase(Locale.ROOT)));
         all.put("listen-address", node.client().getAddress().getHostAddress() + ":" + node.client().getPort());
         List<String> words = new ArrayList<>(List.of("sh", "-c", IN_DIRECTORY, "kine", node.data().toString(),
                 executable.toAbsolutePath().toString()));
@@ -69,7 +151,10 @@ record KineProgram(Path executable, ApiSupport support) implements StoreProgram 
      */
     @Override
     public Map<String, String> flagsWhenJudged() {
-        return Map.of("compact-min-retain", "0", "watch-progress-notify-interval", "500ms", "log-format", "json");
+        Map<String, String> flags = new TreeMap<>(
+                Map.of("compact-min-retain", "0", "watch-progress-notify-interval", "500ms", "log-format", "json"));
+        postgres.ifPresent(server -> flags.putAll(Backends.inScenario(Postgres.imposedSettings())));
+        return flags;
     }
 
     /** Each of these is a flag to kine, and could point it at somebody's database. */
@@ -80,7 +165,7 @@ record KineProgram(Path executable, ApiSupport support) implements StoreProgram 
 
     @Override
     public String log() {
-        return "db/state.db-wal";
+        return postgres.isPresent() ? "postgres/pg_wal/0*" : "db/state.db-wal";
     }
 
     /** kine takes revisions for two keys of its own, and for the rows with which it fills gaps (its docs/flow.md). */
@@ -89,18 +174,19 @@ record KineProgram(Path executable, ApiSupport support) implements StoreProgram 
         return true;
     }
 
+    /** The database server counts as the leader. */
     @Override
     public boolean tellsLeader() {
-        return false;
+        return postgres.isPresent();
     }
 
     @Override
     public Set<Capability> capabilities() {
-        return new KineKind().capabilitiesOnceInstalled();
+        return postgres.isPresent() ? Set.of(Capability.LEADER) : new KineKind().capabilitiesOnceInstalled();
     }
 
     @Override
     public StoreNodes nodes(List<NodePlace> places, Predicate<String> runs, Journal journal) {
-        return new KineNodes(places.get(0));
+        return new KineNodes(places, postgres);
     }
 }
