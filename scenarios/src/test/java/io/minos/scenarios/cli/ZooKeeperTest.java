@@ -56,4 +56,15 @@ class ZooKeeperTest {
         assertThat(judgement.availability().leaderChanges()).hasSizeGreaterThan(1);
         assertThat(out.toString()).contains("tickTime=200").doesNotContain("forceSnapshotSync");
     }
+
+    @Test
+    void sessions_expire_with_their_ephemeral_nodes_and_watches_follow_the_tree() throws IOException {
+        Judgement judgement = StoreRuns.run(directory, Verdict.VALID, """
+                cluster: {target: zookeeper, nodes: 1}
+                workloads: [{kind: register}, {kind: lease}, {kind: watch}]
+                duration: 8s
+                """);
+
+        assertThat(StoreRuns.checks(judgement, Verdict.VALID)).contains("lease", "watch");
+    }
 }

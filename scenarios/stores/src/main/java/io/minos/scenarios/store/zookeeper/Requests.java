@@ -3,20 +3,24 @@ package io.minos.scenarios.store.zookeeper;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.Kv;
+import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.Seen;
-import io.minos.client.CallFailedException;
 import io.minos.client.operation.Answer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
@@ -35,10 +39,15 @@ final class Requests {
     /** An answer has a megabyte at the most. */
     private static final int KEYS_AT_ONCE = 500;
 
-    private final Session session;
+    /** So often a range is read in one request before it is read in parts, if its keys keep changing. */
+    private static final int SNAPSHOT_ATTEMPTS = 3;
 
-    Requests(Session session) {
+    private final Session session;
+    private final LongUnaryOperator leaseOfSession;
+
+    Requests(Session session, LongUnaryOperator leaseOfSession) {
         this.session = session;
+        this.leaseOfSession = leaseOfSession;
     }
 
     /** @throws CallFailedException there is none */
@@ -52,6 +61,12 @@ final class Requests {
             return told(cas(cas));
         } else if (asked instanceof Action.Txn txn && txn.micros().stream().noneMatch(Action.Micro.Delete.class::isInstance)) {
             return told(txn(txn));
+        } else if (asked instanceof LeaseAction.Put put) {
+            putEphemeral(put);
+            return told(put);
+        } else if (asked instanceof LeaseAction.KeepAlive renewal) {
+            catchUp();
+            return new Answer(new LeaseAction.KeepAlive(renewal.lease(), session.identity().timeoutMillis() / 1_000L));
         } else if (asked instanceof Action.Range range) {
             return range(range);
         }
@@ -71,6 +86,16 @@ final class Requests {
             } else if (made(List.of(put(cas.key(), cas.value(), seen, true)))) {
                 return new Action.Cas(cas.key(), cas.expect(), cas.value(), true, null);
             }
+        }
+    }
+
+    private void putEphemeral(LeaseAction.Put put) {
+        byte[] data = put.value().getBytes(StandardCharsets.UTF_8);
+        Op create = Op.create(path(put.key()), data, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+        Op update = Op.setData(path(put.key()), data, ANY_VERSION);
+        boolean done = false;
+        while (!done) {
+            done = made(List.of(create)) || made(List.of(update));
         }
     }
 
@@ -154,49 +179,87 @@ final class Requests {
     }
 
     /**
-     * No request reads a whole range at one moment, so that none has its revision. What a server has by itself is the store as it was at its newest change, since no key ever goes;
-     * that is how servers are compared.
+     * A range has a revision only if one request has read it. What a server has by itself is the store as it was at its newest change, since only ephemeral
+     * nodes are ever deleted; that is how servers are compared.
      */
     private Answer range(Action.Range range) {
         if (!range.serializable()) {
             catchUp();
         }
         List<String> keys = keys(range.prefix());
+        for (int attempt = 0; !range.serializable() && keys.size() <= KEYS_AT_ONCE && attempt < SNAPSHOT_ATTEMPTS; attempt++) {
+            Optional<List<Kv>> whole = snapshot(range.prefix(), keys);
+            if (whole.isPresent()) {
+                return told(new Action.Range(range.prefix(), false, whole.get(), whole.get().size()));
+            }
+            keys = keys(range.prefix());
+        }
         List<Kv> kvs = new ArrayList<>();
         for (int from = 0; from < keys.size(); from += KEYS_AT_ONCE) {
             seen(keys.subList(from, Math.min(keys.size(), from + KEYS_AT_ONCE)), true).values().stream().filter(seen -> !seen.missing()).map(Seen::kv).forEach(kvs::add);
         }
-        long revision = range.serializable() ? kvs.stream().mapToLong(Kv::mod).max().orElse(0) : 0;
+        long revision = range.serializable() && kvs.stream().allMatch(kv -> kv.lease() == 0) ? kvs.stream().mapToLong(Kv::mod).max().orElse(0) : 0;
         return new Answer(new Action.Range(range.prefix(), range.serializable(), kvs, kvs.size()), new Event.Facts(revision, 0, null));
     }
 
-    /** All that begin so, in order. */
-    private List<String> keys(String prefix) {
-        List<String> keys = new ArrayList<>();
-        for (String parent : children("/")) {
-            String beginning = parent.replace(':', '/') + "/";
-            if (beginning.startsWith(prefix) || prefix.startsWith(beginning)) {
-                children("/" + parent).stream().map(beginning::concat).filter(key -> key.startsWith(prefix)).forEach(keys::add);
-            }
-        }
-        Collections.sort(keys);
-        return keys;
+    /** Reads these keys in one request, which also lists the range; empty if the range has other keys by then. */
+    private Optional<List<Kv>> snapshot(String prefix, List<String> keys) {
+        List<String> parents = parents(prefix, children(List.of("")).get(0));
+        List<Op> requests = Stream.concat(Stream.concat(Stream.of(""), parents.stream()).map(parent -> Op.getChildren("/" + parent)),
+                keys.stream().map(key -> Op.getData(path(key)))).toList();
+        List<OpResult> results = session.ask(requests).orElseThrow();
+        List<List<String>> listed = results.subList(0, 1 + parents.size()).stream().map(Requests::names).toList();
+        boolean complete = parents.containsAll(parents(prefix, listed.get(0)))
+                && new HashSet<>(keys).containsAll(keys(prefix, parents, listed.subList(1, listed.size())));
+        return Optional.of(kvs(keys, results.subList(listed.size(), results.size()))).filter(kvs -> complete);
     }
 
-    private List<String> children(String path) {
-        return session.ask(List.of(Op.getChildren(path))).orElseThrow().get(0) instanceof OpResult.GetChildrenResult found ? found.getChildren() : List.of();
+    /** Returns those of the keys that the results of their reads show. */
+    List<Kv> kvs(List<String> keys, List<OpResult> results) {
+        return IntStream.range(0, keys.size()).filter(i -> results.get(i) instanceof OpResult.GetDataResult)
+                .mapToObj(i -> kv(keys.get(i), (OpResult.GetDataResult) results.get(i))).toList();
+    }
+
+    /** Returns all keys with this prefix, in order. */
+    List<String> keys(String prefix) {
+        List<String> parents = parents(prefix, children(List.of("")).get(0));
+        return keys(prefix, parents, children(parents));
+    }
+
+    private static List<String> parents(String prefix, List<String> all) {
+        return all.stream().filter(parent -> key("/" + parent + "/").startsWith(prefix) || prefix.startsWith(key("/" + parent + "/"))).toList();
+    }
+
+    private static List<String> keys(String prefix, List<String> parents, List<List<String>> children) {
+        return IntStream.range(0, parents.size()).boxed()
+                .flatMap(i -> children.get(i).stream().map(child -> key("/" + parents.get(i) + "/" + child)))
+                .filter(key -> key.startsWith(prefix)).sorted().toList();
+    }
+
+    private List<List<String>> children(List<String> parents) {
+        return parents.isEmpty() ? List.of()
+                : session.ask(parents.stream().map(parent -> Op.getChildren("/" + parent)).toList()).orElseThrow().stream().map(Requests::names).toList();
+    }
+
+    private static List<String> names(OpResult result) {
+        return result instanceof OpResult.GetChildrenResult found ? found.getChildren() : List.of();
+    }
+
+    static String key(String path) {
+        return path.substring(1).replace(':', '/');
     }
 
     /** @param key with a slash, as all keys of workloads are */
-    private static String path(String key) {
+    static String path(String key) {
         int slash = key.lastIndexOf('/');
         return "/" + key.substring(0, slash).replace('/', ':') + key.substring(slash);
     }
 
     /** Versions of znodes begin with 0. */
-    private static Kv kv(String key, OpResult.GetDataResult found) {
+    private Kv kv(String key, OpResult.GetDataResult found) {
         Stat stat = found.getStat();
-        return new Kv(key, new String(found.getData(), StandardCharsets.UTF_8), stat.getCzxid(), stat.getMzxid(), stat.getVersion() + 1L, 0);
+        return new Kv(key, new String(found.getData(), StandardCharsets.UTF_8), stat.getCzxid(), stat.getMzxid(), stat.getVersion() + 1L,
+                leaseOfSession.applyAsLong(stat.getEphemeralOwner()));
     }
 
     private static int version(Kv kv) {

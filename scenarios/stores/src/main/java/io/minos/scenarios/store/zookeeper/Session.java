@@ -1,12 +1,15 @@
 package io.minos.scenarios.store.zookeeper;
 
 import io.minos.client.CallError;
+import io.minos.client.CallFailedException;
 import io.minos.client.Outcome;
+import io.minos.scenarios.store.PrefixWatch;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -18,8 +21,12 @@ import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
+import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.StaticHostProvider;
 import org.apache.zookeeper.client.ZKClientConfig;
+import org.apache.zookeeper.proto.ReplyHeader;
+import org.apache.zookeeper.proto.RequestHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,15 +34,42 @@ import org.jspecify.annotations.Nullable;
  * next connection by itself.
  */
 final class Session {
-    private static final int TIMEOUT_MILLIS = 10_000;
+    private static final int TIMEOUT_MILLIS = 4_000;
+    private static final int RESPONSE_BYTES_MAX = 64 << 20;
     private static final String TIMEOUT = "timeout";
+    private static final CallError NO_SESSION = new CallError("no-session", true, "");
     /** Why changes are refused that suppose something else than what is there. */
     private static final Set<Code> MISFITS = EnumSet.of(Code.NONODE, Code.NODEEXISTS, Code.BADVERSION);
 
-    /** Knows one thing more than its callers are told. */
+    /** What a client needs to take a session over. The id 0 asks for a new one. */
+    record Identity(long id, String password, int timeoutMillis) {
+        static Identity ofNew(int timeoutMillis) {
+            return new Identity(0, "00".repeat(16), timeoutMillis);
+        }
+    }
+
+    /** Exposes what ZooKeeper's client knows and can do, but does not offer. */
     private static final class Client extends ZooKeeper {
-        Client(InetSocketAddress server, Watcher watcher, ZKClientConfig settings) throws IOException {
-            super(server.getAddress().getHostAddress() + ":" + server.getPort(), TIMEOUT_MILLIS, watcher, settings);
+        Client(InetSocketAddress server, Identity session, Watcher watcher, ZKClientConfig settings) throws IOException {
+            super(server.getAddress().getHostAddress() + ":" + server.getPort(), session.timeoutMillis(), watcher, session.id(),
+                    HexFormat.of().parseHex(session.password()), false, new StaticHostProvider(List.of(server)), settings);
+        }
+
+        /** Ends the connection and leaves the session alive. */
+        void leave() {
+            cnxn.disconnect();
+        }
+
+        /** Closes the session as {@link #close} does, which would not say whether that worked. */
+        ReplyHeader closeSession() {
+            var request = new RequestHeader();
+            request.setType(ZooDefs.OpCode.closeSession);
+            try {
+                return cnxn.submitRequest(request, null, null, null);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return new ReplyHeader(0, 0, Code.CONNECTIONLOSS.intValue());
+            }
         }
 
         long zxid() {
@@ -49,10 +83,15 @@ final class Session {
     private boolean silent;
 
     Session(InetSocketAddress server) {
+        this(server, Identity.ofNew(TIMEOUT_MILLIS));
+    }
+
+    Session(InetSocketAddress server, Identity identity) {
         var settings = new ZKClientConfig();
+        settings.setProperty(ZKClientConfig.JUTE_MAXBUFFER, Integer.toString(RESPONSE_BYTES_MAX));
         settings.setProperty(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, "false");
         try {
-            client = new Client(server, event -> begun.complete(event.getState() == KeeperState.SyncConnected), settings);
+            client = new Client(server, identity, event -> begun.complete(event.getState() == KeeperState.SyncConnected), settings);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -79,8 +118,8 @@ final class Session {
     }
 
     private <T> Outcome<T> send(List<Op> requests, Outcome<T> unanswered, Reading<T> reading) {
-        if (!begun.completeOnTimeout(false, leftNanos(), TimeUnit.NANOSECONDS).join()) {
-            return Outcome.of(new CallError("no-session", true, ""));
+        if (!awaitBeginning()) {
+            return Outcome.of(NO_SESSION);
         }
         var answer = new CompletableFuture<Outcome<T>>();
         MultiCallback callback = (code, path, context, results) -> answer.complete(reading.read(code, results));
@@ -88,6 +127,38 @@ final class Session {
         Outcome<T> outcome = answer.completeOnTimeout(unanswered, leftNanos(), TimeUnit.NANOSECONDS).join();
         silent |= outcome.equals(unanswered);
         return outcome;
+    }
+
+    private boolean awaitBeginning() {
+        return begun.completeOnTimeout(false, leftNanos(), TimeUnit.NANOSECONDS).join();
+    }
+
+    /** Returns the client, for the requests of a watch. */
+    ZooKeeper client() {
+        if (!awaitBeginning()) {
+            throw new CallFailedException(NO_SESSION);
+        }
+        return client;
+    }
+
+    /** Returns the session's identity, with the timeout that the server has granted. */
+    Identity identity() {
+        return new Identity(client().getSessionId(), HexFormat.of().formatHex(client.getSessionPasswd()), client.getSessionTimeout());
+    }
+
+    /** Closes the session, and returns the zxid at which its ephemeral nodes were deleted. */
+    Outcome<Long> close() {
+        if (!awaitBeginning()) {
+            return Outcome.of(NO_SESSION);
+        }
+        return CompletableFuture.supplyAsync(client::closeSession, PrefixWatch::inBackground)
+                .<Outcome<Long>>thenApply(reply -> reply.getErr() == 0 ? Outcome.ok(reply.getZxid()) : Outcome.of(error(reply.getErr(), false)))
+                .completeOnTimeout(Outcome.of(new CallError(TIMEOUT, false, "")), leftNanos(), TimeUnit.NANOSECONDS).join();
+    }
+
+    /** Disconnects in the background. The session then expires, unless another client takes it over. */
+    void leave() {
+        PrefixWatch.inBackground(client::leave);
     }
 
     private long leftNanos() {

@@ -1,5 +1,7 @@
 package io.minos.scenarios.store.zookeeper;
 
+import io.minos.checker.check.LeaseCheck;
+import io.minos.checker.check.WatchLimits;
 import io.minos.checker.history.Action;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Operation;
@@ -11,6 +13,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +35,7 @@ final class ZooKeeperNodes implements StoreNodes {
     private final Map<String, InetSocketAddress> servers;
     private final Predicate<String> runs;
     private final Sessions sessions = new Sessions();
+    private final SessionLeases leases = new SessionLeases();
 
     ZooKeeperNodes(List<NodePlace> places, Predicate<String> runs) {
         servers = places.stream().collect(Collectors.toMap(NodePlace::name, NodePlace::client));
@@ -40,7 +44,15 @@ final class ZooKeeperNodes implements StoreNodes {
 
     @Override
     public Store connect(String node, Map<String, InetSocketAddress> entrances, Duration timeout) {
-        return new ZooKeeperStore(sessions, entrances.get(node), timeout);
+        return new ZooKeeperStore(sessions, leases, entrances.get(node), timeout);
+    }
+
+    /** A node has one value, and every request in a session renews it. */
+    @Override
+    public Map<String, String> facts() {
+        Map<String, String> facts = new LinkedHashMap<>(new WatchLimits(1, WatchLimits.OF_ETCD.delay()).facts());
+        facts.put(LeaseCheck.RENEWED_BY_USE, "true");
+        return facts;
     }
 
     @Override

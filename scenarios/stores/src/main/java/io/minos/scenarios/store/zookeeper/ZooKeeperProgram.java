@@ -27,7 +27,8 @@ import java.util.function.Predicate;
  */
 record ZooKeeperProgram(Installation installation) implements StoreProgram {
     /** No deletes: a znode that is made anew has the versions of the old one, so that a compare by version could take it for that. */
-    static final Set<String> ANSWERED = Set.of(F.READ, F.WRITE, F.CAS, F.TXN, F.GUARDED_TXN, F.ADD, F.MEMBERS, F.RANGE, F.FINAL_READ);
+    static final Set<String> ANSWERED = Set.of(F.READ, F.WRITE, F.CAS, F.TXN, F.GUARDED_TXN, F.ADD, F.MEMBERS, F.RANGE, F.FINAL_READ,
+            F.WATCH, F.LEASE_GRANT, F.LEASE_KEEP_ALIVE, F.LEASE_PUT, F.LEASE_REVOKE);
 
     /** The first that tells its name. Older ones tell the address that it stands for, which then has to be the wildcard. */
     private static final Version TELLS_NAME = Version.parse("3.8.2");
@@ -43,7 +44,7 @@ record ZooKeeperProgram(Installation installation) implements StoreProgram {
 
     /** A follower or leader is given up after a second, and an election begins at once. */
     private static final List<String> SETTINGS = List.of("tickTime=200", "initLimit=10", "syncLimit=5", "fastleader.maxNotificationInterval=1000",
-            "standaloneEnabled=false", "maxClientCnxns=0", "preAllocSize=1024", "4lw.commands.whitelist=srvr", "admin.enableServer=false");
+            "standaloneEnabled=false", "maxSessionTimeout=3600000", "maxClientCnxns=0", "preAllocSize=1024", "4lw.commands.whitelist=srvr", "admin.enableServer=false");
 
     @Override
     public String name() {
