@@ -30,19 +30,15 @@ import java.util.stream.Collectors;
 /**
  * A Redis server and a Sentinel; the first node begins as the master.
  *
+ * @param name {@code redis}, or {@code valkey} for its fork
  * @param server {@code redis-server}, which is the Sentinel too
  */
-record RedisProgram(Path server) implements StoreProgram {
+record RedisProgram(String name, Path server) implements StoreProgram {
     static final Set<String> ANSWERED = Set.of(F.READ, F.WRITE, F.CAS, F.DELETE, F.TXN, F.GUARDED_TXN, F.ADD, F.MEMBERS, F.RANGE, F.FINAL_READ);
 
     private static final Map<String, String> SERVER_SETTINGS = new TreeMap<>(Map.of("protected-mode", "no", "appendonly", "yes", "save", "\"\"", "repl-diskless-sync-delay", "0"));
     private static final Map<String, String> SENTINEL_SETTINGS = new TreeMap<>(Map.of("down-after-milliseconds", "1000", "failover-timeout", "5000"));
     private static final Pattern VERSION = Pattern.compile("v=(\\S+)");
-
-    @Override
-    public String name() {
-        return "redis";
-    }
 
     @Override
     public String version() {
