@@ -43,6 +43,7 @@
     <bouncycastle.version>1.86</bouncycastle.version>
     <chronicle.version>2026.4</chronicle.version>
     <bytebuddy.version>1.18.17</bytebuddy.version>
+    <fabric8.version>8.0.0</fabric8.version>
     <junit.version>5.10.2</junit.version>
     <!-- what Chronicle Queue needs of the JVM, and what keeps it quiet; `minos` passes the same -->
     <chronicle.flags>--add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-exports=java.base/sun.nio.ch=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED -Dchronicle.analytics.disable=true -Dchronicle.announcer.disable=true -Dchronicle.disk.monitor.disable=true</chronicle.flags>
@@ -95,6 +96,18 @@
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-bom</artifactId><version>1.3.10</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>2.2.2</version></dependency>
       <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.9.0</version></dependency>
+      <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-client</artifactId><version>${fabric8.version}</version>
+        <!-- the JDK's HTTP client stands in for Vert.x -->
+        <exclusions>
+          <exclusion><groupId>io.fabric8</groupId><artifactId>kubernetes-httpclient-vertx</artifactId></exclusion>
+          <exclusion><groupId>io.fabric8</groupId><artifactId>kubernetes-httpclient-vertx-5</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-httpclient-jdk</artifactId><version>${fabric8.version}</version></dependency>
+      <dependency><groupId>io.nats</groupId><artifactId>jnats</artifactId><version>2.26.4</version>
+        <!-- only NKeys need it, and its classes would clash with those of bcprov-jdk18on -->
+        <exclusions><exclusion><groupId>org.bouncycastle</groupId><artifactId>*</artifactId></exclusion></exclusions>
+      </dependency>
       <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>8.0.2</version>
         <exclusions>
           <!-- a pool, JSON documents, tokens of identity providers: nothing that one connection needs -->

@@ -3,12 +3,15 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>io.minos</groupId><artifactId>minos</artifactId><version>0.2.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>scenarios-stores</artifactId>
-  <description>The built-in stores: the reference node, etcd, Redis and ZooKeeper.</description>
+  <description>The built-in stores: one package for each.</description>
   <dependencies>
     <dependency><groupId>io.minos</groupId><artifactId>store-api</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-stub</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-protobuf</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty-shaded</artifactId></dependency>
+    <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-client</artifactId></dependency>
+    <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-httpclient-jdk</artifactId></dependency>
+    <dependency><groupId>io.nats</groupId><artifactId>jnats</artifactId></dependency>
     <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId></dependency>
     <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId></dependency>
   </dependencies>

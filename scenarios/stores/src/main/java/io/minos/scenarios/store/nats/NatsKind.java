@@ -1,0 +1,56 @@
+package io.minos.scenarios.store.nats;
+
+import io.minos.nemesis.cluster.Capability;
+import io.minos.scenarios.process.Question;
+import io.minos.scenarios.store.Executables;
+import io.minos.scenarios.store.StoreKind;
+import io.minos.scenarios.store.StoreProgram;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Finds the nats-server on the PATH, or the one at a path. */
+public final class NatsKind implements StoreKind {
+    private static final Pattern VERSION = Pattern.compile("nats-server: v((\\d+)\\.(\\d+)\\S*)");
+    /** From this minor version of NATS 2 on, a write can depend on the revision of another key, which reads need. */
+    private static final int OLDEST_MINOR = 11;
+    private static final String INSTALL = "\"go install github.com/nats-io/nats-server/v2@latest\","
+            + " or give --target nats:PATH";
+
+    @Override
+    public String name() {
+        return "nats";
+    }
+
+    @Override
+    public List<String> targets() {
+        return List.of("nats", "nats:PATH");
+    }
+
+    @Override
+    public StoreProgram program(String path) throws IOException {
+        Path server = Executables.find("nats-server", path,
+                "there is no nats-server on the PATH; install it with " + INSTALL);
+        Matcher version = VERSION.matcher(Question.answer(List.of(server.toString()), "--version"));
+        if (!version.find()) {
+            throw new IOException(server + " is no nats-server: its --version does not say so");
+        } else if (version.group(2).equals("2") && Integer.parseInt(version.group(3)) < OLDEST_MINOR) {
+            throw new IOException("NATS " + version.group(1) + " in " + server + " is too old: 2." + OLDEST_MINOR
+                    + " and newer can be judged; install it anew with " + INSTALL);
+        }
+        return new NatsProgram(server, version.group(1));
+    }
+
+    @Override
+    public boolean wouldAnswer(String f) {
+        return NatsProgram.SUPPORTED.contains(f);
+    }
+
+    @Override
+    public Set<Capability> capabilitiesOnceInstalled() {
+        return Set.of(Capability.LEADER, Capability.CLOCKS);
+    }
+}

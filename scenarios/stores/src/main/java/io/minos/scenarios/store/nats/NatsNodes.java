@@ -1,0 +1,146 @@
+package io.minos.scenarios.store.nats;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.minos.checker.check.WatchLimits;
+import io.minos.client.CallFailedException;
+import io.minos.client.operation.Store;
+import io.minos.scenarios.store.DateHeader;
+import io.minos.scenarios.store.Leader;
+import io.minos.scenarios.store.NodePlace;
+import io.minos.scenarios.store.StoreNodes;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/** The servers of one cluster, with one bucket that has a replica on each of them, or on five. */
+final class NatsNodes implements StoreNodes {
+    private static final Duration SERVES_WITHIN = Duration.ofSeconds(1);
+    private static final Duration STATUS_WITHIN = Duration.ofMillis(500);
+    private static final int REPLICAS_MAX = 5;
+    /** jnats replaces a watch's consumer after 15 s without a heartbeat, and may have to try twice. */
+    private static final Duration WATCH_DELAY = Duration.ofSeconds(35);
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final Map<String, NodePlace> places = new LinkedHashMap<>();
+    private final Predicate<String> runs;
+    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
+            .proxy(HttpClient.Builder.NO_PROXY).build();
+    private final Map<String, String> reasons = new ConcurrentHashMap<>();
+    private volatile NatsSettings settings = new NatsSettings(Map.of());
+    /** The bucket is created once, so that a cluster which loses it is seen to. */
+    private volatile boolean hasBucket;
+
+    NatsNodes(List<NodePlace> places, Predicate<String> runs) {
+        places.forEach(place -> this.places.put(place.name(), place));
+        this.runs = runs;
+    }
+
+    @Override
+    public void useFlags(Map<String, String> flags) {
+        settings = new NatsSettings(Map.copyOf(flags));
+    }
+
+    @Override
+    public Map<String, String> facts() {
+        return new WatchLimits(settings.history(), WATCH_DELAY).facts();
+    }
+
+    @Override
+    public Store connect(String node, Map<String, InetSocketAddress> entrances, Duration timeout) {
+        return new NatsStore(node, Objects.requireNonNull(entrances.get(node)), settings, timeout);
+    }
+
+    private NodePlace place(String node) {
+        return Objects.requireNonNull(places.get(node));
+    }
+
+    @Override
+    public boolean serves(String node) {
+        try (var bucket = new Bucket(place(node).client(), SERVES_WITHIN, () -> {})) {
+            if (!hasBucket) {
+                bucket.create(settings, Math.min(places.size(), REPLICAS_MAX));
+                hasBucket = true;
+            }
+            bucket.fence();
+            reasons.remove(node);
+            return true;
+        } catch (CallFailedException e) {
+            reasons.put(node, e.error().toString());
+            return false;
+        }
+    }
+
+    @Override
+    public String reason(String node) {
+        return reasons.getOrDefault(node, "");
+    }
+
+    @Override
+    public boolean answers(String node, Duration within) {
+        return page(node, "/varz", within).join().isPresent();
+    }
+
+    @Override
+    public OptionalLong wallClock(String node) {
+        return DateHeader.seconds(place(node).peerPorts().get(1), Optional.empty());
+    }
+
+    /** Returns the leader of the bucket's stream. One that was cut off says for 10 s or more that it leads. */
+    @Override
+    public Optional<Leader> leader() {
+        List<CompletableFuture<Optional<Leader>>> asked = places.keySet().stream().filter(runs)
+                .map(node -> page(node, "/raftz?acc=%24G", STATUS_WITHIN)
+                        .thenApply(page -> page.flatMap(groups -> leader(node, groups)))).toList();
+        return asked.stream().map(CompletableFuture::join).flatMap(Optional::stream)
+                .max(Comparator.comparingLong(Leader::term));
+    }
+
+    private Optional<Leader> leader(String node, JsonNode accounts) {
+        if (places.size() == 1) {
+            return Optional.of(new Leader(node, 1));
+        }
+        return accounts.path("$G").valueStream().filter(group -> group.path("state").asText().equals("LEADER"))
+                .findFirst().map(group -> new Leader(node, group.path("term").asLong()));
+    }
+
+    private CompletableFuture<Optional<JsonNode>> page(String node, String path, Duration within) {
+        URI uri = URI.create("http://" + NatsSettings.text(place(node).peerPorts().get(1)) + path);
+        return http.sendAsync(HttpRequest.newBuilder(uri).timeout(within).build(), HttpResponse.BodyHandlers.ofString())
+                .thenApply(response -> Optional.of(parse(response.body())))
+                .orTimeout(within.toNanos(), TimeUnit.NANOSECONDS).exceptionally(failure -> Optional.empty());
+    }
+
+    private static JsonNode parse(String text) {
+        try {
+            return JSON.readTree(text);
+        } catch (IOException notJson) {
+            return JSON.missingNode();
+        }
+    }
+
+    @Override
+    public Optional<String> put(String node, String key, byte[] value) {
+        return Optional.of("Minos sets no limit on a bucket that could be filled");
+    }
+
+    @Override
+    public void close() {
+        // Each client closes its own connection.
+    }
+}
