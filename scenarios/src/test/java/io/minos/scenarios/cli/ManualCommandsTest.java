@@ -82,7 +82,7 @@ class ManualCommandsTest {
             "--until-failure --time-limit 10m", "--until-failure --seed 1 --time-limit 300ms",
             "1\\.\\.1000", "1..2",
             "/opt/etcd-3\\.\\d/etcd", "/bin/true",
-            "examples/", "../examples/",
+            "(examples|docs)/", "../$1/",
             "path/to/my\\.yaml|mine\\.yaml|smaller\\.yaml", "DIR/small.yaml",
             "store/\\*/history\\.edn", "DIR/lists.edn",
             "history\\.edn", "DIR/registers.edn",

@@ -60,7 +60,12 @@ class ReadmeTest {
         String readme = Manual.text(README);
 
         assertThat(readme.lines().count()).isLessThanOrEqualTo(TWO_SCREENS);
-        assertThat(pages().stream().filter(page -> page.startsWith(DOCS))).isNotEmpty().allSatisfy(page -> assertThat(readme).contains("(" + page + ")"));
+        assertThat(pages().stream().filter(page -> page.startsWith(DOCS))).isNotEmpty().allSatisfy(page -> {
+            // A folder of the manual has a README of its own, which lists its other pages.
+            Path index = page.resolveSibling("README.md");
+            boolean inFolder = !page.getParent().equals(DOCS) && !page.equals(index);
+            assertThat(inFolder ? Manual.text(index) : readme).contains("(" + (inFolder ? page.getFileName() : page) + ")");
+        });
     }
 
     @Test
