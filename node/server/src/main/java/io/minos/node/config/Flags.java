@@ -46,18 +46,31 @@ final class Flags {
         used("election-timeout", Kind.UINT32, "1000", MEMBER, "Time (in milliseconds) for an election to timeout.");
         used("listen-peer-urls", Kind.URLS, "http://localhost:2380", MEMBER, "List of URLs to listen on for peer traffic.");
         used("listen-client-urls", Kind.URLS, "http://localhost:2379", MEMBER, "List of URLs to listen on for client traffic.");
-        used("quota-backend-bytes", Kind.INT64, "0", MEMBER, "Raise alarms when the data exceeds the given quota (0: 2 GiB, negative: none), or before it fills the memory.");
+        used("quota-backend-bytes", Kind.INT64, "0", MEMBER,
+                "Raise the NOSPACE alarm when the data exceeds this many bytes (0: 2 GiB, negative: no quota), or "
+                        + "before it fills the heap.");
         used("max-txn-ops", Kind.UINT32, "128", MEMBER, "Maximum number of operations permitted in a transaction.");
         used("max-request-bytes", Kind.UINT32, "1572864", MEMBER, "Maximum client request size in bytes the server will accept.");
-        used("max-concurrent-streams", Kind.UINT32, "10000", MEMBER, "Maximum concurrent streams that each connection of a client can open at a time.");
-        used("grpc-keepalive-min-time", Kind.DURATION, "5s", MEMBER, "A client that pings more often than this, time and again, is sent away.");
-        used("grpc-keepalive-interval", Kind.DURATION, "2h", MEMBER, "A client that is quiet for this long is asked whether it is still there.");
-        used("grpc-keepalive-timeout", Kind.DURATION, "20s", MEMBER, "A client that does not answer that within this time is given up.");
-        used("experimental-snapshot-catchup-entries", Kind.UINT64, "5000", MEMBER, "Entries kept behind a snapshot; a follower that lacks older ones is sent the snapshot.");
+        used("max-concurrent-streams", Kind.UINT32, "10000", MEMBER,
+                "Maximum concurrent streams that each client connection can open.");
+        used("grpc-keepalive-min-time", Kind.DURATION, "5s", MEMBER,
+                "Minimum interval between client pings. A client that repeatedly pings more often is disconnected.");
+        used("grpc-keepalive-interval", Kind.DURATION, "2h", MEMBER,
+                "Ping a client after its connection has been idle for this long.");
+        used("grpc-keepalive-timeout", Kind.DURATION, "20s", MEMBER,
+                "Close the connection if the client does not respond to a ping within this time.");
+        used("experimental-snapshot-catchup-entries", Kind.UINT64, "5000", MEMBER,
+                "Number of log entries to keep after a snapshot. A follower that is further behind receives the "
+                        + "snapshot.");
         used("experimental-watch-progress-notify-interval", Kind.DURATION, "10m", MEMBER, "Duration of periodic watch progress notifications.");
-        used("experimental-initial-corrupt-check", Kind.BOOL, "false", MEMBER, "Before serving, compare this member's keys with the other members'; do not start if they differ.");
-        used("experimental-corrupt-check-time", Kind.DURATION, "0s", MEMBER, "How often the leader compares all members' keys, and raises the CORRUPT alarm if they differ (0: never).");
-        used("config-file", Kind.TEXT, "", MEMBER, "Path to a YAML file of these same settings. If given, other flags and environment variables are ignored.");
+        used("experimental-initial-corrupt-check", Kind.BOOL, "false", MEMBER,
+                "Compare this member's data with its peers' before serving clients, and refuse to start if it "
+                        + "differs.");
+        used("experimental-corrupt-check-time", Kind.DURATION, "0s", MEMBER,
+                "Interval at which the leader compares all members' data; a mismatch raises the CORRUPT alarm (0s: "
+                        + "disabled).");
+        used("config-file", Kind.TEXT, "", MEMBER,
+                "Path to a YAML configuration file. If given, other flags and environment variables are ignored.");
     }
 
     private void clustering() {
@@ -66,12 +79,17 @@ final class Flags {
         used("initial-cluster-state", Kind.NEW_OR_EXISTING, "new", CLUSTERING, "Initial cluster state ('new' or 'existing').");
         used("initial-cluster-token", Kind.TEXT, "etcd-cluster", CLUSTERING, "Initial cluster token for the etcd cluster during bootstrap.");
         used("strict-reconfig-check", Kind.BOOL, "true", CLUSTERING, "Reject reconfiguration requests that would cause quorum loss.");
-        used("force-new-cluster", Kind.BOOL, "false", CLUSTERING, "Force a one-member cluster of the data there is; what others know and this member does not is lost.");
+        used("force-new-cluster", Kind.BOOL, "false", CLUSTERING,
+                "Force a new one-member cluster from this member's data. Writes that only other members have are "
+                        + "lost.");
         used("advertise-client-urls", Kind.URLS, "http://localhost:2379", CLUSTERING, "List of this member's client URLs to advertise to the public.");
-        used("pre-vote", Kind.BOOL, "true", CLUSTERING, "Run an additional Raft election phase (etcd 3.4 has it off).");
+        used("pre-vote", Kind.BOOL, "true", CLUSTERING,
+                "Enable Raft's pre-vote phase (disabled by default in etcd 3.4).");
         used("enable-v2", Kind.BOOL, "false", CLUSTERING, "Accept etcd V2 client requests.");
         used("auto-compaction-retention", Kind.TEXT, "0", CLUSTERING, "Auto compaction retention length. 0 means disable auto compaction.");
-        used("auto-compaction-mode", Kind.TEXT, "periodic", CLUSTERING, "'periodic' (retention is a duration, hours without a unit) or 'revision' (a number of revisions).");
+        used("auto-compaction-mode", Kind.TEXT, "periodic", CLUSTERING,
+                "How to interpret the retention: 'periodic' (a duration; a bare number means hours) or 'revision' (a "
+                        + "count).");
     }
 
     private void security() {
@@ -91,22 +109,34 @@ final class Flags {
         used("peer-auto-tls", Kind.BOOL, "false", SECURITY, "Peer TLS using self-generated certificates if --peer-key-file and --peer-cert-file are not provided.");
         used("peer-crl-file", Kind.TEXT, "", SECURITY, "Path to the peer certificate revocation list file.");
         used("experimental-peer-skip-client-san-verification", Kind.BOOL, "false", SECURITY, "Skip verification of SAN field in client certificate for peer connections.");
-        used("cipher-suites", Kind.TEXT, "", SECURITY, "Comma-separated list of supported TLS cipher suites between client/server and peers (empty: the JVM's choice).");
+        used("cipher-suites", Kind.TEXT, "", SECURITY,
+                "Comma-separated list of supported TLS cipher suites between client/server and peers (empty: JVM "
+                        + "defaults).");
     }
 
     private void auth() {
-        used("auth-token", Kind.TEXT, "simple", AUTH, "Kind of tokens: 'simple', or 'jwt,pub-key=<file>,priv-key=<file>,sign-method=<RS256…>,ttl=<duration>'.");
+        used("auth-token", Kind.TEXT, "simple", AUTH,
+                "Token type: 'simple', or 'jwt,pub-key=<file>,priv-key=<file>,sign-method=<RS256…>,ttl=<duration>'.");
         used("bcrypt-cost", Kind.UINT32, "10", AUTH, "Cost of hashing passwords with bcrypt, between 4 and 31.");
-        used("auth-token-ttl", Kind.UINT32, "300", AUTH, "Time (in seconds) after which a simple token ends that is not used.");
+        used("auth-token-ttl", Kind.UINT32, "300", AUTH,
+                "Time (in seconds) after which an unused simple token expires.");
     }
 
     private void monitoring() {
         used("listen-metrics-urls", Kind.URLS, "", MONITORING, "List of URLs to listen on for the metrics and health endpoints.");
-        used("metrics", Kind.TEXT, "basic", MONITORING, "Set level of detail for exported metrics, specify 'extensive' to include how long calls take.");
-        used("logger", Kind.TEXT, "capnslog", MONITORING, "Specify 'zap' for structured logging, a JSON object a line, or 'capnslog' for plain text.");
-        used("log-outputs", Kind.TEXT, "default", MONITORING, "'stderr' (the default), 'stdout'; with --logger=zap also files, several of these, or 'systemd/journal'.");
-        used("log-output", Kind.TEXT, "default", MONITORING, "Deprecated, as in etcd 3.4: one output is only warned of, several stand for --log-outputs.");
-        used("log-package-levels", Kind.TEXT, "", MONITORING, "Deprecated: log levels by etcd's names for its parts, e.g. 'etcdserver=WARNING,rafthttp=DEBUG' ('*': all).");
+        used("metrics", Kind.TEXT, "basic", MONITORING,
+                "Set level of detail for exported metrics, specify 'extensive' to include request latency histograms.");
+        used("logger", Kind.TEXT, "capnslog", MONITORING,
+                "Specify 'zap' for structured logging (one JSON object per line) or 'capnslog' for plain text.");
+        used("log-outputs", Kind.TEXT, "default", MONITORING,
+                "'stderr' (the default) or 'stdout'. With --logger=zap, also file paths, a comma-separated list, or "
+                        + "'systemd/journal'.");
+        used("log-output", Kind.TEXT, "default", MONITORING,
+                "Deprecated; use --log-outputs. As in etcd 3.4, a single output only prints a warning; a list "
+                        + "replaces --log-outputs.");
+        used("log-package-levels", Kind.TEXT, "", MONITORING,
+                "Deprecated. Log level per etcd package, e.g. 'etcdserver=WARNING,rafthttp=DEBUG' ('*': all "
+                        + "packages).");
         used("log-level", Kind.TEXT, "info", MONITORING, "Configures log level. Only supports debug, info, warn, error, panic, or fatal.");
         used("version", Kind.BOOL, "false", MONITORING, "Print the version and exit.");
     }
@@ -160,14 +190,21 @@ final class Flags {
                 Usage:
 
                   minos node [flags]
-                    Start a node. Flags have etcd's names and defaults; each is also an environment
-                    variable, as ETCD_DATA_DIR for --data-dir.
+                    Start a node. The flags are etcd 3.4's, and are listed below with their defaults.
+                    Each can also be set in the environment, such as ETCD_DATA_DIR for --data-dir.
 
                   minos node restore FILE [flags]
-                    Make a new member's data directory from a snapshot (restore --help).
+                    Create a new member's data directory from a snapshot (see restore --help).
 
                   minos node backup --data-dir DIR --backup-dir DIR
-                    Copy what a member holds into a new cluster's data directory (backup --help).
+                    Copy a member's data into a data directory for a new cluster (see backup --help).
+
+                  minos node wal dump DIR
+                  minos node wal digest DIR
+                    Print a write-ahead log, or a JSON digest of it for comparing members.
+
+                  minos node snapshot status FILE [-w simple|json|table]
+                    Print the status of a snapshot from this node or from etcd.
 
                   minos node --version
                   minos node -h | --help
@@ -186,6 +223,8 @@ final class Flags {
                 text.append("  --").append(flag.name()).append(" '").append(flag.standard()).append("'\n    ").append(flag.help()).append('\n');
             }
         }
-        return text.append("\netcd's other flags are accepted and ignored with a notice; those for discovery are refused.\n").toString();
+        return text.append("\nOther etcd flags are accepted and ignored with a notice. Discovery, --proxy, --cors,\n"
+                + "--host-whitelist, --unsafe-no-fsync and --enable-grpc-gateway accept only their defaults.\n")
+                .toString();
     }
 }

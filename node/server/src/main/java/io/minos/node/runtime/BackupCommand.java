@@ -11,15 +11,16 @@ import java.util.Set;
 final class BackupCommand {
     static final String USAGE = """
             usage: minos node backup --data-dir DIR --backup-dir DIR [flags]
-              Copies what a member holds, the v2 tree and the v3 keys, with the users, leases and alarms of both, into a data directory for
-              a new cluster of one, with ids of its own. The member may run meanwhile, and is not changed. Start the copy with
-              'minos node --force-new-cluster --data-dir BACKUP-DIR …', as one would with etcd's; then update its peer URLs, and add others.
+              Copies a member's v2 and v3 data, including users, leases and alarms, into a data directory for a new
+              one-member cluster with new IDs. The member can keep running and is not modified. As with etcd, start
+              the copy with 'minos node --force-new-cluster --data-dir BACKUP-DIR', then update its peer URLs and
+              add members.
 
-              --data-dir        of the member
-              --wal-dir         where its write-ahead log is, if it is not in the data directory
-              --backup-dir      to be made; what exists must be empty
-              --backup-wal-dir  another place for the copy's write-ahead log; what exists must be empty
-              --with-v3         is always so""";
+              --data-dir        Path to the member's data directory.
+              --wal-dir         Path to the member's WAL directory (default: in --data-dir).
+              --backup-dir      Path to the backup directory, which must be new or empty.
+              --backup-wal-dir  Path to the backup's WAL directory, new or empty (default: in --backup-dir).
+              --with-v3         Accepted for compatibility with etcdctl; v3 data is always copied.""";
     private static final OfflineCommand COMMAND = new OfflineCommand("backup", USAGE, 0, Set.of("data-dir", "wal-dir", "backup-dir", "backup-wal-dir"),
             Set.of("data-dir", "backup-dir"), Set.of("with-v3"));
 

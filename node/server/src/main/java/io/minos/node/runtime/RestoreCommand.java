@@ -14,16 +14,24 @@ import java.util.Set;
 final class RestoreCommand {
     static final String USAGE = """
             usage: minos node restore FILE [flags]
-              Makes a new member's data directory from a snapshot: one that etcdctl saved, from this node or from etcd, or a file of a
-              member's snap directory. Every member of the new cluster is restored from the same file.
+              Creates a new member's data directory from a snapshot. FILE is a snapshot that etcdctl saved from this
+              node or from etcd, or a file from a member's snap directory. Restore every member of the new cluster
+              from the same file. Defaults are shown in quotes.
 
-              --name 'default'                                       of this member
-              --data-dir '${name}.etcd'                              to be made; must not exist
-              --wal-dir ''                                           another place for the write-ahead log; must not exist
-              --initial-cluster 'default=http://localhost:2380'      all members of the new cluster
-              --initial-cluster-token 'etcd-cluster'                 use a new one: members of the old cluster then cannot join in
-              --initial-advertise-peer-urls 'http://localhost:2380'  of this member
-              --skip-hash-check                                      take a database without a hash, as the db file of a data directory""";
+              --name 'default'
+                Human-readable name for this member.
+              --data-dir '${name}.etcd'
+                Path to the data directory, which must not exist.
+              --wal-dir ''
+                Path to a dedicated WAL directory, which must not exist.
+              --initial-cluster 'default=http://localhost:2380'
+                Names and peer URLs of all members of the new cluster.
+              --initial-cluster-token 'etcd-cluster'
+                Token of the new cluster. Use a new one so that members of the old cluster cannot join.
+              --initial-advertise-peer-urls 'http://localhost:2380'
+                List of this member's peer URLs to advertise to the rest of the cluster.
+              --skip-hash-check
+                Skip the snapshot's integrity hash check (required for a db file copied from a data directory).""";
     private static final OfflineCommand COMMAND = new OfflineCommand("restore", USAGE, 1,
             Set.of("name", "data-dir", "wal-dir", "initial-cluster", "initial-cluster-token", "initial-advertise-peer-urls"),
             Set.of(), Set.of("skip-hash-check"));

@@ -18,28 +18,37 @@ import picocli.CommandLine.Option;
 
 /** The cluster that runs already: where it is, how to enter it, and whether it may be broken. Its variables are etcdctl's too. */
 final class AttachOptions {
-    @Option(names = "--attach", paramLabel = "URL[,URL...]", description = "Judge the etcd cluster that runs there, one URL for each member; start nothing.")
+    @Option(names = "--attach", paramLabel = "URL[,URL...]",
+            description = "Test an existing etcd cluster instead of starting one. Give one client URL per member.")
     private @Nullable String urls;
 
-    @Option(names = "--cacert", paramLabel = "FILE", description = "With --attach: who signed the members' certificates (or $ETCDCTL_CACERT).")
+    @Option(names = "--cacert", paramLabel = "FILE",
+            description = "With --attach: verify the members' certificates with this CA bundle "
+                    + "(default: $ETCDCTL_CACERT).")
     private @Nullable String cacert;
 
-    @Option(names = "--cert", paramLabel = "FILE", description = "With --attach: the client's certificate (or $ETCDCTL_CERT).")
+    @Option(names = "--cert", paramLabel = "FILE",
+            description = "With --attach: identify the client with this TLS certificate (default: $ETCDCTL_CERT).")
     private @Nullable String cert;
 
-    @Option(names = "--key", paramLabel = "FILE", description = "With --attach: the certificate's key (or $ETCDCTL_KEY).")
+    @Option(names = "--key", paramLabel = "FILE",
+            description = "With --attach: private key of the client certificate (default: $ETCDCTL_KEY).")
     private @Nullable String key;
 
-    @Option(names = "--insecure-skip-tls-verify", description = "With --attach: do not check the members' certificates.")
+    @Option(names = "--insecure-skip-tls-verify",
+            description = "With --attach: do not verify the members' certificates.")
     private boolean unverified;
 
-    @Option(names = "--user", paramLabel = "NAME[:PASSWORD]", description = "With --attach: who asks (or $ETCDCTL_USER).")
+    @Option(names = "--user", paramLabel = "NAME[:PASSWORD]",
+            description = "With --attach: authenticate as this user (default: $ETCDCTL_USER).")
     private @Nullable String user;
 
-    @Option(names = "--password", paramLabel = "PASSWORD", description = "With --attach: the user's password (or $ETCDCTL_PASSWORD).")
+    @Option(names = "--password", paramLabel = "PASSWORD",
+            description = "With --attach: password for --user (default: $ETCDCTL_PASSWORD).")
     private @Nullable String password;
 
-    @Option(names = "--yes", description = "With --attach: break the cluster as the scenario says, without a question.")
+    @Option(names = "--yes",
+            description = "With --attach: inject the scenario's faults without asking for confirmation.")
     private boolean yes;
 
     /** Empty: the option was not given. */

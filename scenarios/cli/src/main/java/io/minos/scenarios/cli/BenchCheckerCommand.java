@@ -10,40 +10,61 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 @Command(name = "checker",
-        description = "Measures how fast linearizability is decided: generated histories, right and with one wrong read, and with --logs recorded ones, cold and warm; beside Porcupine, where Go is.",
-        footer = {"  minos bench checker", "  minos bench checker --operations 1000000 --clients 10 --keys 1,1000 --indefinite 0"})
+        description = {
+            "Benchmarks the linearizability checker.",
+            "It checks generated histories, both valid ones and ones with one bad read. If Go is installed, it runs "
+                    + "Porcupine on the same histories."
+        },
+        footer = {
+            "  minos bench checker",
+            "  minos bench checker --operations 1000000 --clients 10 --keys 1,1000 \\",
+            "      --indefinite 0"
+        })
 final class BenchCheckerCommand extends Subcommand {
-    @Option(names = "--operations", split = ",", defaultValue = "1000,10000", paramLabel = "N", description = "In each generated history (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--operations", split = ",", defaultValue = "1000,10000", paramLabel = "N",
+            description = "Operations per generated history (default: ${DEFAULT-VALUE}).")
     private List<Integer> operations;
 
-    @Option(names = "--clients", split = ",", defaultValue = "5,10,20,50", paramLabel = "N", description = "Of each key (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--clients", split = ",", defaultValue = "5,10,20,50", paramLabel = "N",
+            description = "Concurrent clients per key (default: ${DEFAULT-VALUE}).")
     private List<Integer> clients;
 
-    @Option(names = "--indefinite", split = ",", defaultValue = "0,1,5", paramLabel = "PERCENT", description = "Operations without an answer (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--indefinite", split = ",", defaultValue = "0,1,5", paramLabel = "PERCENT",
+            description = "Percentage of operations that are indeterminate (default: ${DEFAULT-VALUE}).")
     private List<Double> indefinite;
 
-    @Option(names = "--keys", split = ",", defaultValue = "1,100", paramLabel = "N", description = "Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--keys", split = ",", defaultValue = "1,100", paramLabel = "N",
+            description = "Keys per generated history (default: ${DEFAULT-VALUE}).")
     private List<Integer> keys;
 
-    @Option(names = "--values", split = ",", defaultValue = "5,0", paramLabel = "N", description = "How many are written; 0: each once (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--values", split = ",", defaultValue = "5,0", paramLabel = "N",
+            description = "Number of distinct values written; 0 makes every value unique (default: ${DEFAULT-VALUE}).")
     private List<Integer> values;
 
-    @Option(names = "--histories", defaultValue = "3", paramLabel = "N", description = "Of each kind (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--histories", defaultValue = "3", paramLabel = "N",
+            description = "Histories to generate for each combination of parameters (default: ${DEFAULT-VALUE}).")
     private int histories;
 
-    @Option(names = "--limit", defaultValue = "10s", paramLabel = "TIME", description = "For one history (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--limit", defaultValue = "10s", paramLabel = "TIME",
+            description = "Time limit for checking one history (default: ${DEFAULT-VALUE}).")
     private String limit;
 
-    @Option(names = "--warm-up", defaultValue = "3s", paramLabel = "TIME", description = "How long the recorded histories are judged, again and again, between cold and warm: a JVM compiles what it finds in use (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--warm-up", defaultValue = "3s", paramLabel = "TIME",
+            description = "With --logs: JVM warm-up time between the cold and the warm measurement "
+                    + "(default: ${DEFAULT-VALUE}).")
     private String warmUp;
 
-    @Option(names = "--porcupine", negatable = true, defaultValue = "true", fallbackValue = "true", description = "Whether to build and measure Porcupine as well, which takes Go (default: yes).")
+    @Option(names = "--porcupine", negatable = true, defaultValue = "true", fallbackValue = "true",
+            description = "Also build and measure Porcupine, which requires Go (default: true).")
     private boolean porcupine;
 
-    @Option(names = "--logs", paramLabel = "DIR", description = "Also measure recorded histories: Jepsen logs of a register in DIR, DIR/jepsen or DIR/jepsen-etcd, and DIR/kv, as in Porcupine's test_data.")
+    @Option(names = "--logs", paramLabel = "DIR",
+            description = "Also measure recorded histories, laid out as in Porcupine's test_data: Jepsen register "
+                    + "logs in DIR, DIR/jepsen or DIR/jepsen-etcd, and key-value logs in DIR/kv.")
     private @Nullable Path logs;
 
-    @Option(names = "--seed", defaultValue = "1", paramLabel = "N", description = "Decides the histories (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--seed", defaultValue = "1", paramLabel = "N",
+            description = "Random seed for the histories (default: ${DEFAULT-VALUE}).")
     private long seed;
 
     @Override

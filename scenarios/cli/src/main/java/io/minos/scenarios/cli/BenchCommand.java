@@ -20,36 +20,48 @@ import picocli.CommandLine.Parameters;
 @Command(name = "bench",
         subcommands = {BenchGrpcCommand.class, BenchSimCommand.class, BenchTxnCommand.class, BenchWitnessCommand.class, BenchCheckerCommand.class, BenchMutationsCommand.class,
             BenchTimelineCommand.class, BenchDriverCommand.class, BenchDetectionCommand.class},
-        description = "Measures throughput and latency of puts and ranges, several stores side by side: the same client, 256-byte values, alternating rounds.",
+        description = {
+            "Benchmarks stores, or Minos itself.",
+            "Without a subcommand, it compares the put and range throughput and latency of the given stores through "
+                    + "etcd's JSON gateway, with 256-byte values, in alternating rounds."
+        },
         footer = {"  minos bench node etcd", "  minos bench node --nodes 3 --clients 64 --round 5s", "  minos bench grpc", "  minos bench sim", "  minos bench txn", "  minos bench witness", "  minos bench checker",
             "  minos bench mutations", "  minos bench timeline", "  minos bench driver", "  minos bench detection"})
 final class BenchCommand extends Subcommand {
     private static final Set<String> SPEAK_ETCD = Set.of("reference", "etcd");
 
     @Parameters(arity = "0..*", defaultValue = "node etcd", split = " ", paramLabel = "STORE",
-            description = "node (the reference), etcd (found on the PATH) or etcd:PATH (default: ${DEFAULT-VALUE}).")
+            description = "Stores to measure: node (the reference node), etcd (from the PATH) or etcd:PATH "
+                    + "(default: ${DEFAULT-VALUE}).")
     private List<String> stores;
 
-    @Option(names = "--nodes", split = ",", defaultValue = "1,3", paramLabel = "N", description = "Cluster sizes (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--nodes", split = ",", defaultValue = "1,3", paramLabel = "N",
+            description = "Cluster sizes to measure (default: ${DEFAULT-VALUE}).")
     private List<Integer> nodes;
 
-    @Option(names = "--clients", split = ",", defaultValue = "1,64", paramLabel = "N", description = "Clients at a time (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--clients", split = ",", defaultValue = "1,64", paramLabel = "N",
+            description = "Numbers of concurrent clients to measure (default: ${DEFAULT-VALUE}).")
     private List<Integer> clients;
 
-    @Option(names = "--rounds", defaultValue = "3", paramLabel = "N", description = "Rounds of each store; the median is shown (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--rounds", defaultValue = "3", paramLabel = "N",
+            description = "Rounds per store; the median throughput is reported (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
-    @Option(names = "--round", defaultValue = "3s", paramLabel = "TIME", description = "Length of a round (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--round", defaultValue = "3s", paramLabel = "TIME",
+            description = "Duration of one round (default: ${DEFAULT-VALUE}).")
     private String round;
 
-    @Option(names = "--warm-up", defaultValue = "3s", paramLabel = "TIME", description = "Before each line, for each store (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--warm-up", defaultValue = "3s", paramLabel = "TIME",
+            description = "Warm-up time per store before each measurement (default: ${DEFAULT-VALUE}).")
     private String warmUp;
 
     @Option(names = "--out", defaultValue = "runs", paramLabel = "DIR",
-            description = "Where the nodes' data is, while it runs: use the disk you care about (default: ${DEFAULT-VALUE}).")
+            description = "Directory for the nodes' temporary data; put it on the disk you want to measure "
+                    + "(default: ${DEFAULT-VALUE}).")
     private Path out;
 
-    @Option(names = "--seed", defaultValue = "1", paramLabel = "N", description = "Decides the keys (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--seed", defaultValue = "1", paramLabel = "N",
+            description = "Random seed for the keys (default: ${DEFAULT-VALUE}).")
     private long seed;
 
     @Override

@@ -24,12 +24,16 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "detection",
-        description = "Measures how soon the hunt finds planted bugs, and published bugs in released binaries. Each finding is "
-                + "compared with a control: the node without the bug, or the nearest release with the fix. "
-                + "The same command goes on where it stopped, also with a larger time limit.",
+        description = {
+            "Measures how quickly 'minos hunt' finds known bugs.",
+            "It looks for bugs planted in the reference node, and for published bugs in released binaries. Each "
+                    + "finding is compared with a control: the node without the bug, or the nearest fixed release. "
+                    + "Repeat the command to resume, with a larger --time-limit if needed."
+        },
         footer = {"  minos bench detection", "  minos bench detection quorum-is-half --time-limit 2m",
             "  minos bench detection --releases /opt/releases",
-            "  minos bench detection 18667 --release etcd:/opt/3.6/etcd --release etcd:/opt/3.7/etcd",
+            "  minos bench detection 18667 --release etcd:/opt/3.6/etcd \\",
+            "      --release etcd:/opt/3.7/etcd",
             "  minos bench detection --fixed", "  minos bench detection --releases /opt/releases --pass=--avoid-known-bugs"})
 final class BenchDetectionCommand extends Subcommand {
     private static final Set<String> OWN_OPTIONS = Set.of("--target", "--out", "--seed", "--shrink", "--time-limit");
@@ -38,40 +42,47 @@ final class BenchDetectionCommand extends Subcommand {
     private static final long STOP_SECONDS_MAX = 90;
 
     @Parameters(arity = "0..*", paramLabel = "BUG",
-            description = "Planted bugs by name, or published bugs by number (default: all of the given releases, or else --planted).")
+            description = "Names of planted bugs, or issue numbers of published bugs (default: all known bugs of the "
+                    + "given releases; without releases, --planted).")
     private List<String> bugs = List.of();
 
-    @Option(names = "--planted", description = "All planted bugs that are not set aside.")
+    @Option(names = "--planted", description = "Look for all planted bugs except those reserved for the blind test.")
     private boolean planted;
 
-    @Option(names = "--set-aside", description = "The planted bugs that are set aside for a blind test.")
+    @Option(names = "--set-aside", description = "Look for the planted bugs that are reserved for the blind test.")
     private boolean setAside;
 
-    @Option(names = "--release", paramLabel = "TARGET", description = "A faulty or fixed release, such as etcd:PATH; may be repeated.")
+    @Option(names = "--release", paramLabel = "TARGET",
+            description = "A buggy or fixed release to test, such as etcd:PATH. Can be repeated.")
     private List<String> targets = List.of();
 
-    @Option(names = "--releases", paramLabel = "DIR", description = "A directory with one release of etcd or ZooKeeper in each subdirectory.")
+    @Option(names = "--releases", paramLabel = "DIR",
+            description = "Directory with one etcd or ZooKeeper release in each subdirectory.")
     private Optional<Path> releases = Optional.empty();
 
     @Option(names = "--time-limit", defaultValue = "10m", paramLabel = "TIME",
-            description = "How long each bug is hunted, over all invocations (default: ${DEFAULT-VALUE}).")
+            description = "Stop looking for a bug after this much time, summed over all invocations "
+                    + "(default: ${DEFAULT-VALUE}).")
     private String timeLimit;
 
-    @Option(names = "--fixed", description = "Play the built-in scenarios in turn, in place of the hunt.")
+    @Option(names = "--fixed", description = "Run the built-in scenarios in turn instead of generated ones.")
     private boolean fixed;
 
     @Option(names = "--pass", paramLabel = "ARGUMENT",
-            description = "A further argument for the hunt, as in --pass=--avoid-known-bugs; may be repeated. The results get rows of their own.")
+            description = "Pass an extra argument to 'minos hunt', such as --pass=--avoid-known-bugs. Can be "
+                    + "repeated. The results are reported in separate rows.")
     private List<String> passed = List.of();
 
-    @Option(names = "--jobs", defaultValue = "1", paramLabel = "N", description = "Hunts at a time (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--jobs", defaultValue = "1", paramLabel = "N",
+            description = "Number of hunts to run in parallel (default: ${DEFAULT-VALUE}).")
     private int jobs;
 
-    @Option(names = "--seed", defaultValue = "1", paramLabel = "N", description = "The first seed of each hunt (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--seed", defaultValue = "1", paramLabel = "N",
+            description = "First seed of each hunt (default: ${DEFAULT-VALUE}).")
     private long seed;
 
     @Option(names = "--out", defaultValue = "runs/detection", paramLabel = "DIR",
-            description = "Where the hunts and the table are (default: ${DEFAULT-VALUE}).")
+            description = "Directory for the hunts and the results table (default: ${DEFAULT-VALUE}).")
     private Path out;
 
     @Override

@@ -19,44 +19,49 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "driver",
-        description = "Measures the driver of 'run', with its relay and its recording, beside a plain gRPC load of "
-                + "puts, in alternating rounds: throughput, and processor time for each operation.",
+        description = {
+            "Measures the overhead of the load driver that 'minos run' uses.",
+            "It compares the driver, including its proxy and history recording, with a plain gRPC put load in "
+                    + "alternating rounds, and reports throughput and CPU time per operation."
+        },
         footer = {"  minos bench driver", "  minos bench driver etcd:/opt/etcd/etcd --clients 8 --workload register"})
 final class BenchDriverCommand extends Subcommand {
     @Parameters(arity = "0..1", defaultValue = "etcd", paramLabel = "STORE",
-            description = "node (the reference), etcd (found on the PATH) or etcd:PATH (default: ${DEFAULT-VALUE}).")
+            description = "Store to run against: node (the reference node), etcd (from the PATH) or etcd:PATH "
+                    + "(default: ${DEFAULT-VALUE}).")
     private String store;
 
     @Option(names = "--nodes", defaultValue = "3", paramLabel = "N",
-            description = "Size of the cluster (default: ${DEFAULT-VALUE}).")
+            description = "Number of nodes (default: ${DEFAULT-VALUE}).")
     private int nodes;
 
     @Option(names = "--clients", defaultValue = "64", paramLabel = "N",
-            description = "Requests under way at a time, in each load (default: ${DEFAULT-VALUE}).")
+            description = "Concurrent requests in each load (default: ${DEFAULT-VALUE}).")
     private int clients;
 
     @Option(names = "--workload", paramLabel = "KIND", split = ",",
-            description = "The driver's workloads, as for run (default: those of the scenario smoke).")
+            description = "Comma-separated workloads for the driver, as for 'minos run' (default: those of the smoke "
+                    + "scenario).")
     private List<String> workloads = List.of();
 
     @Option(names = "--rounds", defaultValue = "5", paramLabel = "N",
-            description = "Rounds of each load; the median throughput is shown (default: ${DEFAULT-VALUE}).")
+            description = "Rounds per load; the median throughput is reported (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
     @Option(names = "--round", defaultValue = "3s", paramLabel = "TIME",
-            description = "Length of a round (default: ${DEFAULT-VALUE}).")
+            description = "Duration of one round (default: ${DEFAULT-VALUE}).")
     private String round;
 
     @Option(names = "--warm-up", defaultValue = "10s", paramLabel = "TIME",
-            description = "How long each load runs before the rounds (default: ${DEFAULT-VALUE}).")
+            description = "Warm-up time per load (default: ${DEFAULT-VALUE}).")
     private String warmUp;
 
     @Option(names = "--out", defaultValue = "runs", paramLabel = "DIR",
-            description = "Holds the nodes' data and the history while it runs (default: ${DEFAULT-VALUE}).")
+            description = "Directory for the temporary node data and history (default: ${DEFAULT-VALUE}).")
     private Path out;
 
     @Option(names = "--seed", defaultValue = "1", paramLabel = "N",
-            description = "Decides the operations (default: ${DEFAULT-VALUE}).")
+            description = "Random seed for the operations (default: ${DEFAULT-VALUE}).")
     private long seed;
 
     @Override

@@ -17,57 +17,73 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "grpc",
-        description = "Measures etcd's gRPC API, several stores side by side in alternating rounds: puts of 256 bytes, linearizable and serializable ranges of one key, "
-                + "and how long after a put its event is there.",
+        description = {
+            "Benchmarks stores through etcd's gRPC API.",
+            "It measures 256-byte puts, linearizable and serializable single-key ranges, and the latency from a put "
+                    + "to its watch event. The stores take turns in alternating rounds."
+        },
         footer = {"  minos bench grpc --quick", "  minos bench grpc --nodes 3 --clients 64 --time-limit 1m", "  minos bench grpc node etcd --tls --auth"})
 final class BenchGrpcCommand extends Subcommand {
     @Parameters(arity = "0..*", defaultValue = "node etcd", split = " ", paramLabel = "STORE",
-            description = "node (the reference), etcd (found on the PATH) or etcd:PATH (default: ${DEFAULT-VALUE}).")
+            description = "Stores to measure: node (the reference node), etcd (from the PATH) or etcd:PATH "
+                    + "(default: ${DEFAULT-VALUE}).")
     private List<String> stores;
 
-    @Option(names = "--nodes", split = ",", defaultValue = "1,3", paramLabel = "N", description = "Cluster sizes (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--nodes", split = ",", defaultValue = "1,3", paramLabel = "N",
+            description = "Cluster sizes to measure (default: ${DEFAULT-VALUE}).")
     private List<Integer> nodes;
 
     @Option(names = "--work", split = ",", defaultValue = "put,range,serial", paramLabel = "WORK",
-            description = "put; range, linearizable; serial, a serializable range (default: ${DEFAULT-VALUE}).")
+            description = "Requests to measure: put, range (linearizable) or serial (serializable range) "
+                    + "(default: ${DEFAULT-VALUE}).")
     private List<String> works;
 
-    @Option(names = "--clients", split = ",", defaultValue = "1,64,512", paramLabel = "N", description = "Requests under way at a time (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--clients", split = ",", defaultValue = "1,64,512", paramLabel = "N",
+            description = "Numbers of concurrent requests to measure (default: ${DEFAULT-VALUE}).")
     private List<Integer> clients;
 
     @Option(names = "--connections", defaultValue = "8", paramLabel = "N",
-            description = "Connections that the clients share, spread over the nodes (default: ${DEFAULT-VALUE}).")
+            description = "Number of connections that the clients share, spread across the nodes "
+                    + "(default: ${DEFAULT-VALUE}).")
     private int connections;
 
-    @Option(names = "--rounds", defaultValue = "3", paramLabel = "N", description = "Rounds of each store; the median is shown (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--rounds", defaultValue = "3", paramLabel = "N",
+            description = "Rounds per store; the median is reported (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
     @Option(names = "--time-limit", defaultValue = "5m", paramLabel = "TIME",
-            description = "Shared out among all warm-ups and rounds; starting the nodes comes on top (default: ${DEFAULT-VALUE}).")
+            description = "Total time, divided among all warm-ups and rounds. Node startup is not counted "
+                    + "(default: ${DEFAULT-VALUE}).")
     private String timeLimit;
 
     @Option(names = "--warm-up", defaultValue = "20s", paramLabel = "TIME",
-            description = "Of each cluster, a part of the time limit: the node is a JVM, and slow before it has compiled itself (default: ${DEFAULT-VALUE}).")
+            description = "Warm-up time per cluster, which counts toward --time-limit. The reference node needs it "
+                    + "for JIT compilation (default: ${DEFAULT-VALUE}).")
     private String warmUp;
 
-    @Option(names = "--quick", description = "One node, 64 clients, one round, 40 seconds, whatever else is asked for.")
+    @Option(names = "--quick",
+            description = "Measure one node with 64 clients for one round, in 40 seconds. Overrides --nodes, "
+                    + "--clients, --rounds, --time-limit and --warm-up.")
     private boolean quick;
 
     @Option(names = "--watch-rate", defaultValue = "500", paramLabel = "N",
-            description = "Puts a second while a watcher's latency is measured; 0 leaves it out (default: ${DEFAULT-VALUE}).")
+            description = "Puts per second while watch latency is measured; 0 skips that measurement "
+                    + "(default: ${DEFAULT-VALUE}).")
     private int watchRate;
 
-    @Option(names = "--tls", description = "Clients come over TLS.")
+    @Option(names = "--tls", description = "Connect the clients over TLS.")
     private boolean tls;
 
-    @Option(names = "--auth", description = "Clients are known by a token.")
+    @Option(names = "--auth", description = "Enable authentication; the clients send a token.")
     private boolean auth;
 
     @Option(names = "--out", defaultValue = "runs", paramLabel = "DIR",
-            description = "Where the nodes' data is, while it runs: use the disk you care about (default: ${DEFAULT-VALUE}).")
+            description = "Directory for the nodes' temporary data; put it on the disk you want to measure "
+                    + "(default: ${DEFAULT-VALUE}).")
     private Path out;
 
-    @Option(names = "--seed", defaultValue = "1", paramLabel = "N", description = "Decides the keys (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--seed", defaultValue = "1", paramLabel = "N",
+            description = "Random seed for the keys (default: ${DEFAULT-VALUE}).")
     private long seed;
 
     @Override

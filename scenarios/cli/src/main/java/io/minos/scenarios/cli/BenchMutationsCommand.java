@@ -23,27 +23,36 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "mutations",
-        description = "Tests the checks: changes one field or element of true histories so that they are impossible, and expects INVALID for each copy. "
-                + "Without RUN it records histories of the simulator, of each store that is installed, of an adapter and of each Maelstrom workload.",
+        description = {
+            "Tests the checkers with corrupted histories.",
+            "It changes one field or element of a real history so that the history becomes impossible, and expects "
+                    + "INVALID for each such copy. Without RUN, it first records histories from the simulator, each "
+                    + "installed store, an adapter and each Maelstrom workload."
+        },
         footer = {"  minos bench mutations", "  minos bench mutations --etcd /opt/etcd-3.6/etcd", "  minos bench mutations runs/mine --each 3"})
 final class BenchMutationsCommand extends Subcommand {
-    @Parameters(arity = "0..*", paramLabel = "RUN", description = "Directories of runs to take the true histories from.")
+    @Parameters(arity = "0..*", paramLabel = "RUN", description = "Run directories whose histories to mutate.")
     private List<Path> runs = List.of();
 
     @Option(names = "--each", defaultValue = "1", paramLabel = "N",
-            description = "Mutations of each field and kind of edit, in each half of a history (default: ${DEFAULT-VALUE}).")
+            description = "Mutations per field and kind of edit, in each half of a history "
+                    + "(default: ${DEFAULT-VALUE}).")
     private int each;
 
-    @Option(names = "--simulations", defaultValue = "4", paramLabel = "N", description = "Seeds of the simulator (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--simulations", defaultValue = "4", paramLabel = "N",
+            description = "Without RUN: number of simulated histories (default: ${DEFAULT-VALUE}).")
     private int simulations;
 
-    @Option(names = "--etcd", paramLabel = "PATH", description = "The etcd to record (default: the one on the PATH).")
+    @Option(names = "--etcd", paramLabel = "PATH",
+            description = "Without RUN: the etcd binary to record (default: etcd from the PATH).")
     private Optional<Path> etcd = Optional.empty();
 
-    @Option(names = "--out", defaultValue = "runs", paramLabel = "DIR", description = "Where the runs are, while they are needed (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--out", defaultValue = "runs", paramLabel = "DIR",
+            description = "Directory for the temporary runs (default: ${DEFAULT-VALUE}).")
     private Path out;
 
-    @Option(names = "--seed", defaultValue = "1", paramLabel = "N", description = "Decides the runs and the mutations (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--seed", defaultValue = "1", paramLabel = "N",
+            description = "Random seed for the runs and the mutations (default: ${DEFAULT-VALUE}).")
     private long seed;
 
     @Override

@@ -6,13 +6,19 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 @Command(name = "sim",
-        description = "Measures the simulator on one core: simulated seconds of a 3-node cluster at 100 operations a second, a wall second; and where the time goes.",
+        description = {
+            "Benchmarks the simulator on one core.",
+            "It simulates a 3-node cluster at 100 operations per second, and reports simulated seconds per real "
+                    + "second and where the time is spent."
+        },
         footer = {"  minos bench sim", "  minos bench sim --seeds 50 --warm-up 50"})
 final class BenchSimCommand extends Subcommand {
-    @Option(names = "--seeds", defaultValue = "20", paramLabel = "N", description = "Seeds that are measured, 60 simulated seconds each (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--seeds", defaultValue = "20", paramLabel = "N",
+            description = "Number of seeds to measure; each simulates 60 seconds (default: ${DEFAULT-VALUE}).")
     private int seeds;
 
-    @Option(names = "--warm-up", defaultValue = "20", paramLabel = "N", description = "Seeds that are played before (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--warm-up", defaultValue = "20", paramLabel = "N",
+            description = "Number of seeds to run before measuring (default: ${DEFAULT-VALUE}).")
     private int warmUp;
 
     @Override

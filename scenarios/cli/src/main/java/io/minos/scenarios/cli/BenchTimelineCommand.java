@@ -10,23 +10,26 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 @Command(name = "timeline",
-        description = "Measures how fast the timeline of a large history is written, opens in Chromium, pans and searches.",
+        description = {
+            "Benchmarks the timeline page of a large history.",
+            "It measures the time to write the page, and to open, pan and search it in Chromium."
+        },
         footer = {"  minos bench timeline", "  minos bench timeline --operations 100000 --rounds 3"})
 final class BenchTimelineCommand extends Subcommand {
     @Option(names = "--operations", defaultValue = "1000000", paramLabel = "N",
-            description = "Operations in the history (default: ${DEFAULT-VALUE}).")
+            description = "Number of operations in the history (default: ${DEFAULT-VALUE}).")
     private int operations;
 
     @Option(names = "--rounds", defaultValue = "5", paramLabel = "N",
-            description = "How often the page is opened (default: ${DEFAULT-VALUE}).")
+            description = "Number of times to open the page (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
     @Option(names = "--out", defaultValue = "runs", paramLabel = "DIR",
-            description = "Where the files are while they are needed (default: ${DEFAULT-VALUE}).")
+            description = "Directory for the temporary files (default: ${DEFAULT-VALUE}).")
     private Path out;
 
     @Option(names = "--seed", defaultValue = "1", paramLabel = "N",
-            description = "Decides the operations (default: ${DEFAULT-VALUE}).")
+            description = "Random seed for the operations (default: ${DEFAULT-VALUE}).")
     private long seed;
 
     @Override

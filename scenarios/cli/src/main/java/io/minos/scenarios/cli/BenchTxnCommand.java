@@ -7,15 +7,21 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 @Command(name = "txn",
-        description = "Measures how fast list-append transactions are judged, without fault and with an anomaly of each kind planted, all of which must be found.",
+        description = {
+            "Benchmarks the list-append transaction checker.",
+            "It checks valid histories, and histories with one planted anomaly of each kind, all of which must be "
+                    + "found."
+        },
         footer = {"  minos bench txn", "  minos bench txn --transactions 1000000 --seed 7"})
 final class BenchTxnCommand extends Subcommand {
     private static final int TRANSACTIONS_MIN = 1_000;
 
-    @Option(names = "--transactions", split = ",", defaultValue = "100000,300000,1000000", paramLabel = "N", description = "How many, at 1000 or more (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--transactions", split = ",", defaultValue = "100000,300000,1000000", paramLabel = "N",
+            description = "Transactions per history, at least 1000 (default: ${DEFAULT-VALUE}).")
     private List<Integer> transactions;
 
-    @Option(names = "--seed", defaultValue = "1", paramLabel = "N", description = "Decides the transactions (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--seed", defaultValue = "1", paramLabel = "N",
+            description = "Random seed for the transactions (default: ${DEFAULT-VALUE}).")
     private long seed;
 
     @Override

@@ -10,20 +10,26 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 @Command(name = "witness",
-        description = "Measures how fast a history with revisions is judged, from its file to the verified verdict.",
+        description = {
+            "Benchmarks the checker for histories with revisions.",
+            "It measures the time from reading the history file to the verified verdict."
+        },
         footer = {"  minos bench witness", "  MINOS_JAVA_OPTS=-Xmx4g minos bench witness --operations 1000000,10000000"})
 final class BenchWitnessCommand extends Subcommand {
     @Option(names = "--operations", split = ",", defaultValue = "100000,1000000", paramLabel = "N",
-            description = "How many, of each history; ten million make a file of 3 GiB (default: ${DEFAULT-VALUE}).")
+            description = "Operations per history; ten million need a 3 GiB file (default: ${DEFAULT-VALUE}).")
     private List<Integer> operations;
 
-    @Option(names = "--unknown", defaultValue = "1000", paramLabel = "N", description = "Operations without an answer, in each history (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--unknown", defaultValue = "1000", paramLabel = "N",
+            description = "Indeterminate operations per history (default: ${DEFAULT-VALUE}).")
     private int unknown;
 
-    @Option(names = "--out", defaultValue = "runs", paramLabel = "DIR", description = "Where the history is, while it is needed (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--out", defaultValue = "runs", paramLabel = "DIR",
+            description = "Directory for the temporary history file (default: ${DEFAULT-VALUE}).")
     private Path out;
 
-    @Option(names = "--seed", defaultValue = "1", paramLabel = "N", description = "Decides the operations (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--seed", defaultValue = "1", paramLabel = "N",
+            description = "Random seed for the operations (default: ${DEFAULT-VALUE}).")
     private long seed;
 
     @Override

@@ -23,27 +23,39 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "campaign",
-        description = "Runs a suite: scenarios on targets with seeds. The same command again goes on where it stopped.",
+        description = {
+            "Runs a suite of scenarios across targets and seeds.",
+            "Repeat the command to resume an unfinished campaign."
+        },
         footer = {
             "  minos campaign suite.yaml --out nightly --time-limit 2h",
-            "  minos campaign suite.yaml --out nightly --shard 3/8     one of eight machines; then: minos merge nightly --out whole",
+            "  minos campaign suite.yaml --out nightly --shard 3/8   # on one of 8 machines",
+            "  minos merge nightly --out whole                       # combine the shards",
             "",
-            "Exit codes: 0 valid, 1 invalid, 2 unknown or not complete, 254 usage, 255 the harness failed."
+            "Exit codes: 0 valid, 1 invalid, 2 unknown or incomplete, 254 usage error,",
+            "  255 harness error."
         })
 final class CampaignCommand extends Subcommand {
-    @Parameters(index = "0", paramLabel = "SUITE", description = "A YAML file with scenarios, targets and seeds.")
+    @Parameters(index = "0", paramLabel = "SUITE",
+            description = "YAML file that lists the scenarios, targets and seeds.")
     private Path suite;
 
-    @Option(names = "--out", required = true, paramLabel = "DIR", description = "The campaign's directory: new, empty, or where the same campaign stopped. A shard has its own in it.")
+    @Option(names = "--out", required = true, paramLabel = "DIR",
+            description = "Campaign directory: new, empty, or that of the campaign to resume. Each shard writes to "
+                    + "its own subdirectory.")
     private Path out;
 
-    @Option(names = "--shard", paramLabel = "K/N", description = "Only this part of the suite, such as 3/8; auto: as a CI matrix, a Kubernetes Indexed Job or a Slurm array says.")
+    @Option(names = "--shard", paramLabel = "K/N",
+            description = "Run only shard K of N, such as 3/8. With auto, read K and N from the environment of a CI "
+                    + "matrix, Kubernetes Indexed Job or Slurm array (default: the whole suite).")
     private @Nullable String shard;
 
-    @Option(names = "--time-limit", paramLabel = "TIME", description = "Start no run that would not end within this time, such as 2h.")
+    @Option(names = "--time-limit", paramLabel = "TIME",
+            description = "Time budget for this invocation, such as 2h. A run that is not expected to finish within "
+                    + "it is not started (default: no limit).")
     private @Nullable String timeLimit;
 
-    @Option(names = "--classpath", paramLabel = "JAR[:JAR...]", description = "Jars with stores of your own, for the suite's targets.")
+    @Option(names = "--classpath", paramLabel = "JAR[:JAR...]", description = "JARs that provide custom stores.")
     private String classpath = "";
 
     private final RunPlanner planner = new RunPlanner();

@@ -51,35 +51,45 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "check",
-        description = "Judges histories that others recorded: Jepsen's EDN, its logs, the same as JSON, or our own format, which needs no --model; compressed by gzip or not.",
+        description = {
+            "Checks recorded histories against a consistency model.",
+            "It reads Jepsen histories (EDN, JSON or log files) and Minos's own format, plain or gzipped. Minos's "
+                    + "format does not need --model."
+        },
         footer = {
             "  minos check history.edn --model cas-register",
-            "  minos check history.jsonl                         our own format: everything that applies",
-            "  minos check store/latest                          a run's directory of Minos, Maelstrom or etcd's robustness tests",
+            "  minos check history.jsonl     # Minos's format: run all applicable checks",
+            "  minos check store/latest      # a Minos, Maelstrom or etcd robustness run",
             "  minos check store/*/history.edn.gz --model list-append",
-            "  minos check history.edn --model register --out report    with report.html, timeline.html, …",
-            "  minos check jepsen.log --model cas-register --cross-check knossos --knossos-classpath 'knossos/*'",
-            "  minos check --to json history.edn > history.json  the same for another tool",
-            "  minos check --models                              the models and their operations",
+            "  minos check history.edn --model register --out report    # write HTML reports",
+            "  minos check jepsen.log --model cas-register --cross-check knossos \\",
+            "      --knossos-classpath 'knossos/*'",
+            "  minos check --to json history.edn > history.json",
+            "  minos check --models",
             "",
-            "Exit codes: 0 valid, 1 invalid, 2 unknown, 254 usage, 255 the harness failed. The worst of several files counts."
+            "Exit codes: 0 valid, 1 invalid, 2 unknown, 254 usage error, 255 harness error.",
+            "With several files, the exit code is that of the worst result."
         })
 final class CheckCommand extends Subcommand {
     private static final Map<String, Format> WRITTEN = Map.of("edn", Format.EDN, "json", Format.JSON);
 
-    @Parameters(arity = "0..*", paramLabel = "FILE", description = "Histories, or the directories of runs.")
+    @Parameters(arity = "0..*", paramLabel = "FILE", description = "History files or run directories.")
     private List<Path> files = List.of();
 
-    @Option(names = "--models", description = "List the models with their operations.")
+    @Option(names = "--models", description = "List the models and their operations.")
     private boolean list;
 
-    @Option(names = "--format", paramLabel = "F", description = "edn, json, jepsen-log or minos; without, it is found out.")
+    @Option(names = "--format", paramLabel = "F",
+            description = "Input format: edn, json, jepsen-log or minos (default: detected from the file).")
     private @Nullable String format;
 
-    @Option(names = "--to", paramLabel = "F", description = "Judge nothing: write the history as edn or json, for another tool.")
+    @Option(names = "--to", paramLabel = "F",
+            description = "Convert one history to edn or json and print it, without checking it.")
     private @Nullable String to;
 
-    @Option(names = "--out", paramLabel = "DIR", description = "Write the reports of a run into this directory, which is new or empty; of several histories, into one each in it.")
+    @Option(names = "--out", paramLabel = "DIR",
+            description = "Write reports to this new or empty directory, with one subdirectory per history if there "
+                    + "are several (default: no reports).")
     private @Nullable Path out;
 
     @Option(names = "--json", description = "Print the verdicts as JSON.")

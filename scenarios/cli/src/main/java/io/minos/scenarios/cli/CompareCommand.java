@@ -24,34 +24,46 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "compare",
-        description = "Compares two stores, or two releases of one, by runs of the same scenarios with the same seeds.",
+        description = {
+            "Compares two stores, or two releases of one store.",
+            "It compares runs of the same scenarios with the same seeds. A is the baseline and B is the candidate."
+        },
         footer = {
             "  minos compare runs/old runs/new",
-            "  minos compare runs/old runs/new --out comparison    with a page to look at",
-            "  minos compare nightly                               a campaign of two versions",
+            "  minos compare runs/old runs/new --out comparison   # write an HTML report",
+            "  minos compare nightly                              # a campaign of two builds",
             "  minos compare --targets etcd:OLD,etcd:NEW smoke kills --seeds 1..5",
             "",
-            "Exit codes: 0 B has no violation that A has not, 1 it has, 2 not enough evidence, 254 usage, 255 the harness failed."
+            "Exit codes: 0 B has no new violation, 1 B has a violation that A does not,",
+            "  2 not enough evidence, 254 usage error, 255 harness error."
         })
 final class CompareCommand extends Subcommand {
-    @Parameters(arity = "1..*", paramLabel = "A B | DIR | SCENARIO", description = "Two runs, or directories with runs at any place below, the old release first; "
-            + "or one directory with runs of two builds; with --targets, scenarios.")
+    @Parameters(arity = "1..*", paramLabel = "A B | DIR | SCENARIO",
+            description = "Two directories to search for runs, the baseline first; or one directory with runs of two "
+                    + "builds; or, with --targets, the scenarios to run.")
     private List<String> names = List.of();
 
-    @Option(names = "--targets", split = ",", paramLabel = "A,B", description = "Run the scenarios on both of these, in turn, and compare: such as etcd:OLD,etcd:NEW.")
+    @Option(names = "--targets", split = ",", paramLabel = "A,B",
+            description = "Run the scenarios on these two targets in turn and compare them, such as "
+                    + "etcd:OLD,etcd:NEW. See 'minos targets' for the stores.")
     private List<String> targets = List.of();
 
     @Option(names = "--builds", split = ",", paramLabel = "OLD,NEW",
             description = "With one directory: the two builds to compare, such as 'etcd 3.5,etcd 3.6'.")
     private List<String> builds = List.of();
 
-    @Option(names = "--seeds", paramLabel = "A..B", defaultValue = "1..5", description = "With --targets: run each scenario once with each of these seeds (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--seeds", paramLabel = "A..B", defaultValue = "1..5",
+            description = "With --targets: run each scenario once per seed in this range (default: ${DEFAULT-VALUE}).")
     private String seeds;
 
-    @Option(names = "--time-limit", paramLabel = "TIME", description = "With --targets: duration of each load, such as 90s or 2m.")
+    @Option(names = "--time-limit", paramLabel = "TIME",
+            description = "With --targets: duration of the load in each run, such as 90s or 2m (default: from the "
+                    + "scenario).")
     private @Nullable String timeLimit;
 
-    @Option(names = "--out", paramLabel = "DIR", description = "Write " + ComparisonPage.NAME + " and " + ComparisonFile.NAME + " into this directory, which is new or empty.")
+    @Option(names = "--out", paramLabel = "DIR",
+            description = "Write " + ComparisonPage.NAME + " and " + ComparisonFile.NAME + " to this new or empty "
+                    + "directory (default: no files; with --targets, runs/<time>-compare).")
     private @Nullable Path out;
 
     @Override

@@ -22,26 +22,31 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "doctor",
-        description = "Starts a scenario's store and tries each thing once: the start, each message, the leader, a kill"
-                + " and a partition. Says in a line each what works and what to change.",
+        description = {
+            "Verifies that Minos can start and control your store.",
+            "It tries each step once: startup, each adapter request, finding the leader, a kill and a partition. For "
+                    + "each step it prints whether it works and what to fix."
+        },
         footer = {
             "  minos doctor mystore/mystore.yaml",
             "  minos doctor mystore/mystore.yaml --hosts namespaces",
             "",
-            "Exit codes: 0 everything works, 2 something does not, 254 usage, 255 the harness failed."
+            "Exit codes: 0 no step failed, 2 a step failed, 254 usage error,",
+            "  255 harness error."
         })
 final class DoctorCommand extends Subcommand {
-    @Parameters(paramLabel = "FILE", description = "The scenario file that describes the store.")
+    @Parameters(paramLabel = "FILE", description = "Scenario file that describes the store.")
     private String file = "";
 
-    @Option(names = "--hosts", paramLabel = "HOSTS", description = "Where the nodes run, as for 'minos run'.")
+    @Option(names = "--hosts", paramLabel = "HOSTS",
+            description = "Where to run the nodes, as for 'minos run' (default: from the scenario).")
     private @Nullable String hosts;
 
-    @Option(names = "--classpath", paramLabel = "JAR[:JAR...]", description = "Jars with stores of your own.")
+    @Option(names = "--classpath", paramLabel = "JAR[:JAR...]", description = "JARs that provide custom stores.")
     private String classpath = "";
 
     @Option(names = "--out", paramLabel = "DIR",
-            description = "The directory for the logs; new or empty (default: runs/<time>-doctor-<scenario>).")
+            description = "New or empty directory for the logs (default: runs/<time>-doctor-<scenario>).")
     private @Nullable Path out;
 
     @Override

@@ -30,28 +30,37 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "faults",
-        description = "Lists what can be broken, with the defaults of parameters and what is missing here for it, or shows one kind with an example.",
+        description = {
+            "Lists the faults that Minos can inject.",
+            "The list shows each fault's default parameters, and any requirement that this machine does not meet."
+        },
         footer = {"  minos faults", "  minos faults clock-jump", "  minos faults io-point --learn --target etcd"})
 final class FaultsCommand extends Subcommand {
     private static final int NAME_WIDTH = 22;
     private static final int WIDTH = 120;
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "KIND", description = "The kind to show.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "KIND",
+            description = "Show this fault in detail, with an example.")
     private @Nullable String name;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "FILE", description = "With --learn: the scenario file that describes the store.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "FILE",
+            description = "With --learn: scenario file that describes the store (default: the smoke scenario).")
     private @Nullable String file;
 
-    @Option(names = "--learn", description = "For io-point: runs the store briefly, and lists the calls by which it changes its files.")
+    @Option(names = "--learn",
+            description = "For io-point: run the store briefly and list the calls with which it modifies its files.")
     private boolean learn;
 
-    @Option(names = "--target", paramLabel = "T", description = "With --learn: the store, as for 'minos run'.")
+    @Option(names = "--target", paramLabel = "T",
+            description = "With --learn: the store to run (default: from the scenario). " + RunCommand.TARGETS_HELP)
     private @Nullable String target;
 
-    @Option(names = "--classpath", paramLabel = "JAR[:JAR...]", description = "With --learn: jars with stores of your own.")
+    @Option(names = "--classpath", paramLabel = "JAR[:JAR...]",
+            description = "With --learn: JARs that provide custom stores.")
     private String classpath = "";
 
-    @Option(names = "--out", paramLabel = "DIR", description = "With --learn: a new or empty directory (default: runs/<time>-io-points).")
+    @Option(names = "--out", paramLabel = "DIR",
+            description = "With --learn: new or empty output directory (default: runs/<time>-io-points).")
     private @Nullable Path out;
 
     @Override

@@ -27,28 +27,35 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "gate",
-        description = "Decides by a policy whether a build of a store ships, from its own runs.",
+        description = "Decides whether a build can ship, from a policy and its runs.",
         footer = {
             "  minos gate policy.yaml runs",
-            "  minos gate policy.yaml runs --out gate       with gate.html, gate.md, gate.json, gate.sarif and junit.xml",
+            "  minos gate policy.yaml runs --out gate    # HTML, Markdown, JSON, SARIF, JUnit",
             "  minos gate policy.yaml runs --candidate 'etcd 3.6.17@205189dc'",
-            "  minos gate policy.yaml runs --candidate bin/etcd      only if the runs tested this very file",
-            "  minos gate --init runs > policy.yaml         a policy to begin with",
+            "  minos gate policy.yaml runs --candidate bin/etcd   # only runs of this binary",
+            "  minos gate --init runs > policy.yaml               # generate a first policy",
             "",
-            "Exit codes: 0 ship, 1 do not ship, 2 not enough evidence, 254 the policy or the command is wrong, 255 the harness failed."
+            "Exit codes: 0 ship, 1 do not ship, 2 not enough evidence,",
+            "  254 usage error or invalid policy, 255 harness error."
         })
 final class GateCommand extends Subcommand {
-    @Parameters(arity = "1..*", paramLabel = "FILE", description = "The policy, a YAML file; then runs, or directories with runs at any place below. With --init only these.")
+    @Parameters(arity = "1..*", paramLabel = "FILE",
+            description = "The policy (a YAML file), then the directories to search for runs. With --init, give only "
+                    + "the directories.")
     private List<Path> files = List.of();
 
-    @Option(names = "--out", paramLabel = "DIR", description = "Write the reports into this directory, in place of older ones. With --init: the policy's new file.")
+    @Option(names = "--out", paramLabel = "DIR",
+            description = "Write reports to this directory, replacing earlier ones (default: no reports). With "
+                    + "--init: write the policy to this new file (default: standard output).")
     private @Nullable Path out;
 
-    @Option(names = "--candidate", paramLabel = "BUILD", description = "The build to decide about: a store, with "
-            + "its version and @SHA-256 if need be, or the path of its program. Once for each target.")
+    @Option(names = "--candidate", paramLabel = "BUILD",
+            description = "The build to evaluate: a store name with an optional version and @SHA-256, or the path of "
+                    + "its binary. Repeat it for each target.")
     private List<String> candidates = List.of();
 
-    @Option(names = "--init", description = "Write a policy that these runs meet, and the next campaign like them.")
+    @Option(names = "--init",
+            description = "Generate a policy that these runs, and future campaigns like them, satisfy.")
     private boolean init;
 
     @Override

@@ -22,14 +22,18 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "hunt",
-        description = "Draws a scenario from each seed, runs it, and shrinks what it finds. The same command again "
-                + "goes on where it stopped.",
+        description = {
+            "Searches for bugs with randomly generated scenarios.",
+            "It generates a scenario from each seed, runs it, and shrinks the failures. Repeat the command with the "
+                    + "same --out to resume."
+        },
         footer = {
             "  minos hunt --target etcd --time-limit 30m --out hunt",
             "  minos hunt mystore.yaml --time-limit 2h --out hunt --shard 3/8",
-            "  minos hunt --target etcd --seed 7 --dry-run        the scenario that seed 7 draws",
+            "  minos hunt --target etcd --seed 7 --dry-run   # print the scenario of seed 7",
             "",
-            "Exit codes: 0 no violation, 1 invalid, 2 too few verdicts, 254 usage, 255 the harness failed."
+            "Exit codes: 0 no violation found, 1 violation found, 2 too few conclusive runs,",
+            "  254 usage error, 255 harness error."
         })
 final class HuntCommand extends Subcommand {
     private static final Duration DEFAULT_TIME = Duration.ofMinutes(30);
@@ -37,49 +41,57 @@ final class HuntCommand extends Subcommand {
     private static final long SEED_MAX = 1_000_000_000_000_000_000L;
 
     @Parameters(arity = "0..1", paramLabel = "FILE",
-            description = "A scenario that describes the store: its cluster, promises and limits are kept.")
+            description = "Scenario file that describes the store. Generated scenarios keep its cluster, guarantees "
+                    + "and limits.")
     private @Nullable String file;
 
     @Option(names = "--target", paramLabel = "TARGET", split = ",",
-            description = "The store, as for run. Further ones, with commas, are other versions to mix in.")
+            description = "Store to test (default: from FILE, otherwise reference). Add other versions, separated "
+                    + "by commas, to test mixed-version clusters. " + RunCommand.TARGETS_HELP)
     private List<String> targets = List.of();
 
     @Option(names = "--time-limit", paramLabel = "TIME",
-            description = "Begin no run after this time, counted across resumptions (default: 30m without --runs).")
+            description = "Start no new run after this much time, summed over all invocations (default: 30m; no limit "
+                    + "with --runs).")
     private @Nullable String timeLimit;
 
-    @Option(names = "--runs", paramLabel = "N", description = "End after so many runs, counted across resumptions.")
+    @Option(names = "--runs", paramLabel = "N", description = "Stop after this many runs, summed over all invocations.")
     private @Nullable Integer runs;
 
-    @Option(names = "--out", paramLabel = "DIR", description = "The hunt's directory: new, empty, or where the same "
-            + "hunt stopped (default: runs/<time>-hunt). A shard has its own in it.")
+    @Option(names = "--out", paramLabel = "DIR",
+            description = "Hunt directory: new, empty, or that of the hunt to resume (default: runs/<time>-hunt). "
+                    + "Each shard writes to its own subdirectory.")
     private @Nullable Path out;
 
-    @Option(names = "--seed", paramLabel = "FIRST", description = "The first seed (default: a random one).")
+    @Option(names = "--seed", paramLabel = "FIRST", description = "First seed (default: random).")
     private @Nullable Long seed;
 
-    @Option(names = "--shard", paramLabel = "K/N", description = "Take only this share of the seeds, such as 3/8; "
-            + "auto: as a CI matrix, a Kubernetes Indexed Job or a Slurm array says.")
+    @Option(names = "--shard", paramLabel = "K/N",
+            description = "Run only shard K of N of the seeds, such as 3/8. With auto, read K and N from the "
+                    + "environment of a CI matrix, Kubernetes Indexed Job or Slurm array (default: all seeds).")
     private @Nullable String shard;
 
-    @Option(names = "--shrink", paramLabel = "TIME", defaultValue = "5m", description = "Shrink each new finding for "
-            + "at most this time, and all for a third of --time-limit; 0s turns it off (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--shrink", paramLabel = "TIME", defaultValue = "5m",
+            description = "Maximum time to shrink each new finding; 0s disables shrinking "
+                    + "(default: ${DEFAULT-VALUE}). All shrinking together takes at most a third of --time-limit.")
     private String shrink;
 
     @Option(names = "--avoid-known-bugs",
-            description = "Leave out the requests that trigger a known bug of the store's version.")
+            description = "Skip requests that trigger a known bug in this version of the store.")
     private boolean avoidKnownBugs;
 
-    @Option(names = "--fail-fast", description = "End each run at its first violation, and the hunt at a new finding.")
+    @Option(names = "--fail-fast",
+            description = "Stop each run at its first violation, and stop the hunt at the first new finding.")
     private boolean failFast;
 
-    @Option(names = "--hosts", paramLabel = "HOSTS", description = "Where the nodes run, as for run.")
+    @Option(names = "--hosts", paramLabel = "HOSTS",
+            description = "Where to run the nodes, as for 'minos run' (default: from FILE, otherwise this machine).")
     private @Nullable String hosts;
 
-    @Option(names = "--classpath", paramLabel = "JAR[:JAR...]", description = "Jars with stores of your own.")
+    @Option(names = "--classpath", paramLabel = "JAR[:JAR...]", description = "JARs that provide custom stores.")
     private String classpath = "";
 
-    @Option(names = "--dry-run", description = "Run nothing: print the scenario file that the first seed draws.")
+    @Option(names = "--dry-run", description = "Print the scenario generated from the first seed, without running it.")
     private boolean dryRun;
 
     @Option(names = "--attach", hidden = true)

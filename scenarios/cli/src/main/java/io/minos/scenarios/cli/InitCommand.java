@@ -19,8 +19,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "init",
-        description = "Writes a scenario, an adapter and a placeholder store that run at once, to be changed into"
-                + " those of your store. It overwrites no file.",
+        description = {
+            "Creates a starter project for testing your own store.",
+            "It writes a scenario, an adapter and a placeholder store, which run as they are. Existing files are "
+                    + "never overwritten."
+        },
         footer = {"  minos init mystore", "  minos init stores/mystore --language go"})
 final class InitCommand extends Subcommand {
     /** The languages that have templates, in the resources below {@code init}. */
@@ -42,11 +45,12 @@ final class InitCommand extends Subcommand {
         }
     }
 
-    @Parameters(paramLabel = "NAME", description = "The directory to write into; its last part names the store.")
+    @Parameters(paramLabel = "NAME",
+            description = "Directory to write to. Its last path component becomes the store's name.")
     private Path directory = Path.of("");
 
     @Option(names = "--language", paramLabel = "LANGUAGE",
-            description = "The adapter's language: python (the default), go or java.")
+            description = "Language of the adapter: python, go or java (default: python).")
     private Language language = Language.PYTHON;
 
     @Override

@@ -25,22 +25,32 @@ final class JudgeOptions {
     private static final List<String> ENGINES = List.of("auto", "wgl", "justintime", "zones", "knossos", "knossos-linear");
     private static final String AUTO = "auto";
 
-    @Option(names = "--engine", paramLabel = "E", defaultValue = AUTO, description = "auto, wgl, justintime, zones (values written once), knossos or knossos-linear (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--engine", paramLabel = "E", defaultValue = AUTO,
+            description = "Linearizability checker: auto, wgl, justintime, zones (requires unique written values), "
+                    + "knossos or knossos-linear (default: ${DEFAULT-VALUE}).")
     private String engine;
 
-    @Option(names = "--cross-check", paramLabel = "E", description = "Judge everything by this engine too; a contradiction between the two is a failure of Minos.")
+    @Option(names = "--cross-check", paramLabel = "E",
+            description = "Also check with this engine. If the two engines disagree, Minos reports a harness error.")
     private @Nullable String crossCheck;
 
-    @Option(names = "--knossos-classpath", paramLabel = "PATH", defaultValue = "", description = "Where Knossos, Clojure and what they need are: jars, source directories, DIR/*.")
+    @Option(names = "--knossos-classpath", paramLabel = "PATH", defaultValue = "",
+            description = "Class path of Knossos, Clojure and their dependencies: JARs, source directories or DIR/*.")
     private String knossosClassPath;
 
-    @Option(names = "--time-limit", paramLabel = "TIME", defaultValue = "60s", description = "For each file, such as 10m; then it is UNKNOWN (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--time-limit", paramLabel = "TIME", defaultValue = "60s",
+            description = "Stop a check after this time and report UNKNOWN. The limit applies to each check of each "
+                    + "file (default: ${DEFAULT-VALUE}).")
     private String timeLimit;
 
-    @Option(names = "--memory", paramLabel = "SIZE", description = "For the searches' caches, such as 512MiB, roughly; then it is UNKNOWN. Not counted of Knossos.")
+    @Option(names = "--memory", paramLabel = "SIZE",
+            description = "Approximate limit for the search caches of all jobs together, such as 512MiB. A search "
+                    + "that exceeds it reports UNKNOWN. Does not apply to Knossos (default: 512MiB per search, at "
+                    + "most a quarter of the heap).")
     private @Nullable String memory;
 
-    @Option(names = {"--jobs", "--keys-in-parallel"}, paramLabel = "J", description = "Objects judged side by side (default: one a core).")
+    @Option(names = {"--jobs", "--keys-in-parallel"}, paramLabel = "J",
+            description = "Number of keys or checks to process in parallel (default: the number of cores).")
     private @Nullable Integer jobs;
 
     boolean namesEngine() {

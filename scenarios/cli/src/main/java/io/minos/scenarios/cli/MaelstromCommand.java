@@ -21,63 +21,87 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "maelstrom",
         subcommands = MaelstromTestCommand.class,
-        description = "Judges a cluster of small programs that speak Maelstrom's protocol, in a network in memory.",
+        description = {
+            "Tests a program that speaks Maelstrom's protocol.",
+            "It runs one process per node, and connects them through an in-memory network. 'minos maelstrom test' "
+                    + "accepts Maelstrom's own command line."
+        },
         footer = {
-            "  minos maelstrom test -w echo --bin ./echo --node-count 1 --time-limit 10     Maelstrom's own command line",
+            "  minos maelstrom test -w echo --bin ./echo --node-count 1 --time-limit 10",
             "  minos maelstrom echo 'python3 echo.py'",
             "  minos maelstrom lin-kv 'python3 raft.py' --partitions 3s --time-limit 30s",
             "  minos maelstrom broadcast ./broadcast --nodes 25 --latency 100ms --loss 0.1",
             "",
-            "Exit codes: 0 valid, 1 invalid, 2 unknown, 254 usage, 255 the harness failed."
+            "Exit codes: 0 valid, 1 invalid, 2 unknown, 254 usage error, 255 harness error."
         })
 final class MaelstromCommand extends Subcommand {
-    @Parameters(index = "0", arity = "0..1", paramLabel = "WORKLOAD", description = "echo, unique-ids, broadcast, g-set, g-counter, pn-counter, lin-kv, txn-list-append, txn-rw-register or kafka.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "WORKLOAD",
+            description = "Workload to run: echo, unique-ids, broadcast, g-set, g-counter, pn-counter, lin-kv, "
+                    + "txn-list-append, txn-rw-register or kafka.")
     private @Nullable String name;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "COMMAND", description = "Starts a node; its words in one argument.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "COMMAND",
+            description = "Command that starts one node, quoted as a single argument.")
     private @Nullable String command;
 
-    @Option(names = "--nodes", paramLabel = "N", defaultValue = "3", description = "Size of the cluster (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--nodes", paramLabel = "N", defaultValue = "3",
+            description = "Number of nodes (default: ${DEFAULT-VALUE}).")
     private int nodes;
 
-    @Option(names = "--time-limit", paramLabel = "TIME", defaultValue = "10s", description = "Duration of the load (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--time-limit", paramLabel = "TIME", defaultValue = "10s",
+            description = "Duration of the load (default: ${DEFAULT-VALUE}).")
     private String timeLimit;
 
     @Option(names = "--rate", paramLabel = "N", defaultValue = "50", converter = RateConverter.class,
-            description = "Requests a second, or max: as fast as the nodes answer (default: ${DEFAULT-VALUE}).")
+            description = "Total requests per second, or max for no limit (default: ${DEFAULT-VALUE}).")
     private double rate;
 
-    @Option(names = "--concurrency", paramLabel = "N", description = "Clients (default: two for each node).")
+    @Option(names = "--concurrency", paramLabel = "N", description = "Number of clients (default: two per node).")
     private @Nullable Integer concurrency;
 
-    @Option(names = "--timeout", paramLabel = "TIME", defaultValue = "5s", description = "How long a client waits for an answer (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--timeout", paramLabel = "TIME", defaultValue = "5s",
+            description = "Client request timeout (default: ${DEFAULT-VALUE}).")
     private String timeout;
 
-    @Option(names = "--partitions", paramLabel = "TIME", description = "Cut the cluster in two for so long, again and again.")
+    @Option(names = "--partitions", paramLabel = "TIME",
+            description = "Repeatedly partition the cluster for this long, then heal it for as long (default: no "
+                    + "partitions).")
     private @Nullable String partitions;
 
-    @Option(names = "--latency", paramLabel = "TIME", description = "Mean time of a message between nodes; each takes up to twice as long.")
+    @Option(names = "--latency", paramLabel = "TIME",
+            description = "Mean latency of messages between nodes, such as 100ms. Latencies are uniform from zero to "
+                    + "twice the mean (default: none).")
     private @Nullable String latency;
 
-    @Option(names = "--loss", paramLabel = "SHARE", defaultValue = "0", description = "Messages between nodes that never arrive, such as 0.1.")
+    @Option(names = "--loss", paramLabel = "SHARE", defaultValue = "0",
+            description = "Fraction of the messages between nodes to drop, such as 0.1 (default: 0).")
     private double loss;
 
-    @Option(names = "--duplication", paramLabel = "SHARE", defaultValue = "0", description = "Messages between nodes that arrive twice.")
+    @Option(names = "--duplication", paramLabel = "SHARE", defaultValue = "0",
+            description = "Fraction of the messages between nodes to deliver twice (default: 0).")
     private double duplication;
 
-    @Option(names = "--topology", paramLabel = "T", description = "The neighbours that broadcast tells each node: grid, line, tree2, tree3, tree4 or total (default: grid).")
+    @Option(names = "--topology", paramLabel = "T",
+            description = "For broadcast: the topology sent to the nodes, one of grid, line, tree2, tree3, tree4 or "
+                    + "total (default: grid).")
     private @Nullable Topology topology;
 
-    @Option(names = "--consistency-model", paramLabel = "C", description = "What transactions promise, such as serializable (default: strict-serializable).")
+    @Option(names = "--consistency-model", paramLabel = "C",
+            description = "For txn workloads: the consistency model to check, such as serializable "
+                    + "(default: strict-serializable).")
     private @Nullable String consistency;
 
-    @Option(names = "--recovery-time", paramLabel = "TIME", defaultValue = "10s", description = "How long the cluster has after the load, before its final reads count (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--recovery-time", paramLabel = "TIME", defaultValue = "10s",
+            description = "Time for the cluster to recover between the load and the final reads "
+                    + "(default: ${DEFAULT-VALUE}).")
     private String recovery;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Decides what clients ask, and the network; a new one each run.")
+    @Option(names = "--seed", paramLabel = "N",
+            description = "Random seed for the requests and the network (default: random).")
     private @Nullable Long seed;
 
-    @Option(names = "--out", paramLabel = "DIR", description = "The run's directory; new or empty (default: runs/<time>-<workload>-<seed>).")
+    @Option(names = "--out", paramLabel = "DIR",
+            description = "New or empty run directory (default: runs/<time>-<workload>-<seed>).")
     private @Nullable Path out;
 
     @Override

@@ -18,16 +18,17 @@ final class MaelstromNodeOptions {
     private static final int FILE_BYTES_MAX = 1 << 20;
 
     @Option(names = "--node-count", paramLabel = "N",
-            description = "Nodes, called n0, n1 and so on (default: five, n1 to n5).")
+            description = "Number of nodes, named n0, n1 and so on. Overrides the other node options (default: five "
+                    + "nodes, n1 to n5).")
     private @Nullable Integer count;
 
-    @Option(names = {"-n", "--node"}, paramLabel = "NAME", description = "The name of a node; once for each node.")
+    @Option(names = {"-n", "--node"}, paramLabel = "NAME", description = "Name of one node. Repeat it for each node.")
     private List<String> single = List.of();
 
-    @Option(names = "--nodes", paramLabel = "NAMES", description = "The names of the nodes, with commas.")
+    @Option(names = "--nodes", paramLabel = "NAMES", description = "Comma-separated node names.")
     private @Nullable String list;
 
-    @Option(names = "--nodes-file", paramLabel = "FILE", description = "The names of the nodes, one a line.")
+    @Option(names = "--nodes-file", paramLabel = "FILE", description = "File of node names, one per line.")
     private @Nullable Path file;
 
     /** Maelstrom uses no SSH, and so accepts these and ignores them too. */

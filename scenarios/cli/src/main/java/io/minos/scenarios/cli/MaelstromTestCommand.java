@@ -28,14 +28,16 @@ import picocli.CommandLine.Parameters;
 /** Maelstrom's {@code test} command, with the options, units and defaults of its core.clj and of Jepsen's cli.clj. */
 @Command(name = "test",
         sortOptions = false,
-        description = "Takes Maelstrom's own command line, with its units and defaults.",
+        description = "Runs a test with Maelstrom's own options, units and defaults.",
         footer = {
             "  minos maelstrom test -w echo --bin ./echo --node-count 1 --time-limit 10",
-            "  minos maelstrom test -w broadcast --bin ./broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100",
-            "  minos maelstrom test -w txn-rw-register --bin ./txn --node-count 2 --concurrency 2n --rate 1000 \\",
-            "      --consistency-models read-committed --availability total --nemesis partition",
+            "  minos maelstrom test -w broadcast --bin ./broadcast --node-count 25 \\",
+            "      --time-limit 20 --rate 100 --latency 100",
+            "  minos maelstrom test -w txn-rw-register --bin ./txn --node-count 2 \\",
+            "      --concurrency 2n --rate 1000 --consistency-models read-committed \\",
+            "      --availability total --nemesis partition",
             "",
-            "Exit codes: 0 valid, 1 invalid, 2 unknown, 254 usage, 255 the harness failed."
+            "Exit codes: 0 valid, 1 invalid, 2 unknown, 254 usage error, 255 harness error."
         })
 final class MaelstromTestCommand extends Subcommand {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -44,75 +46,80 @@ final class MaelstromTestCommand extends Subcommand {
     private static final double TIME_MAX = 2_592_000;
 
     @Option(names = {"-w", "--workload"}, paramLabel = "NAME", defaultValue = "lin-kv",
-            description = "echo, unique-ids, broadcast, g-set, g-counter, pn-counter, lin-kv, txn-list-append, txn-rw-register or kafka (default: ${DEFAULT-VALUE}).")
+            description = "Workload to run: echo, unique-ids, broadcast, g-set, g-counter, pn-counter, lin-kv, "
+                    + "txn-list-append, txn-rw-register or kafka (default: ${DEFAULT-VALUE}).")
     private String name;
 
-    @Option(names = "--bin", paramLabel = "FILE", required = true,
-            description = "The executable file that runs a node.")
+    @Option(names = "--bin", paramLabel = "FILE", required = true, description = "Executable that runs one node.")
     private Path bin;
 
-    @Parameters(paramLabel = "ARGUMENT", description = "Arguments for the file.")
+    @Parameters(paramLabel = "ARGUMENT", description = "Arguments to pass to the executable.")
     private List<String> arguments = List.of();
 
     @Mixin
     private MaelstromNodeOptions nodes;
 
     @Option(names = "--concurrency", paramLabel = "N", defaultValue = "1n",
-            description = "Clients; 2n is two for each node (default: ${DEFAULT-VALUE}).")
+            description = "Number of clients; 2n means two per node (default: ${DEFAULT-VALUE}).")
     private String concurrency;
 
     @Option(names = "--time-limit", paramLabel = "SECONDS", defaultValue = "60",
-            description = "Duration of the load (default: ${DEFAULT-VALUE}).")
+            description = "Duration of the load, in seconds (default: ${DEFAULT-VALUE}).")
     private double timeLimit;
 
     @Option(names = "--rate", paramLabel = "N", defaultValue = "5",
-            description = "Requests a second of all clients (default: ${DEFAULT-VALUE}).")
+            description = "Total requests per second (default: ${DEFAULT-VALUE}).")
     private double rate;
 
     @Option(names = "--latency", paramLabel = "MILLIS", defaultValue = "0",
-            description = "Mean latency of messages that are not from or to a client (default: ${DEFAULT-VALUE}).")
+            description = "Mean network latency, in milliseconds. Client messages are not delayed "
+                    + "(default: ${DEFAULT-VALUE}).")
     private double latency;
 
     @Option(names = "--latency-dist", paramLabel = "TYPE", defaultValue = "CONSTANT",
-            description = "constant, uniform or exponential (default: constant).")
+            description = "Latency distribution: constant, uniform or exponential (default: constant).")
     private LatencyDistribution distribution;
 
-    @Option(names = "--nemesis", paramLabel = "FAULTS", description = "partition, the only fault that Maelstrom has.")
+    @Option(names = "--nemesis", paramLabel = "FAULTS",
+            description = "Faults to inject. As in Maelstrom, only partition is supported (default: none).")
     private @Nullable String nemesis;
 
     @Option(names = "--nemesis-interval", paramLabel = "SECONDS", defaultValue = "10",
-            description = "Mean time between the nemesis's operations (default: ${DEFAULT-VALUE}).")
+            description = "Mean time between nemesis operations, in seconds (default: ${DEFAULT-VALUE}).")
     private double nemesisInterval;
 
     @Option(names = "--availability", paramLabel = "EXPECTED", defaultValue = "0",
-            description = "The fraction of requests that must succeed: from 0 to 1, or total.")
+            description = "Fraction of requests that must succeed: 0 to 1, or total (default: 0).")
     private String availability;
 
     @Option(names = "--consistency-models", paramLabel = "MODELS",
-            description = "What transactions must satisfy, with commas (default: strict-serializable).")
+            description = "For txn workloads: comma-separated consistency models to check "
+                    + "(default: strict-serializable).")
     private @Nullable String consistency;
 
     @Option(names = "--topology", paramLabel = "SPEC", defaultValue = "grid",
-            description = "For broadcast: grid, line, tree, tree2, tree3, tree4 or total (default: ${DEFAULT-VALUE}).")
+            description = "For broadcast: the topology sent to the nodes, one of grid, line, tree, tree2, tree3, "
+                    + "tree4 or total (default: ${DEFAULT-VALUE}).")
     private String topology;
 
     @Option(names = "--key-count", paramLabel = "N",
-            description = "Keys that transactions use at a time (default: 3), or kafka's logs (default: 4).")
+            description = "Number of keys in use at a time (default: 3 for txn workloads, 4 for kafka).")
     private @Nullable Integer keyCount;
 
     @Option(names = "--max-txn-length", paramLabel = "N", defaultValue = "4",
-            description = "Operations in a transaction, at most (default: ${DEFAULT-VALUE}).")
+            description = "Maximum number of operations per transaction (default: ${DEFAULT-VALUE}).")
     private int txnLengthMax;
 
     @Option(names = "--max-writes-per-key", paramLabel = "N", defaultValue = "16",
-            description = "After so many writes, a key or a log is replaced (default: ${DEFAULT-VALUE}).")
+            description = "Replace a key with a new one after this many writes (default: ${DEFAULT-VALUE}).")
     private int writesPerKeyMax;
 
     @Option(names = "--test-count", paramLabel = "N", defaultValue = "1",
-            description = "Repeat the test, until one is not valid (default: ${DEFAULT-VALUE}).")
+            description = "Run the test this many times, stopping at the first result that is not valid "
+                    + "(default: ${DEFAULT-VALUE}).")
     private int testCount;
 
-    @Option(names = "--log-stderr", description = "Print what the nodes write to their standard error.")
+    @Option(names = "--log-stderr", description = "Print the nodes' standard error.")
     private boolean logStderr;
 
     @Option(names = "--log-net-send", description = "Print each message when it is sent.")
@@ -122,15 +129,16 @@ final class MaelstromTestCommand extends Subcommand {
     private boolean logReceived;
 
     @Option(names = "--recovery-time", paramLabel = "SECONDS", defaultValue = "10",
-            description = "Minos only: how long the cluster has after the load, before its final reads count (default: ${DEFAULT-VALUE}).")
+            description = "Minos only: seconds for the cluster to recover between the load and the final reads "
+                    + "(default: ${DEFAULT-VALUE}).")
     private double recovery;
 
     @Option(names = "--seed", paramLabel = "N",
-            description = "Minos only: decides what clients ask, and the network; a new one each run.")
+            description = "Minos only: random seed for the requests and the network (default: random).")
     private @Nullable Long seed;
 
     @Option(names = "--out", paramLabel = "DIR",
-            description = "Minos only: the run's directory; new or empty (default: runs/<time>-<workload>-<seed>).")
+            description = "Minos only: new or empty run directory (default: runs/<time>-<workload>-<seed>).")
     private @Nullable Path out;
 
     /** Maelstrom takes the last of an option that is given twice. */

@@ -21,20 +21,21 @@ import picocli.CommandLine.Spec;
         versionProvider = Main.MinosVersion.class,
         subcommands = {RunCommand.class, CampaignCommand.class, HuntCommand.class, SimCommand.class, ScenariosCommand.class, FaultsCommand.class, TargetsCommand.class, InitCommand.class, DoctorCommand.class, MergeCommand.class, RecheckCommand.class, ShrinkRunCommand.class, CheckCommand.class, MaelstromCommand.class, CompareCommand.class, GateCommand.class, ServeCommand.class, BenchCommand.class, CommandLine.HelpCommand.class},
         synopsisSubcommandLabel = "COMMAND",
-        description = "Drives a cluster, breaks things, and decides from the recorded history whether the store kept its promises.",
+        description = "Runs a workload against a cluster, injects faults, and checks the recorded history for "
+                + "consistency violations.",
         footerHeading = "%nExamples:%n",
         footer = {
-            "  minos run                        three reference nodes, the default scenario",
-            "  minos run smoke --target etcd    the real etcd, found on the PATH",
-            "  minos hunt --target etcd         draw scenarios for half an hour, and shrink what they find",
-            "  minos sim --seed 7               a whole cluster in memory, from one seed",
-            "  minos scenarios                  what there is to run",
-            "  minos faults                     what can be broken",
-            "  minos targets                    and on which stores",
-            "  minos init mystore               a scenario and an adapter for a store of yours",
+            "  minos run                       # default scenario on three reference nodes",
+            "  minos run smoke --target etcd   # test the etcd binary on the PATH",
+            "  minos hunt --target etcd        # run random scenarios for 30 minutes",
+            "  minos sim --seed 7              # simulate a cluster deterministically",
+            "  minos scenarios                 # list the built-in scenarios",
+            "  minos faults                    # list the faults",
+            "  minos targets                   # list the supported stores",
+            "  minos init mystore              # create a scenario and adapter for your store",
             "  minos check history.edn --model cas-register",
             "",
-            "Exit codes: 0 valid, 1 invalid, 2 unknown, 254 usage, 255 the harness failed."
+            "Exit codes: 0 valid, 1 invalid, 2 unknown, 254 usage error, 255 harness error."
         })
 public final class Main implements Runnable {
     static final int USAGE = 254;

@@ -11,18 +11,24 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "merge",
-        description = "Joins the shards of a campaign or a hunt, in any order; a run that is there twice counts once.",
+        description = {
+            "Merges the shards of a campaign or a hunt.",
+            "The order does not matter, and duplicate runs count once."
+        },
         footer = {
-            "  minos merge nightly --out whole                     all shards below nightly",
+            "  minos merge nightly --out whole    # merge all shards under nightly",
             "  minos merge shard-1-of-2 shard-2-of-2 --out whole",
             "",
-            "Exit codes: 0 valid, 1 invalid, 2 unknown or not complete, 254 usage, 255 the harness failed."
+            "Exit codes: 0 valid, 1 invalid, 2 unknown or incomplete, 254 usage error,",
+            "  255 harness error."
         })
 final class MergeCommand extends Subcommand {
-    @Parameters(arity = "1..*", paramLabel = "DIR", description = "Directories of campaigns, or with such below them.")
+    @Parameters(arity = "1..*", paramLabel = "DIR",
+            description = "Shard directories, or directories that contain them.")
     private List<Path> directories;
 
-    @Option(names = "--out", required = true, paramLabel = "DIR", description = "Where the whole campaign is put: new, empty, or of an earlier merge.")
+    @Option(names = "--out", required = true, paramLabel = "DIR",
+            description = "Directory for the merged result: new, empty, or that of an earlier merge.")
     private Path out;
 
     @Override

@@ -19,31 +19,38 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "mutants",
-        description = "Judges the judge: plants known bugs in the node, one after the other, and plays seeds until each is caught.",
+        description = {
+            "Tests whether the simulator catches planted bugs.",
+            "It plants each known bug (mutant) in the reference node in turn, and runs seeds until a check catches it."
+        },
         footer = {
-            "  minos sim mutants                                 all of them: a few minutes",
+            "  minos sim mutants                            # takes a few minutes",
             "  minos sim mutants quorum-is-half",
-            "  minos --mutant quorum-is-half sim --seed 2        what its report looks like",
-            "  minos --mutant quorum-is-half run                 three real nodes with it",
+            "  minos --mutant quorum-is-half sim --seed 2   # see the report for this bug",
+            "  minos --mutant quorum-is-half run            # plant it in three real nodes",
             "",
-            "Exit codes: 0 all were caught, 1 one was not, 254 usage, 255 the harness failed."
+            "Exit codes: 0 all bugs were caught, 1 a bug was missed, 254 usage error,",
+            "  255 harness error."
         })
 final class MutantsCommand extends Subcommand {
     private static final double NANOS = 1e9;
 
-    @Parameters(arity = "0..*", paramLabel = "MUTANT", description = "Only these.")
+    @Parameters(arity = "0..*", paramLabel = "MUTANT",
+            description = "Bugs to plant (default: all except those reserved for the blind test).")
     private List<String> ids = List.of();
 
-    @Option(names = "--list", description = "Only say which there are.")
+    @Option(names = "--list", description = "List the bugs without running them.")
     private boolean list;
 
-    @Option(names = "--set-aside", description = "Use the bugs of the blind test instead of the others.")
+    @Option(names = "--set-aside", description = "Use the bugs that are reserved for the blind test instead.")
     private boolean setAside;
 
-    @Option(names = "--seeds", defaultValue = "1..1000", paramLabel = "A..B", description = "For each bug, until it is caught (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--seeds", defaultValue = "1..1000", paramLabel = "A..B",
+            description = "Range of seeds to try for each bug, until it is caught (default: ${DEFAULT-VALUE}).")
     private String seeds;
 
-    @Option(names = "--jobs", paramLabel = "J", description = "Seeds played side by side (default: one a core).")
+    @Option(names = "--jobs", paramLabel = "J",
+            description = "Number of seeds to run in parallel (default: the number of cores).")
     private int jobs = Runtime.getRuntime().availableProcessors();
 
     @Override

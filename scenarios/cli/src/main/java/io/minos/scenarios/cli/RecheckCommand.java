@@ -12,10 +12,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "recheck",
-        description = "Judges a run again from its history, and writes its reports anew.",
-        footer = {"  minos recheck runs/20260101-120000-default-7", "  minos recheck \"$(ls -td runs/*/ | head -1)\"      the newest"})
+        description = "Checks a run's history again and regenerates its reports.",
+        footer = {
+            "  minos recheck runs/20260101-120000-default-7",
+            "  minos recheck \"$(ls -td runs/*/ | head -1)\"    # the latest run"
+        })
 final class RecheckCommand extends Subcommand {
-    @Parameters(index = "0", paramLabel = "RUN", description = "A run's directory.")
+    @Parameters(index = "0", paramLabel = "RUN", description = "Run directory.")
     private Path directory;
 
     @Override

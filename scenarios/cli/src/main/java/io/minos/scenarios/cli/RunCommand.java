@@ -39,88 +39,116 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "run",
-        description = "Runs scenarios and judges them.",
+        description = "Runs scenarios against a cluster and checks their histories.",
         footer = {
             "  minos run",
             "  minos run kills --seed 7",
             "  minos run smoke kills --seeds 1..5 --budget 10m",
             "  minos run my-scenario.yaml --target etcd:/opt/etcd/etcd --time-limit 2m",
-            "  minos run kills --target etcd:/opt/etcd-3.5/etcd --upgrade-to etcd:/opt/etcd-3.6/etcd",
-            "  minos run smoke --attach http://10.0.0.1:2379,http://10.0.0.2:2379,http://10.0.0.3:2379",
+            "  minos run kills --target etcd:/opt/3.5/etcd --upgrade-to etcd:/opt/3.6/etcd",
+            "  minos run smoke \\",
+            "      --attach http://10.0.0.1:2379,http://10.0.0.2:2379,http://10.0.0.3:2379",
             "",
-            "Exit codes: 0 valid, 1 invalid, 2 unknown, 254 usage, 255 the harness failed."
+            "Exit codes: 0 valid, 1 invalid, 2 unknown, 254 usage error, 255 harness error."
         })
 final class RunCommand extends Subcommand {
     static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss");
     /** Seeds are short enough to be typed. */
     private static final int SEED_BOUND = 1_000_000_000;
     static final Duration TIME_PER_CHECK = Duration.ofSeconds(60);
+    static final String TARGETS_HELP = "The built-in stores are reference (Minos's own node), etcd, kine, "
+            + "kubernetes, nats, redis, valkey and zookeeper; see 'minos targets'. Most accept a path, as in "
+            + "etcd:PATH. Use program:FILE for a store that a scenario file describes.";
 
     @Parameters(arity = "0..*", defaultValue = "default", paramLabel = "SCENARIO",
-            description = "Names from 'minos scenarios', or YAML files (default: ${DEFAULT-VALUE}).")
+            description = "Built-in scenarios (see 'minos scenarios') or YAML files (default: ${DEFAULT-VALUE}).")
     private List<String> scenarios;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Decides all that is random; a new one each run unless the scenario has one.")
+    @Option(names = "--seed", paramLabel = "N",
+            description = "Random seed (default: from the scenario, otherwise random).")
     private @Nullable Long seed;
 
-    @Option(names = "--seeds", paramLabel = "A..B", description = "Run each scenario once with each of these seeds.")
+    @Option(names = "--seeds", paramLabel = "A..B",
+            description = "Run each scenario once per seed in this range, such as 1..5.")
     private @Nullable String seeds;
 
-    @Option(names = "--budget", paramLabel = "TIME", description = "Of several runs: start none that would not end within this time, such as 30m.")
+    @Option(names = "--budget", paramLabel = "TIME",
+            description = "Time budget for a series of runs, such as 30m. A run that is not expected to finish within "
+                    + "it is skipped. Ignored for a single run (default: no limit).")
     private @Nullable String budget;
 
-    @Option(names = "--dry-run", description = "Run nothing: print what would happen when, and how long it would take.")
+    @Option(names = "--dry-run",
+            description = "Print the schedule and the estimated duration, without running anything.")
     private boolean dryRun;
 
-    @Option(names = "--target", paramLabel = "TARGET", description = "reference, etcd (found on the PATH), etcd:PATH, or program:FILE or maelstrom:FILE for what a scenario file starts.")
+    @Option(names = "--target", paramLabel = "TARGET",
+            description = "Store to test (default: from the scenario, otherwise reference). " + TARGETS_HELP
+                    + " Use maelstrom:FILE if that file describes a Maelstrom program.")
     private @Nullable String target;
 
-    @Option(names = "--classpath", paramLabel = "JAR[:JAR...]", description = "Jars with stores of your own, for --target.")
+    @Option(names = "--classpath", paramLabel = "JAR[:JAR...]", description = "JARs that provide custom stores.")
     private String classpath = "";
 
-    @Option(names = "--upgrade-to", paramLabel = "TARGET", split = ",", description = "Upgrade node by node during the load, under the scenario's faults; several with commas, one after the other.")
+    @Option(names = "--upgrade-to", paramLabel = "TARGET", split = ",",
+            description = "Perform a rolling upgrade to this target during the load and its faults. Several "
+                    + "comma-separated targets are applied in order.")
     private List<String> upgrades = List.of();
 
-    @Option(names = "--nodes", paramLabel = "N", description = "Size of the cluster.")
+    @Option(names = "--nodes", paramLabel = "N", description = "Number of nodes (default: from the scenario).")
     private @Nullable Integer nodes;
 
-    @Option(names = "--hosts", paramLabel = "HOSTS", description = "Where the nodes run: namespaces (a network for each), or a command prefix each: '{n1: ssh a, n2: ssh b}'.")
+    @Option(names = "--hosts", paramLabel = "HOSTS",
+            description = "Where to run the nodes: namespaces (one network namespace per node), or one command prefix "
+                    + "per node, such as '{n1: ssh a, n2: ssh b}' (default: from the scenario, otherwise this "
+                    + "machine).")
     private @Nullable String hosts;
 
     @Option(names = "--gateway", paramLabel = "SHARE",
-            description = "The share of the clients that use etcd's JSON gateway, 0%% to 100%%; the others use gRPC.")
+            description = "Percentage of clients that use etcd's JSON gateway instead of gRPC, 0%% to 100%% "
+                    + "(default: from the scenario).")
     private @Nullable String gateway;
 
-    @Option(names = "--tls", description = "Use TLS for clients and peers, with certificates that Minos makes.")
+    @Option(names = "--tls", description = "Use TLS for client and peer connections, with generated certificates.")
     private boolean tls;
 
-    @Option(names = "--time-limit", paramLabel = "TIME", description = "Duration of the load, such as 90s or 2m; the faults' times are stretched with it.")
+    @Option(names = "--time-limit", paramLabel = "TIME",
+            description = "Duration of the load in each run, such as 90s or 2m. The fault schedule is scaled to fit, "
+                    + "but repeating faults keep their period (default: from the scenario).")
     private @Nullable String timeLimit;
 
-    @Option(names = "--workload", paramLabel = "KIND", split = ",", description = "In place of the scenario's workloads: register, set, txn, bank, list-append, counter, long-fork, "
-            + "api, kubernetes, auth, maintenance, lease, lock, lock-service, election, watch, readers, sessions; several with commas.")
+    @Option(names = "--workload", paramLabel = "KIND", split = ",",
+            description = "Comma-separated workloads to run instead of the scenario's: register, set, txn, bank, "
+                    + "list-append, counter, long-fork, api, kubernetes, auth, maintenance, lease, lock, "
+                    + "lock-service, election, watch, readers, sessions.")
     private List<String> workloads = List.of();
 
-    @Option(names = "--avoid-known-bugs", description = "Leave out the requests that trigger a known bug of the store's version.")
+    @Option(names = "--avoid-known-bugs",
+            description = "Skip requests that trigger a known bug in this version of the store.")
     private boolean avoidKnownBugs;
 
     @Option(names = "--rate", paramLabel = "N", converter = RateConverter.class,
-            description = "Operations a second, or max: as fast as the store answers.")
+            description = "Total operations per second, or max for no limit (default: from the scenario).")
     private @Nullable Double rate;
 
-    @Option(names = "--concurrency", paramLabel = "N", description = "Client processes.")
+    @Option(names = "--concurrency", paramLabel = "N",
+            description = "Number of concurrent clients (default: from the scenario).")
     private @Nullable Integer concurrency;
 
-    @Option(names = "--keep", description = "Keep the nodes' data even when the verdict is VALID.")
+    @Option(names = "--keep", description = "Keep the nodes' data directories even if the verdict is VALID.")
     private boolean keep;
 
-    @Option(names = "--fail-fast", description = "Judge while the load goes on, and end it, and any further runs, at the first violation; takes up to a tenth of a core.")
+    @Option(names = "--fail-fast",
+            description = "Check the history during the load. At the first violation, stop the run and skip the "
+                    + "remaining runs. Uses up to a tenth of a core.")
     private boolean failFast;
 
-    @Option(names = "--out", paramLabel = "DIR", description = "The run's directory; new or empty (default: runs/<time>-<scenario>-<seed>). Several runs get one each in it.")
+    @Option(names = "--out", paramLabel = "DIR",
+            description = "New or empty run directory (default: runs/<time>-<scenario>-<seed>). Several runs get one "
+                    + "subdirectory each (default: under runs/<time>).")
     private @Nullable Path out;
 
-    @Option(names = "--toxiproxy", paramLabel = "URL", description = "API of a running Toxiproxy to use in place of the built-in one.")
+    @Option(names = "--toxiproxy", paramLabel = "URL",
+            description = "Use the Toxiproxy server at this API URL instead of the built-in proxy.")
     private @Nullable URI toxiproxy;
 
     @Mixin

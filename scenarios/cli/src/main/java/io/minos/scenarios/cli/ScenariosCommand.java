@@ -12,10 +12,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "scenarios",
-        description = "Lists the scenarios, or shows one as a YAML file to start your own from.",
+        description = "Lists the built-in scenarios, or prints one as YAML.",
         footer = {"  minos scenarios", "  minos scenarios default > mine.yaml"})
 final class ScenariosCommand extends Subcommand {
-    @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", description = "The scenario to show.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "NAME",
+            description = "Scenario to print, for example as a template for your own.")
     private @Nullable String name;
 
     @Override

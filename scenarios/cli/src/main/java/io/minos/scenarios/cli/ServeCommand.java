@@ -15,20 +15,25 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "serve",
-        description = "Shows all runs below a directory in the browser, also those under way. It serves this machine alone, and changes nothing.",
+        description = {
+            "Serves a web UI for finished and ongoing runs.",
+            "The server is read-only and listens only on 127.0.0.1. Press Ctrl-C to stop it."
+        },
         footer = {
             "  minos serve",
-            "  minos serve nightly --port 0     at any free port, which the first line names",
+            "  minos serve nightly --port 0    # pick a free port and print the URL",
             "",
-            "Ctrl-C ends it. Exit codes: 0 ended so, 254 usage, 255 the harness failed."
+            "Exit codes: 0 stopped by Ctrl-C, 254 usage error, 255 harness error."
         })
 final class ServeCommand extends Subcommand {
     private static final int PORT_MAX = 65_535;
 
-    @Parameters(index = "0", arity = "0..1", defaultValue = "runs", paramLabel = "DIR", description = "Where the runs are, at any place below (default: ${DEFAULT-VALUE}).")
+    @Parameters(index = "0", arity = "0..1", defaultValue = "runs", paramLabel = "DIR",
+            description = "Directory to search for runs, recursively (default: ${DEFAULT-VALUE}).")
     private Path directory;
 
-    @Option(names = "--port", paramLabel = "N", defaultValue = "8640", description = "Port of 127.0.0.1; 0: any free one (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--port", paramLabel = "N", defaultValue = "8640",
+            description = "Port to listen on; 0 picks a free port (default: ${DEFAULT-VALUE}).")
     private int port;
 
     @Override

@@ -20,19 +20,29 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(name = "shrink",
-        description = "Makes a failing simulation smaller while it breaks the same promise: fewer nodes, faults, clients and operations, less time, a plainer world.",
-        footer = {"  minos sim shrink --seed 7 -o smaller.yaml", "  minos sim smaller.yaml                      replays what is left"})
+        description = {
+            "Shrinks a failing simulation to a smaller scenario.",
+            "It removes nodes, faults, clients and operations, shortens the load and simplifies the environment, as "
+                    + "long as the same guarantee is violated."
+        },
+        footer = {
+            "  minos sim shrink --seed 7 -o smaller.yaml",
+            "  minos sim smaller.yaml    # replay the result"
+        })
 final class ShrinkCommand extends Subcommand {
     @Mixin
     private SimulationOptions simulation;
 
-    @Option(names = "--seed", paramLabel = "N", description = "A seed that fails; needed unless the scenario has one.")
+    @Option(names = "--seed", paramLabel = "N",
+            description = "Seed of the failing simulation. Required unless the scenario has a seed.")
     private @Nullable Long seed;
 
-    @Option(names = "--time-limit", defaultValue = "5m", paramLabel = "TIME", description = "Of the wall clock (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--time-limit", defaultValue = "5m", paramLabel = "TIME",
+            description = "Stop shrinking after this much real time (default: ${DEFAULT-VALUE}).")
     private String timeLimit;
 
-    @Option(names = {"-o", "--output"}, paramLabel = "FILE", description = "Where the smallest scenario goes (default: printed only).")
+    @Option(names = {"-o", "--output"}, paramLabel = "FILE",
+            description = "Also write the smallest scenario to this file (default: only print it).")
     private @Nullable Path output;
 
     @Override

@@ -34,33 +34,37 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "shrink",
-        description = "Shrinks an INVALID run on real processes to a small scenario, measures how often that fails, and"
-                + " drafts a bug report.",
+        description = {
+            "Shrinks an INVALID run to a smaller scenario.",
+            "It reruns the scenario on real processes, measures how often the smallest version reproduces the "
+                    + "violation, and drafts a bug report."
+        },
         footer = {
             "  minos shrink runs/20260101-120000-default-7",
-            "  minos shrink runs/mine --fingerprint set/read/lost --time-limit 5m --out lost-write",
+            "  minos shrink runs/mine --fingerprint set/read/lost --time-limit 5m --out lost",
             "",
-            "Exit codes: 1 the violation recurred, 2 it did not, 254 usage, 255 the harness failed."
+            "Exit codes: 1 the violation was reproduced, 2 it was not, 254 usage error,",
+            "  255 harness error."
         })
 final class ShrinkRunCommand extends Subcommand {
-    @Parameters(index = "0", paramLabel = "RUN", description = "The directory of an INVALID run.")
+    @Parameters(index = "0", paramLabel = "RUN", description = "Directory of an INVALID run.")
     private Path run;
 
     @Option(names = "--fingerprint", paramLabel = "TEXT",
-            description = "The fingerprint of the violation to keep, or its beginning (default: the most frequent"
-                    + " one of the first violated check).")
+            description = "Fingerprint of the violation to reproduce, or a prefix of it (default: the most frequent "
+                    + "violation of the first failed check).")
     private String wanted = "";
 
     @Option(names = "--time-limit", paramLabel = "TIME", defaultValue = "10m",
-            description = "Time for all runs, those for the repeat rate included (default: ${DEFAULT-VALUE}).")
+            description = "Total time for shrinking, including the runs that measure the reproduction rate "
+                    + "(default: ${DEFAULT-VALUE}).")
     private String timeLimit;
 
     @Option(names = "--out", paramLabel = "DIR",
-            description = "The directory for the result; new or empty (default: runs/<time>-shrink-<scenario>).")
+            description = "New or empty directory for the result (default: runs/<time>-shrink-<scenario>).")
     private @Nullable Path out;
 
-    @Option(names = "--classpath", paramLabel = "JAR[:JAR...]",
-            description = "Jars with stores of your own, as for run.")
+    @Option(names = "--classpath", paramLabel = "JAR[:JAR...]", description = "JARs that provide custom stores.")
     private String classpath = "";
 
     @Override

@@ -26,16 +26,20 @@ import picocli.CommandLine.Option;
 
 @Command(name = "sim",
         subcommands = {ShrinkCommand.class, MutantsCommand.class},
-        description = "Plays a whole cluster in memory, from one seed: network, disks, clocks, faults and load; judges it as a run is judged.",
+        description = {
+            "Runs a deterministic simulation of a cluster of reference nodes.",
+            "One seed determines the network, disks, clocks, faults and load. The history is checked like that of a "
+                    + "real run."
+        },
         footer = {
-            "  minos sim --seed 7                                what seed 7 draws",
-            "  minos sim partitions --seed 7                     a scenario of real runs",
+            "  minos sim --seed 7               # a scenario generated from seed 7",
+            "  minos sim partitions --seed 7    # a built-in scenario",
             "  minos sim --seeds 1..1000 --jobs 2",
             "  minos sim --until-failure --time-limit 10m",
-            "  minos sim shrink --seed 7                         a smaller scenario that fails the same way",
-            "  minos sim mutants                                 whether known bugs would be found",
+            "  minos sim shrink --seed 7        # shrink a failing seed",
+            "  minos sim mutants                # test whether planted bugs are caught",
             "",
-            "Exit codes: 0 valid, 1 invalid, 2 unknown, 254 usage, 255 the harness failed."
+            "Exit codes: 0 valid, 1 invalid, 2 unknown, 254 usage error, 255 harness error."
         })
 final class SimCommand extends Subcommand {
     /** Of each promise so many violations are told when they are found; the total counts all. */
@@ -44,28 +48,37 @@ final class SimCommand extends Subcommand {
     @Mixin
     private SimulationOptions simulation;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Decides everything; a new one unless the scenario has one. With --until-failure: the first.")
+    @Option(names = "--seed", paramLabel = "N",
+            description = "Random seed (default: from the scenario, otherwise random). With --until-failure: the "
+                    + "first seed (default: random).")
     private @Nullable Long seed;
 
-    @Option(names = "--seeds", paramLabel = "A..B", description = "Play each of these.")
+    @Option(names = "--seeds", paramLabel = "A..B", description = "Run every seed in this range, such as 1..1000.")
     private @Nullable String seeds;
 
-    @Option(names = "--until-failure", description = "Play seed after seed until one fails.")
+    @Option(names = "--until-failure", description = "Run consecutive seeds until one fails.")
     private boolean untilFailure;
 
-    @Option(names = "--time-limit", paramLabel = "TIME", description = "Of the wall clock, such as 10m: begin no other seed after that.")
+    @Option(names = "--time-limit", paramLabel = "TIME",
+            description = "With --seeds or --until-failure: start no new seed after this much real time, such as 10m "
+                    + "(default: no limit). For the duration of the load, see --seconds-simulated.")
     private @Nullable String timeLimit;
 
-    @Option(names = "--jobs", paramLabel = "J", description = "Seeds played side by side (default: one a core).")
+    @Option(names = "--jobs", paramLabel = "J",
+            description = "With --seeds or --until-failure: number of seeds to run in parallel (default: the number "
+                    + "of cores).")
     private @Nullable Integer jobs;
 
-    @Option(names = "--log", paramLabel = "FILE", description = "Write every event of the world to this file; of one seed.")
+    @Option(names = "--log", paramLabel = "FILE",
+            description = "Write every simulation event to this file. Single seed only.")
     private @Nullable Path log;
 
-    @Option(names = "--keep", description = "Write the run directory even when the verdict is VALID; of one seed.")
+    @Option(names = "--keep", description = "Write the run directory even if the verdict is VALID. Single seed only.")
     private boolean keep;
 
-    @Option(names = "--out", paramLabel = "DIR", description = "Directory for the directories of failures (default: ${DEFAULT-VALUE}).", defaultValue = "runs")
+    @Option(names = "--out", paramLabel = "DIR", defaultValue = "runs",
+            description = "Parent directory for the run directories of failed or kept seeds "
+                    + "(default: ${DEFAULT-VALUE}).")
     private Path out;
 
     private final Map<String, Integer> told = new TreeMap<>();

@@ -21,21 +21,23 @@ final class SimulationOptions {
     private static final double SECONDS_MIN = 0.1;
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "SCENARIO",
-            description = "A name from 'minos scenarios', or a YAML file; without, each seed draws a scenario of its own.")
+            description = "Built-in scenario (see 'minos scenarios') or YAML file (default: generate a scenario from "
+                    + "each seed).")
     private @Nullable String scenario;
 
-    @Option(names = "--seconds-simulated", paramLabel = "S", description = "Length of the load, in simulated seconds.")
+    @Option(names = "--seconds-simulated", paramLabel = "S",
+            description = "Duration of the load, in simulated seconds (default: from the scenario).")
     private @Nullable Double seconds;
 
-    @Option(names = "--nodes", paramLabel = "K", description = "Size of the cluster.")
+    @Option(names = "--nodes", paramLabel = "K", description = "Number of nodes (default: from the scenario).")
     private @Nullable Integer nodes;
 
     @Option(names = "--rate", paramLabel = "R", converter = RateConverter.class,
-            description = "Operations a simulated second.")
+            description = "Total operations per simulated second (default: from the scenario).")
     private @Nullable Double rate;
 
     @Option(names = "--workload", paramLabel = "KIND", split = ",",
-            description = "In place of the scenario's workloads, as for run; several with commas.")
+            description = "Comma-separated workloads to run instead of the scenario's, as for 'minos run'.")
     private List<String> workloads = List.of();
 
     /** What each seed plays. A file is read once. */

@@ -17,27 +17,36 @@ import picocli.CommandLine.Option;
 
 /** What a history's operations were done to, and what it promises. */
 final class SubjectOptions {
-    @Option(names = "--model", paramLabel = "M", description = "What the operations were done to; see --models. A run's directory of Maelstrom or etcd says it itself.")
+    @Option(names = "--model", paramLabel = "M",
+            description = "Model to check the history against; see --models. Not needed for runs of Minos, Maelstrom "
+                    + "or etcd's robustness tests.")
     private @Nullable String model;
 
-    @Option(names = "--initial", paramLabel = "VALUE", description = "What each object held at first, such as 0; for a set or a queue '[1 2]', for each key of transactions '{x 0, y 1}'.")
+    @Option(names = "--initial", paramLabel = "VALUE",
+            description = "Initial value of each object, such as 0; '[1 2]' for a set or a queue; '{x 0, y 1}' for "
+                    + "the keys of transactions.")
     private @Nullable String initial;
 
     @Option(names = {"--consistency-model", "--consistency-models"}, paramLabel = "C",
-            description = "What the store promises of transactions, such as serializable or snapshot-isolation; several with commas (default: strict-serializable).")
+            description = "For list-append and rw-register: comma-separated consistency models to check, such as "
+                    + "serializable or snapshot-isolation (default: strict-serializable).")
     private @Nullable String consistency;
 
-    @Option(names = "--total", paramLabel = "N", description = "Of a bank: what all accounts hold together (default: what most reads saw).")
+    @Option(names = "--total", paramLabel = "N",
+            description = "For bank: the expected sum of all balances (default: the sum that most reads observed).")
     private @Nullable Long total;
 
-    @Option(names = "--overdrafts", description = "Of a bank: accounts may hold less than nothing.")
+    @Option(names = "--overdrafts", description = "For bank: allow negative balances.")
     private boolean overdrafts;
 
-    @Option(names = "--keys", paramLabel = "K", description = "Are values pairs of a key and a value? auto, tuples or none (default: auto).")
+    @Option(names = "--keys", paramLabel = "K",
+            description = "Whether values are [key value] tuples, as with jepsen.independent: auto, tuples or none "
+                    + "(default: auto).")
     private Recording.Keys keys = Recording.Keys.AUTO;
 
     @Option(names = "--refused", split = ",", paramLabel = "F",
-            description = "Operations whose :fail is an answer (the compare failed) and says not only that nothing happened. Without: cas, but none in EDN and JSON.")
+            description = "Comma-separated operations (:f) whose :fail means that the comparison failed, and so says "
+                    + "something about the state (default: none for EDN and JSON, otherwise cas).")
     private @Nullable Set<String> refused;
 
     /** Whether nothing was said at all. */

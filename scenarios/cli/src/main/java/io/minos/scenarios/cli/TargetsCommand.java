@@ -23,7 +23,11 @@ import picocli.CommandLine.Spec;
 
 @Command(name = "targets",
         mixinStandardHelpOptions = true,
-        description = "Lists the stores that --target can name: which are here, what to install for the others, and which workloads each can be judged by.",
+        description = {
+            "Lists the stores that --target accepts.",
+            "For each store it shows whether it is installed, how to install it if not, and which workloads it "
+                    + "supports."
+        },
         footerHeading = "%nExamples:%n",
         footer = {"  minos targets", "  minos targets --matrix", "  minos targets --classpath my-store.jar"})
 final class TargetsCommand implements Callable<Integer> {
@@ -33,10 +37,12 @@ final class TargetsCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--classpath", paramLabel = "JAR[:JAR...]", description = "Jars with stores of your own.")
+    @Option(names = "--classpath", paramLabel = "JAR[:JAR...]", description = "JARs that provide custom stores.")
     private String classpath = "";
 
-    @Option(names = "--matrix", description = "Print which faults work on which store in which place, and why the others do not.")
+    @Option(names = "--matrix",
+            description = "Print which faults are supported for each store and kind of host, and why the others are "
+                    + "not.")
     private boolean matrix;
 
     @Override
