@@ -91,6 +91,8 @@ public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durabl
 
     /** Returns whether the guarantees are said to hold under this kind of fault, such as {@code power-cut}. */
     public boolean covers(String faultKind) {
+        // A file system that turns read-only loses what was not synced, as in a power cut.
+        if (faults.except() && faultKind.equals("read-only-disk") && !covers("power-cut")) return false;
         return faults.kinds().contains(faultKind) != faults.except();
     }
 

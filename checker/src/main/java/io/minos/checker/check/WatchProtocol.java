@@ -32,11 +32,13 @@ final class WatchProtocol {
     private final Ruling ruling;
     /** A part of a history may lack watches and responses. */
     private final boolean whole;
+    private final boolean mayCancelWithoutReason;
     private final Map<String, List<Created>> byStreamAndId = new HashMap<>();
 
     private WatchProtocol(History history, Ruling ruling) {
         this.ruling = ruling;
         this.whole = history.isWhole();
+        this.mayCancelWithoutReason = WatchLimits.of(history).cancelsWithoutReason();
     }
 
     static void check(History history, Ruling ruling) {
@@ -138,7 +140,7 @@ final class WatchProtocol {
         } else if (response.progress() && watch.watch().noProgressNotify()) {
             anomaly("unrequested", watch, response,
                     "is a progress notification, and the watch did not set progress_notify");
-        } else if (response.canceled() && !hasCause) {
+        } else if (response.canceled() && !hasCause && !mayCancelWithoutReason) {
             anomaly("unrequested", watch, response, "cancels the watch without a request, a compaction or a reason");
         }
     }

@@ -7,6 +7,7 @@ import io.minos.checker.history.Notation;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.registry.CheckContext;
 import io.minos.checker.verdict.Verdict;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -84,5 +85,21 @@ class StoreLimitsTest {
     void the_end_of_a_session_in_postgres_is_no_crash(Verdict expected, String line) {
         assertThat(new NodeLogs(Map.of("n1", line::lines)).check(Notation.history("nodes n1"), Budget.unlimited()).verdict())
                 .isEqualTo(expected);
+    }
+
+    @Test
+    void a_store_that_may_lose_unsynced_writes_in_a_power_cut_may_lose_them_on_a_read_only_disk() {
+        assertThat(Guarantees.UNSTATED.without("power-cut").covers("read-only-disk")).isFalse();
+        assertThat(Guarantees.UNSTATED.without("power-cut").covers("kill")).isTrue();
+        assertThat(Guarantees.UNSTATED.without("pause").covers("read-only-disk")).isTrue();
+    }
+
+    @Test
+    void a_store_that_names_a_read_only_disk_among_its_faults_is_held_to_that() {
+        Guarantees all = Guarantees.UNSTATED;
+        var only = new Guarantees.Coverage(List.of("read-only-disk"), false);
+
+        assertThat(new Guarantees(all.reads(), all.isolation(), true, only, all.settle(), true).covers("read-only-disk"))
+                .isTrue();
     }
 }

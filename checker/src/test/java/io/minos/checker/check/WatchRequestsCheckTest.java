@@ -119,6 +119,15 @@ class WatchRequestsCheckTest {
         }
     }
 
+    @Test
+    void a_store_may_cancel_without_a_reason_only_if_the_run_event_says_so() {
+        add("runner", Event.Type.INFO, F.RUN, json("{watchCancelsWithoutReason:'true'}"), 0);
+        writes();
+
+        assertKinds("v {}; v< CREATED; v< {canceled:true}; v.", "none");
+        assertKinds("w {stream:'t'}; w< CREATED; w< {canceled:true}; w< {events:[A2]}", "after-cancel");
+    }
+
     private void assertKinds(String script, String kind) {
         assertThat(judge(script).anomalies()).extracting(Anomaly::kind).as(script)
                 .isSubsetOf(kind).hasSizeGreaterThanOrEqualTo(kind.equals("none") ? 0 : 1);

@@ -2,6 +2,7 @@ package io.minos.scenarios.store.kine;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.minos.checker.check.WatchLimits;
 import io.minos.client.CallError;
 import io.minos.client.Endpoint;
 import io.minos.client.GrpcEndpoint;
@@ -19,6 +20,7 @@ import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreNodes;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,9 +48,12 @@ final class KineNodes implements StoreNodes {
         return Objects.requireNonNull(addresses.get(node));
     }
 
+    /** kine drops a watcher that has fallen behind (broadcaster.go), and tells it so without a reason. */
     @Override
     public Map<String, String> facts() {
-        return postgres.map(server -> Map.of(Backends.PROGRAM, server.version())).orElse(Map.of());
+        Map<String, String> facts = new LinkedHashMap<>(new WatchLimits(0, WatchLimits.OF_ETCD.delay(), true).facts());
+        postgres.ifPresent(server -> facts.put(Backends.PROGRAM, server.version()));
+        return facts;
     }
 
     @Override
