@@ -137,6 +137,26 @@ public final class MinosCluster implements BeforeAllCallback, BeforeEachCallback
         return recorded(operation, List.of(key, expected, value), call);
     }
 
+    /** Records a {@code delete} that returns nothing. */
+    public <E extends Exception> void record(String operation, String key, VoidCall<E> call) throws E {
+        if (operation.equals("get")) {
+            throw new IllegalArgumentException("a recorded get must return the value that it read, and this call returns nothing");
+        }
+        recorded(operation, List.of(key), withoutResult(call));
+    }
+
+    /** Records a {@code put} that returns nothing. */
+    public <E extends Exception> void record(String operation, String key, String value, VoidCall<E> call) throws E {
+        recorded(operation, List.of(key, value), withoutResult(call));
+    }
+
+    private static <E extends Exception> OwnCall<@Nullable Void, E> withoutResult(VoidCall<E> call) {
+        return () -> {
+            call.perform();
+            return null;
+        };
+    }
+
     private <T, E extends Exception> T recorded(String operation, List<String> arguments, OwnCall<T, E> call) throws E {
         return new RecordedCall(running().begin(operation, arguments)).of(call);
     }
