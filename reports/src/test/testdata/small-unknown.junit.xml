@@ -9,7 +9,7 @@
 </properties>
 <testcase name="set" classname="minos.small.checks" time="0.001"></testcase>
 <testcase name="linearizable-register" classname="minos.small.checks" time="30.000">
-<error message="key x: search stopped after 30 s with 2,000,000 states" type="UNKNOWN">Promise: Each key behaves as one copy.
+<error message="key x: search stopped after 30 s with 2,000,000 states" type="UNKNOWN">Guarantee: Each key behaves as one copy.
 key x: search stopped after 30 s with 2,000,000 states</error>
 </testcase>
 <testcase name="f1 partition n1" classname="minos.small.faults" time="0.540"></testcase>

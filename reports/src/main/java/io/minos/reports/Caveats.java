@@ -41,20 +41,20 @@ public final class Caveats {
         Optional.ofNullable(judgement.run().get(IMPOSED_SETTINGS)).ifPresent(settings -> caveats.add(new Caveat("settings",
                 "Minos ran the store with these settings in place of its defaults: " + RunFacts.text(settings) + ".")));
         Optional.ofNullable(judgement.run().get(HistoryReader.CUT_OFF_LINE)).ifPresent(line -> caveats.add(new Caveat("history",
-                "The history's last line, line " + line + ", is cut off and was not judged.")));
+                "The history's last line, line " + line + ", is cut off and was not checked.")));
         return caveats;
     }
 
     /** Returns a sentence, with a space before it, that names the weaker promises; empty if there are none. */
     static String weakerPromises(Judgement judgement) {
         Object weaker = judgement.run().get(Judge.WEAKER_PROMISES);
-        return weaker == null ? "" : " The store was judged by weaker promises: " + weaker + ".";
+        return weaker == null ? "" : " The store was checked against weaker guarantees: " + weaker + ".";
     }
 
     /** Returns a sentence, with a space before it, that counts the checks with excused violations, if there are any. */
     static String excusedViolations(Judgement judgement) {
         return judgement.run().get(Judge.EXCUSED_VIOLATIONS) instanceof Collection<?> checks
-                ? " " + (checks.size() == 1 ? "1 check" : checks.size() + " checks") + " found violations that these promises excuse." : "";
+                ? " " + (checks.size() == 1 ? "1 check" : checks.size() + " checks") + " found violations that these guarantees allow." : "";
     }
 
     /** Returns a sentence, with a space before it, that names the faults which were skipped; empty if none was. */

@@ -6,8 +6,8 @@ import io.minos.reports.plot.Markup;
 record GlossarySection(Markup page) {
     void write() {
         page.open("dl", "class", "glossary");
-        term("VALID", "Every check ran to its end and every promise it checks held in this run.");
-        term("INVALID", "At least one promise was broken, shown by a counterexample. It outweighs everything else.");
+        term("VALID", "Every check ran to its end and found no violation in this run.");
+        term("INVALID", "At least one guarantee was violated, as a counterexample shows. This outweighs everything else.");
         term("UNKNOWN", "Nothing was found broken, but a check could not decide, saw too little, or a fault left no evidence. Never a pass.");
         term("ok", "The store answered that the operation was done. The answer binds it.");
         term("fail", "The operation certainly did not happen: the answer, or the connection, proves it.");

@@ -36,22 +36,22 @@ public record Headline(Verdict verdict, String sentence) {
         int faults = judgement.faults().size();
         long effective = judgement.faults().stream().filter(Judgement.FaultRecord::effective).count();
         if (faults == 0) {
-            return "Every promise checked held; " + (new RunFacts(judgement.run(), "").isForeign() ? "Minos knows of no fault in this history." : "no fault was injected.");
+            return "Every checked guarantee held; " + (new RunFacts(judgement.run(), "").isForeign() ? "Minos knows of no fault in this history." : "no fault was injected.");
         }
         if (effective < faults) {
-            return "Every promise checked held, but only " + effective + " of " + faults + " faults took effect.";
+            return "Every checked guarantee held, but only " + effective + " of " + faults + " faults took effect.";
         }
         return faults == 1
-                ? "Every promise checked held under 1 fault, with evidence that it took effect."
-                : "Every promise checked held under " + faults + " faults, each with evidence that it took effect.";
+                ? "Every checked guarantee held under 1 fault, with evidence that it took effect."
+                : "Every checked guarantee held under " + faults + " faults, each with evidence that it took effect.";
     }
 
     private static String invalid(Judgement judgement) {
         List<CheckResult> broken = judgement.checks().stream().filter(c -> c.verdict() == Verdict.INVALID).toList();
         return switch (broken.size()) {
-            case 0 -> "The store broke a promise: " + ended(judgement.reason());
-            case 1 -> "The store broke a promise, " + broken.get(0).check() + ": " + ended(broken.get(0).reason());
-            default -> "The store broke " + broken.size() + " of " + judgement.checks().size() + " promises: " + broken.stream().map(CheckResult::check).collect(Collectors.joining(", ")) + "."
+            case 0 -> "The store violated a guarantee: " + ended(judgement.reason());
+            case 1 -> "The store violated a guarantee, " + broken.get(0).check() + ": " + ended(broken.get(0).reason());
+            default -> "The store violated " + broken.size() + " of " + judgement.checks().size() + " guarantees: " + broken.stream().map(CheckResult::check).collect(Collectors.joining(", ")) + "."
                     + broken.stream().filter(Headline::isLastingDamage).findFirst().or(() -> lostOrStale(broken)).map(check -> " " + ended(check.reason())).orElse("");
         };
     }

@@ -72,7 +72,7 @@ public final class JunitXml {
 
     private static Case check(CheckResult check) {
         String anomalies = Exhibit.of(check).stream().map(JunitXml::exhibit).collect(Collectors.joining("\n\n"));
-        String detail = "Promise: " + check.promise() + "\n" + check.reason() + (anomalies.isEmpty() ? "" : "\n\n" + anomalies);
+        String detail = "Guarantee: " + check.promise() + "\n" + check.reason() + (anomalies.isEmpty() ? "" : "\n\n" + anomalies);
         return new Case("checks", check.check(), check.millis(), check.verdict(), check.reason(), detail);
     }
 

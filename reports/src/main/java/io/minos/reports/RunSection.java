@@ -21,7 +21,7 @@ record RunSection(Markup page, RunReport report) {
         page.close();
         page.open("dl", "class", "commands");
         facts.again().filter(command -> !command.equals(facts.recheck())).ifPresent(command -> page.leaf("dt", "Run it again").open("dd").leaf("code", command).close());
-        page.leaf("dt", "Judge this history again").open("dd").leaf("code", facts.recheck()).close();
+        page.leaf("dt", "Check this history again").open("dd").leaf("code", facts.recheck()).close();
         page.close();
     }
 

@@ -16,14 +16,14 @@ import org.junit.jupiter.api.Test;
 class HeadlineTest {
     @Test
     void valid_says_under_how_many_faults() {
-        assertThat(line(Verdict.VALID, 5, 5)).isEqualTo("VALID: Every promise checked held under 5 faults, each with evidence that it took effect.");
-        assertThat(line(Verdict.VALID, 1, 1)).isEqualTo("VALID: Every promise checked held under 1 fault, with evidence that it took effect.");
-        assertThat(line(Verdict.VALID, 0, 0)).isEqualTo("VALID: Every promise checked held; no fault was injected.");
+        assertThat(line(Verdict.VALID, 5, 5)).isEqualTo("VALID: Every checked guarantee held under 5 faults, each with evidence that it took effect.");
+        assertThat(line(Verdict.VALID, 1, 1)).isEqualTo("VALID: Every checked guarantee held under 1 fault, with evidence that it took effect.");
+        assertThat(line(Verdict.VALID, 0, 0)).isEqualTo("VALID: Every checked guarantee held; no fault was injected.");
     }
 
     @Test
     void valid_does_not_hide_a_fault_that_had_no_effect() {
-        assertThat(line(Verdict.VALID, 5, 4)).isEqualTo("VALID: Every promise checked held, but only 4 of 5 faults took effect.");
+        assertThat(line(Verdict.VALID, 5, 4)).isEqualTo("VALID: Every checked guarantee held, but only 4 of 5 faults took effect.");
     }
 
     @Test
@@ -35,9 +35,9 @@ class HeadlineTest {
 
     @Test
     void invalid_names_what_was_broken() {
-        assertThat(line(Verdict.INVALID, 0, 0, check("set", Verdict.INVALID), check("watch", Verdict.VALID))).isEqualTo("INVALID: The store broke a promise, set: because of set.");
-        assertThat(line(Verdict.INVALID, 0, 0, check("set", Verdict.INVALID), check("watch", Verdict.INVALID), check("lock", Verdict.UNKNOWN))).isEqualTo("INVALID: The store broke 2 of 3 promises: set, watch.");
-        assertThat(line(Verdict.INVALID, 0, 0)).isEqualTo("INVALID: The store broke a promise: the reason.");
+        assertThat(line(Verdict.INVALID, 0, 0, check("set", Verdict.INVALID), check("watch", Verdict.VALID))).isEqualTo("INVALID: The store violated a guarantee, set: because of set.");
+        assertThat(line(Verdict.INVALID, 0, 0, check("set", Verdict.INVALID), check("watch", Verdict.INVALID), check("lock", Verdict.UNKNOWN))).isEqualTo("INVALID: The store violated 2 of 3 guarantees: set, watch.");
+        assertThat(line(Verdict.INVALID, 0, 0)).isEqualTo("INVALID: The store violated a guarantee: the reason.");
     }
 
     @Test

@@ -56,7 +56,7 @@ class SkippedCheckReportTest {
                 SKIPPED.checks(), List.of(), SKIPPED.availability(), SKIPPED.counts());
 
         assertThat(Headline.of(weaker).sentence())
-                .endsWith("judged by weaker promises: reads are eventual. 1 check found violations that these promises excuse.");
+                .endsWith("checked against weaker guarantees: reads are eventual. 1 check found violations that these guarantees allow.");
         assertThat(Summary.markdown(weaker)).contains("set: one is lost");
     }
 

@@ -38,7 +38,7 @@ public final class AvailabilityCheck implements Check {
 
     @Override
     public CheckResult check(History history, Budget budget) {
-        Ruling ruling = new Ruling(NAME, "The service is never away for longer than the scenario allows.", history);
+        Ruling ruling = new Ruling(NAME, "No outage lasts longer than the scenario allows.", history);
         AvailabilityReckoning reckoning = AvailabilityReckoning.of(history);
         List<String> within = new ArrayList<>();
         for (Map.Entry<String, JsonNode> limit : history.run().path(LIMITS).properties()) {

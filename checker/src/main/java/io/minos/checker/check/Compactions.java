@@ -59,7 +59,7 @@ public final class Compactions implements Check {
                 refused++;
                 if (!compactsItself) refused(read, at, compactions, ruling);
             } else if (refusedAsFuture(read, told)) {
-                ruling.anomaly("future", read.describe() + ": refused as of the future, although others had been told revision " + told.newestBefore(read.index()) + " before.", at.key(), List.of(read.index()), List.of());
+                ruling.anomaly("future", read.describe() + ": refused as a future revision, although others had observed revision " + told.newestBefore(read.index()) + " before.", at.key(), List.of(read.index()), List.of());
             }
         }
         ruling.fact("compactions", compactions.size());

@@ -90,7 +90,7 @@ final class CrashExcuses {
     CrashExcuses(History history, String node) {
         this.node = node;
         Stream.of("bit-flip", "torn-end", "wipe").filter(kind -> !Guarantees.of(history).covers(kind)).forEach(kind ->
-                excuses.add(new Excuse("", kind, "the store does not promise to detect such damage", true)));
+                excuses.add(new Excuse("", kind, "the store does not guarantee to detect such damage", true)));
         List<String> founders = new ArrayList<>();
         history.run().path("nodes").forEach(name -> founders.add(name.asText()));
         // The learner that this fault adds and removes is a node of its own, and not the fault's target.

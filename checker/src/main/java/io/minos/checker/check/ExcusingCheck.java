@@ -97,8 +97,8 @@ public record ExcusingCheck(Check check, Scope scope, boolean violatedByLoss) im
         Anomaly first = whole.anomalies().get(0);
         String cause = periods.excuse(first).map(fault -> "after fault " + fault.describe()
                 + (FaultEffects.kinds(fault.kind(), fault.parameters()).stream().allMatch(guarantees::covers)
-                        ? ", since writes are not promised to be durable"
-                        : ", which the promises do not cover")).orElse("after faults that the promises do not cover");
+                        ? ", since writes are not guaranteed to be durable"
+                        : ", which the guarantees do not cover")).orElse("after faults that the guarantees do not cover");
         return Quantity.of(whole.anomalyCount(), "violation") + " excused; the first came " + cause + ": "
                 + first.summary();
     }

@@ -137,8 +137,8 @@ public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durabl
         if (!durable) weaknesses.add("acknowledged writes may be lost");
         if (!faults.equals(Coverage.ALL)) {
             String kinds = String.join(", ", faults.kinds());
-            weaknesses.add(faults.except() ? "nothing is promised under " + kinds
-                    : "nothing is promised under faults" + (kinds.isEmpty() ? "" : " other than " + kinds));
+            weaknesses.add(faults.except() ? "nothing is guaranteed under " + kinds
+                    : "nothing is guaranteed under faults" + (kinds.isEmpty() ? "" : " other than " + kinds));
         }
         return weaknesses;
     }
@@ -168,7 +168,7 @@ public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durabl
                     ConsistencyModel.named(value.path("isolation").asText()), value.get("durable").asBoolean(),
                     coverage(value), Duration.ofMillis(value.get("settleMillis").asLong()), true);
         } catch (IllegalArgumentException e) {
-            throw new HarnessFailure("The promises in the history's first line are damaged: " + e.getMessage() + ".", e);
+            throw new HarnessFailure("The guarantees in the history's first line are damaged: " + e.getMessage() + ".", e);
         }
     }
 

@@ -30,7 +30,7 @@ public final class InnerPromises implements Check {
 
     @Override
     public CheckResult check(History history, Budget budget) {
-        Ruling ruling = new Ruling(name(), "At every step members keep what they promise one another, and a majority that is healed for good goes on.", history);
+        Ruling ruling = new Ruling(name(), "Raft's invariants hold at every step, and a majority makes progress once all faults are healed.", history);
         for (Event event : history.notes(F.BROKEN_PROMISE)) {
             JsonNode value = event.value();
             if (value == null) continue;
@@ -38,7 +38,7 @@ public final class InnerPromises implements Check {
             ruling.anomaly(promise, promise + ": " + value.path("detail").asText(), null, List.of(), texts(value.path("last")));
         }
         if (!simulated(history)) ruling.doubt("nobody watched the members: this was no simulation");
-        return ruling.result("no step broke a promise");
+        return ruling.result("no step violated an invariant");
     }
 
     private static boolean simulated(History history) {

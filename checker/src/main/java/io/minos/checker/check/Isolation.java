@@ -34,7 +34,7 @@ public final class Isolation implements Check {
         if (txns.isPresent()) {
             return new TxnsCheck(NAME, txns.get(), Guarantees.of(history).isolation()).check(history, budget);
         }
-        Ruling ruling = new Ruling(NAME, "Transactions have the promised isolation level.", history);
+        Ruling ruling = new Ruling(NAME, "Transactions have the guaranteed isolation level.", history);
         ruling.unfinished("the budget ran out before the transactions were read");
         return ruling.result("");
     }

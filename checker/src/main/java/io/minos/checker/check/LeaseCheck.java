@@ -68,7 +68,7 @@ public final class LeaseCheck implements Check {
 
     @Override
     public CheckResult check(History history, Budget budget) {
-        Ruling ruling = new Ruling(name(), "What hangs on a lease stays while an answered renewal covers it, and goes as one when the lease is revoked or has run out; no lease comes back.", history);
+        Ruling ruling = new Ruling(name(), "Keys attached to a lease stay while an acknowledged renewal covers them, and are deleted together when it is revoked or expires; no lease comes back.", history);
         Leases leases = Leases.of(history);
         LeaseLives lives = new LeaseLives(history, drift, ruling);
         for (Lease lease : leases.all()) {

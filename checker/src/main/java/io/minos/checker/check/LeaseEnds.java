@@ -116,7 +116,7 @@ final class LeaseEnds {
         List<Long> operations = new ArrayList<>(List.of(stream.request().index()));
         for (Operation revoke : lease.revokes) operations.add(revoke.index());
         ruling.anomaly("split", "The keys of lease " + lease.id + " were deleted at several revisions: " + one.kv().key() + " at " + one.revision() + ", " + other.kv().key() + " at " + other.revision() + ".", other.kv().key(), operations,
-                List.of("Watchers were told of " + one + ".", "Watchers were told of " + other + "."));
+                List.of("Watchers received " + one + ".", "Watchers received " + other + "."));
     }
 
     private void gone(Lease lease, String key, long index) {

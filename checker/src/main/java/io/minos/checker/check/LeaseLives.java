@@ -45,9 +45,9 @@ final class LeaseLives {
         }
         Cover cover = lease.cover(drift).orElse(null);
         if (cover == null) return;
-        for (Operation refused : lease.refused) told(lease, cover, refused, "a request was told that there is no such lease");
+        for (Operation refused : lease.refused) told(lease, cover, refused, "a response said that there is no such lease");
         for (Operation alive : lease.keepAlives) {
-            if (Leases.toldGone(alive)) told(lease, cover, alive, "a keep-alive was told that it is gone");
+            if (Leases.toldGone(alive)) told(lease, cover, alive, "a keep-alive reported that it is gone");
         }
         lease.keys.forEach((key, put) -> {
             if (leases.ofKey(key) == lease) key(lease, cover, key, put);
@@ -79,7 +79,7 @@ final class LeaseLives {
         if (deletion == null) return;
         WatchStream.Response response = deletion.response();
         if (response.timeNanos() < cover.untilNanos() && lives(lease, response.index()) && !leases.mayBeDeletedBy(key, response.index())) {
-            gone(lease, cover, "a watcher was told that " + key + " was gone", key, deletion.stream().request(), List.of(put.describe() + ".", "Response #" + response.index() + " at revision " + response.revision() + " deletes " + key + "."));
+            gone(lease, cover, "a watcher observed that " + key + " was gone", key, deletion.stream().request(), List.of(put.describe() + ".", "Response #" + response.index() + " at revision " + response.revision() + " deletes " + key + "."));
         }
     }
 

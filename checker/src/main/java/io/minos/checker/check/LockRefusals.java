@@ -131,7 +131,7 @@ final class LockRefusals {
         boolean refused = release.ok() && Long.valueOf(0).equals(((LockAction.Release) release.action()).deleted());
         if (refused && granted.completed() < release.index() && release.completed() < lease.mayBeRevokedFrom()
                 && lease.cover(drift).filter(cover -> release.completedNanos() < cover.untilNanos()).isPresent()) {
-            ruling.anomaly("not-held", "#" + release.index() + " was told that it does not hold the lock "
+            ruling.anomaly("not-held", "#" + release.index() + " was refused because it does not hold the lock "
                     + attempt.lock() + ", which #" + granted.index() + " had got under a lease that still lived.",
                     attempt.lock(), granted, release);
         }

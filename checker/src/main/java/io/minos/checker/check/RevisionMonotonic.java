@@ -52,7 +52,7 @@ public final class RevisionMonotonic implements Check {
         appliedTwice(timeline, ruling);
         RevisionGaps.check(history, budget, ruling);
         ruling.fact("answersWithRevision", told.size());
-        if (told.isEmpty()) ruling.doubt("no answer told a revision");
+        if (told.isEmpty()) ruling.doubt("no response had a revision");
         return ruling.result(Quantity.of(told.size(), "answer") + ", their revisions in order");
     }
 
@@ -91,7 +91,7 @@ public final class RevisionMonotonic implements Check {
             if (newest == null || operation.revision() > newest.revision()) continue;
             boolean shared = Changes.madeRevision(newest.operation());
             if (operation.revision() < newest.revision()) {
-                contradict("went-back", "The revision went back from " + newest.revision() + " to " + operation.revision() + ", told to a later request.", newest, operation, ruling);
+                contradict("went-back", "The revision went back from " + newest.revision() + " to " + operation.revision() + " in the response to a later request.", newest, operation, ruling);
             } else if (Changes.madeRevision(operation) && !shared) {
                 contradict("not-new", "A change was given revision " + operation.revision() + ", which the store had before.", newest, operation, ruling);
             }

@@ -47,7 +47,7 @@ public final class SerializableReads implements Check {
         ruling.fact("reads", reads.size());
         ruling.fact("keysCompared", keys);
         staleness(history, reads, ruling);
-        if (reads.isEmpty()) ruling.doubt("no serializable read told a revision");
+        if (reads.isEmpty()) ruling.doubt("no serializable read returned a revision");
         else if (keys == 0) ruling.doubt("no serializable read was of a key of which anything is known");
         return ruling.result(Quantity.of(reads.size(), "serializable read") + ", each of a state that existed");
     }

@@ -93,7 +93,7 @@ public final class Sessions implements Check {
             if (operation.action() instanceof Action.ReadAt at) {
                 readAt(operation, at);
             } else if (!operation.action().serializable()) {
-                if (newest != null && operation.revision() < newest.revision()) contradict("went-back", "was told revision " + newest.revision() + ", then " + operation.revision(), null, newest, operation);
+                if (newest != null && operation.revision() < newest.revision()) contradict("went-back", "received revision " + newest.revision() + ", then " + operation.revision(), null, newest, operation);
                 if (operation.action() instanceof Action.Read read && read.seen() != null) read(operation, read.key(), read.seen().kv());
                 for (Changes.Change change : Changes.of(operation)) wrote(operation, change);
             }

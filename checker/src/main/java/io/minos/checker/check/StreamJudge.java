@@ -98,10 +98,10 @@ final class StreamJudge {
     private void event(Response response, WatchEvent event) {
         long revision = event.revision();
         String key = event.kv().key();
-        if (!keys.contains(key)) anomaly("filter", "The watch on " + keys + " was told of " + event + ".", key, response, List.of());
+        if (!keys.contains(key)) anomaly("filter", "The watch on " + keys + " received " + event + ".", key, response, List.of());
         else if (!wants(key, event.delete())) anomaly("filter", "The watch's filter excludes " + event + ", which it received.", key, response, List.of());
         if (!watch.prevKv() && event.prev() != null && response.watchId() != null) prevAnomaly("came with a previous value, which the watch did not ask for", response, event, null);
-        if (first > 0 && revision < first) anomaly("resumable", Shapes.EVENT_BEFORE_START, "The watch from revision " + first + " was told of " + event + ".", key, response, List.of());
+        if (first > 0 && revision < first) anomaly("resumable", Shapes.EVENT_BEFORE_START, "The watch from revision " + first + " received " + event + ".", key, response, List.of());
         if (revision <= bookmark) anomaly("bookmarkable", revision < lastRevision ? Shapes.BACK_IN_TIME : Shapes.PROGRESS_OUT_OF_STEP, "Progress had said revision " + bookmark + ", then came " + event + ".", key, response, List.of());
         if (space != null && space.isWithinTransaction(event)) {
             order(response, event, false);
@@ -157,7 +157,7 @@ final class StreamJudge {
     private void order(Response response, WatchEvent event, boolean toldBefore) {
         long revision = event.revision();
         String key = event.kv().key();
-        if (toldBefore) anomaly("unique", revision < lastRevision ? Shapes.BACK_IN_TIME : null, "Told twice: " + event + ".", key, response, List.of());
+        if (toldBefore) anomaly("unique", revision < lastRevision ? Shapes.BACK_IN_TIME : null, "Delivered twice: " + event + ".", key, response, List.of());
         else if (revision < lastRevision) anomaly("ordered", Shapes.BACK_IN_TIME, "After revision " + lastRevision + " came " + event + ".", key, response, List.of());
         else if (revision == lastRevision && response.index() != lastRevisionResponse && !inFragments) anomaly("atomic", "Revision " + revision + " was split over two responses, the second with " + event + ".", key, response, List.of());
     }
@@ -265,7 +265,7 @@ final class StreamJudge {
             anomaly("compacted", "Cancelled for compaction at revision " + response.compactRevision() + ", which no request had asked for.", null, response, List.of());
         }
         long next = Math.max(lastRevision + 1, first);
-        if (next >= response.compactRevision() && watch.startRevision() >= 0) anomaly("compacted", "Cancelled for compaction at revision " + response.compactRevision() + ", although the next to be told was " + next + ".", null, response, List.of());
+        if (next >= response.compactRevision() && watch.startRevision() >= 0) anomaly("compacted", "Cancelled for compaction at revision " + response.compactRevision() + ", although the next event to deliver was at revision " + next + ".", null, response, List.of());
     }
 
     /** Every proven event between the start and the last one told must have been told. How many there are. */
@@ -296,7 +296,7 @@ final class StreamJudge {
         boolean below = known.revision() < timeline.compactRevisionMax();
         boolean beforeFirst = firstDelivered == 0 || known.revision() < firstDelivered;
         String kind = below ? "compacted" : beforeFirst && watch.startRevision() > 0 ? "resumable" : "reliable";
-        String summary = "Never told: " + known + (below ? ", compacted since, without the watch being cancelled" : "") + "; the stream went on to revision " + Math.max(lastRevision, bookmark) + ".";
+        String summary = "Never delivered: " + known + (below ? ", compacted since, without the watch being cancelled" : "") + "; the stream went on to revision " + Math.max(lastRevision, bookmark) + ".";
         String shape = known.delete() && timeline.compactedAt(known.revision()) ? Shapes.DELETION_AT_COMPACTION : below ? Shapes.GAP_BELOW_COMPACTION : null;
         boolean overtaken = known.revision() > Math.max(lastRevision, ownBookmark);
         anomaly(kind, gap(overtaken && shape == null ? Shapes.PROGRESS_OUT_OF_STEP : shape), summary, known.key(), null, List.of(known));
@@ -312,7 +312,7 @@ final class StreamJudge {
             long since = Math.max(known.provenAt(), Math.max(healedNanos, request.invokedNanos()));
             long waited = request.completedNanos() - since;
             if (waited < boundNanos + watch.readPauseMillis() * 1_000_000 || !wants(place) || replaced.mayHaveExpired(known)) continue;
-            anomaly("live", gap(null), "Not told within " + waited / 1_000_000 + " ms: " + known + ".", known.key(), null, List.of(known));
+            anomaly("live", gap(null), "Not delivered within " + waited / 1_000_000 + " ms: " + known + ".", known.key(), null, List.of(known));
         }
     }
 
@@ -344,7 +344,7 @@ final class StreamJudge {
     private @Nullable String possible(String kind, List<Known> knowns) {
         return switch (kind) {
             case "prev-value", "create-flag" -> knowns.isEmpty() ? null : before(knowns.get(0));
-            case "resumable", "reliable", "compacted", "live" -> knowns.isEmpty() ? "revision " + first + " or later" : knowns.get(0) + " is told";
+            case "resumable", "reliable", "compacted", "live" -> knowns.isEmpty() ? "revision " + first + " or later" : knowns.get(0) + " is delivered";
             case "bookmarkable", "ordered", "unique" -> "revision " + Math.max(first, Math.max(bookmark, lastRevision) + 1) + " or later";
             default -> null;
         };

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 public final class WatchCheck implements Check {
     /** Why the check is skipped for a store whose nodes may apply writes in different orders. */
     public static final String NO_ORDER =
-            "the store has no revisions and does not promise sequential reads, so the order of events is open";
+            "the store has no revisions and does not guarantee sequential reads, so the order of events is open";
 
 
     private final Duration liveBound;
@@ -58,7 +58,7 @@ public final class WatchCheck implements Check {
     public CheckResult check(History history, Budget budget) {
         long liveBoundNanos = (liveBound.isZero() ? WatchLimits.of(history).delay() : liveBound).toNanos();
         if (!Told.hasRevisions(history)) return new UnversionedWatches(name(), history, liveBoundNanos).judge();
-        Ruling ruling = new Ruling(name(), "A watcher is told every change of its keys from its start, once, whole, in order, with the value before it, and in good time.", history);
+        Ruling ruling = new Ruling(name(), "A watcher receives every change of its keys from its start revision, once, atomically, in order, with the previous value, and in time.", history);
         WatchProtocol.check(history, ruling);
         Map<String, KeySpaceEvents> spaces = new TreeMap<>();
         if (history.watches().stream().anyMatch(stream -> stream.watch().binary())) {
@@ -95,7 +95,7 @@ public final class WatchCheck implements Check {
         ruling.fact("fragments", count(history, WatchStream.Response::fragment));
         ruling.fact("refusals", count(history, response -> response.created() && response.canceled()));
         ruling.fact("eventsProvenAndExpected", expected);
-        if (events == 0) ruling.doubt("no watcher was told of any change");
+        if (events == 0) ruling.doubt("no watcher received any change");
         return ruling.result(Quantity.of(events, "event") + " on " + Quantity.of(history.watches().size(), "stream") + "; all " + expected + " that others prove were delivered"
                 + (skipped == 0 ? "" : "; " + skipped + " more were skipped, which later writes may have replaced")
                 + (excused == 0 ? "" : "; " + excused + " without a previous value, which a compaction may have removed"));

@@ -84,6 +84,6 @@ public record CheckDefinition(String name, Function<CheckContext, Check> factory
     /** Returns why the check does not apply to a store with these guarantees; empty if it does. */
     public Optional<String> unmetNeed(Guarantees guarantees) {
         return needs.stream().filter(need -> !need.isMetBy().test(guarantees)).findFirst()
-                .map(need -> "the store does not promise " + need.description());
+                .map(need -> "the store does not guarantee " + need.description());
     }
 }

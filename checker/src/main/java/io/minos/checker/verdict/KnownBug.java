@@ -20,7 +20,7 @@ public record KnownBug(String name, String what, List<String> mendedIn, String l
 
     /** One sentence for a person. */
     public String sentence() {
-        return "This looks like " + name + ", a known bug: " + what + "; mended in " + versions() + ".";
+        return "This looks like " + name + ", a known bug: " + what + "; fixed in " + versions() + ".";
     }
 
     private String versions() {

@@ -59,6 +59,6 @@ class ViolationsTest {
     void a_fingerprint_is_read_from_its_text_and_nothing_else() {
         Fingerprint fingerprint = new Fingerprint("watch", "watch", "back-in-time");
         assertThat(Fingerprint.of(fingerprint.toString())).isEqualTo(fingerprint);
-        assertThatThrownBy(() -> Fingerprint.of("watch")).hasMessageContaining("promise/operation/what");
+        assertThatThrownBy(() -> Fingerprint.of("watch")).hasMessageContaining("check/operation/what");
     }
 }

@@ -74,7 +74,7 @@ class KnownBugsTest {
         for (String version : List.of("3.4.31", "3.5.13", "3.5.36", "3.6.0", "3.7.4")) {
             KnownBug left = KnownBugs.of("etcd", version).namedIn(new LeaseCheck().check(Notation.history(line), budget())).anomalies().get(0).looksLike();
             assertThat(Objects.requireNonNull(left, version).sentence()).isEqualTo(
-                    "This looks like etcd issue 15247, a known bug: a leader that was paused, and deposed meanwhile, revokes leases that its successor has renewed; mended in no version yet.");
+                    "This looks like etcd issue 15247, a known bug: a leader that was paused, and deposed meanwhile, revokes leases that its successor has renewed; fixed in no version yet.");
         }
         assertThat(named("etcd", "3.8.0", new LeaseCheck(), line)).isEqualTo("-");
     }
@@ -138,7 +138,7 @@ class KnownBugsTest {
         assertThat(result.verdict()).isEqualTo(Verdict.INVALID);
         KnownBug bug = Objects.requireNonNull(result.anomalies().get(0).looksLike());
         assertThat(bug.sentence())
-                .isEqualTo("This looks like etcd issue 20221, a known bug: a watch from a revision that its member has not reached is told of what was before it; mended in 3.4.38, 3.5.22 and 3.6.2.");
+                .isEqualTo("This looks like etcd issue 20221, a known bug: a watch on a future revision receives older events; fixed in 3.4.38, 3.5.22 and 3.6.2.");
         assertThat(bug.link()).isEqualTo("https://github.com/etcd-io/etcd/issues/20221");
     }
 

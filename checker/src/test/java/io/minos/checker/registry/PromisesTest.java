@@ -174,7 +174,7 @@ class PromisesTest {
         Judgement judgement = judged(reads("eventual"), "0 w x 1 | 0 r x 1");
 
         assertThat(judgement.skipped())
-                .contains(new SkippedCheck("linearizable-register", "the store does not promise linearizable reads"));
+                .contains(new SkippedCheck("linearizable-register", "the store does not guarantee linearizable reads"));
         assertThat(judgement.run()).containsEntry(Judge.WEAKER_PROMISES, "reads are eventual, not linearizable");
         assertThat(judged(linearizable(true), "0 w x 1 | 0 r x 1").run()).doesNotContainKey(Judge.WEAKER_PROMISES);
     }
@@ -208,7 +208,7 @@ class PromisesTest {
 
         assertThat(judgement.checks()).noneMatch(check -> check.verdict() == Verdict.INVALID);
         assertThat(judgement.run().get(Judge.EXCUSED_VIOLATIONS).toString()).contains("durable-writes: 1 violation "
-                + "excused; the first came after fault f1 (power-cut of n1), which the promises do not cover: "
+                + "excused; the first came after fault f1 (power-cut of n1), which the guarantees do not cover: "
                 + "A lost write");
         assertThat(judgement.skipped()).extracting(SkippedCheck::check).contains("durable-writes");
         assertThat(outcome(linearizable(true, "power-cut"), "responses", cut + "0 r x 7")).isEqualTo("unwritten");
@@ -290,7 +290,7 @@ class PromisesTest {
                 reads("sequential"), List.of("revision"), false, 1);
 
         assertThat(CheckSelection.skippedIn(run)).map(check -> check.check() + ": " + check.reason()).contains(
-                "linearizable-register: the store does not promise linearizable reads",
+                "linearizable-register: the store does not guarantee linearizable reads",
                 "watch: the store does not support watch",
                 "convergence: there is one member, and no other to compare it with",
                 "revision: this store or cluster does not provide what the check needs",
@@ -305,7 +305,7 @@ class PromisesTest {
 
         run.withObjectProperty(Guarantees.FIELD).put("reads", "causal");
         assertThatThrownBy(() -> Guarantees.of(run)).isInstanceOf(HarnessFailure.class)
-                .hasMessage("The promises in the history's first line are damaged: there are no causal reads.");
+                .hasMessage("The guarantees in the history's first line are damaged: there are no causal reads.");
     }
 
     @Test

@@ -27,14 +27,14 @@ import org.slf4j.LoggerFactory;
  */
 final class ByCommand implements Fault {
     private static final Parameter<String> INJECT = required("inject", "the command that breaks a node", "kill -STOP {pid}");
-    private static final Parameter<String> HEAL = required("heal", "the command that mends it", "kill -CONT {pid}");
+    private static final Parameter<String> HEAL = required("heal", "the command that undoes the fault", "kill -CONT {pid}");
     private static final Parameter<String> EVIDENCE = new Parameter<>("evidence", "", "be a command that succeeds when the fault can be seen", given -> line("evidence", given));
     private static final Parameter<Duration> TIMEOUT = Parameter.duration("timeout", "30s");
     static final Parameter<String> WHERE = Parameter.oneOf("where", "here", "here", "host");
     static final Particulars PARTICULARS =
             Particulars.breaking(Part.COMMANDS, it -> new ByCommand(it.id(), it.spec(), it.targets(), it.cluster(), it.overlapped()),
                     INJECT, HEAL, EVIDENCE, TIMEOUT, WHERE)
-            .needs(Capability.COMMANDS).says("Commands of yours break the targets and mend them.");
+            .needs(Capability.COMMANDS).says("Your own commands inject a fault and heal it.");
 
     private static final Logger log = LoggerFactory.getLogger(ByCommand.class);
     /** What was done to another machine may take a while to be seen from here. */
@@ -221,7 +221,7 @@ final class ByCommand implements Fault {
     private Evidence mend(String node, String line) throws IOException {
         Shell.Ended mended = run(node, line);
         if (!mended.succeeded()) {
-            throw new IOException(node + " is not mended: " + mended.words());
+            throw new IOException(node + " is not healed: " + mended.words());
         }
         return Evidence.note("heal", node + ": " + mended.words());
     }

@@ -17,7 +17,7 @@ final class Flapping implements Fault {
     private static final Parameter<Duration> DOWN = Parameter.period("down", "500ms");
     private static final Parameter<Duration> UP = Parameter.period("up", "500ms");
     static final Particulars PARTICULARS = Particulars.breaking(Part.LINKS, Flapping::new, DOWN, UP, NamedWays.LINKS)
-            .needs(Capability.LINKS).says("Links between the targets and other nodes are cut and mended in turns.");
+            .needs(Capability.LINKS).says("Links between the targets and other nodes are cut and restored in turns.");
     private static final Duration UP_WITHIN = Duration.ofSeconds(5);
 
     private final Network network;

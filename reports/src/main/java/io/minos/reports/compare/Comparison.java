@@ -95,10 +95,10 @@ public record Comparison(Side a, Side b, List<Pair> pairs, List<Finding> finding
         String compared = Units.count(pairs.size(), "pair") + " of runs";
         long unknown = pairs.stream().filter(pair -> pair.b().judgement().verdict() == Verdict.UNKNOWN).count();
         return switch (verdict()) {
-            case VALID -> "In " + Units.count(pairs.size() - unknown, "pair") + " of runs, B broke no promise in a way that A did not."
+            case VALID -> "In " + Units.count(pairs.size() - unknown, "pair") + " of runs, B has no violation that A lacks."
                     + (unknown == 0 ? "" : " In " + Units.count(unknown) + " more, B came to no verdict.");
-            case INVALID -> findings(News.NEW).size() == 1 ? "B broke a promise in a way that A did not."
-                    : "B broke promises in " + Units.count(findings(News.NEW).size()) + " ways that A did not.";
+            case INVALID -> findings(News.NEW).size() == 1 ? "B has a violation that A lacks."
+                    : "B has " + Units.count(findings(News.NEW).size()) + " kinds of violation that A lacks.";
             case UNKNOWN -> pairs.isEmpty() ? "No scenario was run with the same seed on both sides." : "No run of B in " + compared + " came to a verdict.";
         };
     }

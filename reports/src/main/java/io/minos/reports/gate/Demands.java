@@ -129,8 +129,8 @@ final class Demands {
                 run.run().judgement().run().get(Judge.WEAKER_PROMISES)).map(weaker -> run.place(weaker.toString())))
                 .toList();
         if (!places.isEmpty()) {
-            findings.add(new Finding("promises", "", Verdict.VALID, "The store states weaker promises in "
-                    + Units.count(places.size(), "counted run") + ", and was judged by those. To demand more, name "
+            findings.add(new Finding("promises", "", Verdict.VALID, "The store states weaker guarantees in "
+                    + Units.count(places.size(), "counted run") + ", and was checked against those. To demand more, name "
                     + "linearizable-register or linearizable-txn in the policy's checks.", places));
         }
     }
@@ -180,7 +180,7 @@ final class Demands {
                 .flatMap(run -> Stream.ofNullable(run.run().judgement().run().get(Judge.WEAKER_PROMISES)))
                 .collect(Collectors.groupingBy(Object::toString, TreeMap::new, Collectors.counting()));
         String caveats = weaker.entrySet().stream().map(promises -> " In " + Units.count(promises.getValue(), "run")
-                + " it judged by weaker promises: " + promises.getKey() + ".").collect(joining());
+                + " it checked against weaker guarantees: " + promises.getKey() + ".").collect(joining());
         boolean tooFew = judged.size() < least;
         findings.add(new Finding("checks", check, tooFew ? Verdict.UNKNOWN : Verdict.VALID,
                 Units.count(judged.size(), "counted run") + demands(least) + caveats

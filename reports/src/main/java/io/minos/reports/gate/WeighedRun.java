@@ -42,7 +42,7 @@ record WeighedRun(RecordedRun run, Verdict verdict, List<Violation> violations, 
             return Optional.of(judgement.reason());
         }
         if (judgement.run().get(Judge.EXCUSED_VIOLATIONS) instanceof List<?> excused && !excused.isEmpty()) {
-            return Optional.of("it has violations that the store's promises excuse; " + excused.get(0));
+            return Optional.of("it has violations that the store's guarantees allow; " + excused.get(0));
         }
         if (judgement.verdict() == Verdict.INVALID && new Provenance(run).hasOption("--fail-fast")) {
             return Optional.of("--fail-fast ends the load at a violation, also at one that is waived");

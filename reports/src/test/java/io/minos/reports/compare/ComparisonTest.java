@@ -190,6 +190,6 @@ class ComparisonTest {
         Comparison comparison = Comparison.of(runs(run("old", 1)), runs(run("new", 1, WATCH)));
 
         assertThat(ComparisonText.rows(comparison)).contains(new ComparisonText.Row("NEW", "watch/watch/back-in-time in 0 of 1 run of A and 1 of 1 of B: runs/new/1"));
-        assertThat(ComparisonText.conclusion(comparison)).startsWith("New violations: B broke a promise in a way that A did not.");
+        assertThat(ComparisonText.conclusion(comparison)).startsWith("New violations: B has a violation that A lacks.");
     }
 }

@@ -76,7 +76,7 @@ class GateTest {
         assertThat(accepted.findings()).extracting(Finding::rule).contains("promises");
         assertThat(accepted.findings()).filteredOn(finding -> finding.rule().equals("checks")).singleElement()
                 .extracting(Finding::says).asString()
-                .endsWith("In 1 run it judged by weaker promises: reads are sequential, not linearizable.");
+                .endsWith("In 1 run it checked against weaker guarantees: reads are sequential, not linearizable.");
         assertThat(decide(covering(Map.of(), Map.of(), Map.of("linearizable-register", 1)), weaker).verdict()).isEqualTo(Verdict.UNKNOWN);
         assertThat(decide(NONE, sequentialRun(Judge.EXCUSED_VIOLATIONS, List.of("set: one is lost"))).verdict()).isEqualTo(Verdict.UNKNOWN);
     }

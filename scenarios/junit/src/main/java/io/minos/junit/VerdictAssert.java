@@ -32,7 +32,7 @@ public final class VerdictAssert {
     /** The store broke a promise: for a test of a test, with a planted bug. */
     public VerdictAssert isInvalid() {
         if (verdict.isValid()) {
-            throw new AssertionFailedError("The store should have broken a promise, and the verdict is " + verdict);
+            throw new AssertionFailedError("The store should have violated a guarantee, and the verdict is " + verdict);
         }
         return verdict.isInvalid() ? this : decided();
     }

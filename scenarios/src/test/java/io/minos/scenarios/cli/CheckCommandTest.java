@@ -213,7 +213,7 @@ class CheckCommandTest {
         Path report = directory.resolve("report");
 
         assertThat(check(good, "--out", report.toString())).isZero();
-        assertThat(out.toString()).contains("VALID    linearizable-register", "VALID: Every promise checked held", "report " + report);
+        assertThat(out.toString()).contains("VALID    linearizable-register", "VALID: Every checked guarantee held", "report " + report);
         assertThat(Files.readString(report.resolve("report.html"))).contains("mine", "./minos recheck " + report).doesNotContain("Run it again", "unnamed");
         assertThat(report.resolve("junit.xml")).exists();
 

@@ -81,14 +81,14 @@ class SimCommandTest {
 
         assertThat(out.toString().lines()).first().isEqualTo("SEEDS=1..4");
         assertThat(out.toString().lines()).last().isEqualTo("SEEDS=1..4");
-        assertThat(out.toString()).containsPattern("4 seeds, \\d+ s simulated, \\d+ operations in ").contains("no promise was broken");
+        assertThat(out.toString()).containsPattern("4 seeds, \\d+ s simulated, \\d+ operations in ").contains("no guarantee was violated");
     }
 
     @Test
     void a_search_ends_with_its_time_when_nothing_fails() {
         assertThat(execute("sim", "smoke", "--until-failure", "--seed", "1", "--time-limit", "1ms", "--seconds-simulated", "2", "--nodes", "1")).isBetween(0, 2);
 
-        assertThat(out.toString()).startsWith("SEEDS=1..").contains("no promise was broken");
+        assertThat(out.toString()).startsWith("SEEDS=1..").contains("no guarantee was violated");
     }
 
     @ParameterizedTest
@@ -135,7 +135,7 @@ class SimCommandTest {
                 Arguments.of(new String[] {"sim", "--seed", "1", "--nodes", "0"}, "minos: --nodes must be 1 to 9"),
                 Arguments.of(new String[] {"sim", "--seed", "1", "--seconds-simulated", "0"}, "minos: --seconds-simulated must be 0.1 or more"),
                 Arguments.of(new String[] {"sim", "shrink"}, "minos: sim shrink needs a seed that fails: --seed N"),
-                Arguments.of(new String[] {"sim", "shrink", "smoke", "--seed", "1", "--seconds-simulated", "2"}, "minos: seed 1 breaks no promise with these options: there is nothing to make smaller"),
+                Arguments.of(new String[] {"sim", "shrink", "smoke", "--seed", "1", "--seconds-simulated", "2"}, "minos: seed 1 has no violation with these options, so there is nothing to shrink"),
                 Arguments.of(new String[] {"bench", "sim", "--seeds", "0"}, "minos: --seeds must be positive, and --warm-up not negative"),
                 Arguments.of(new String[] {"bench", "txn", "--transactions", "10"}, "minos: --transactions must be 1000 or more"));
     }

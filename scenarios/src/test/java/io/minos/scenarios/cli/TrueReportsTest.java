@@ -68,7 +68,7 @@ class TrueReportsTest {
         for (String[] command : List.of(new String[] {"recheck", run.toString()}, new String[] {"check", history})) {
             store(HISTORY, "{\"index\":9,\"ti");
             assertThat(execute(command)).isEqualTo(1);
-            assertThat(out.toString()).contains("The history's last line, line 10, is cut off and was not judged.");
+            assertThat(out.toString()).contains("The history's last line, line 10, is cut off and was not checked.");
 
             store(HISTORY, "{\"index\":9,}");
             assertThat(execute(command)).isEqualTo(Main.USAGE);

@@ -120,7 +120,7 @@ class ScenarioDrawTest {
         ScenarioDraw draw = ScenarioDraw.of(subject("promises: {except: [kill, pause]}"), List.of());
         assertThat(drawn(draw)).flatMap(Scenario::faultKinds).contains(FaultKind.PARTITION)
                 .doesNotContain(FaultKind.KILL, FaultKind.PAUSE);
-        assertThat(draw.impossible()).containsEntry(Feature.of(FaultKind.KILL), "is not covered by the store's promises");
+        assertThat(draw.impossible()).containsEntry(Feature.of(FaultKind.KILL), "is not covered by the store's guarantees");
     }
 
     @Test

@@ -20,9 +20,9 @@ class PromisesSectionTest {
     @CsvSource(delimiter = '|', textBlock = """
             {}                                               | true  | ''
             {reads: eventual, settle: 2s}                    | true  | reads are eventual, not linearizable
-            {isolation: read-committed, except: [power-cut]} | true  | transactions are read-committed; nothing is promised under power-cut
-            {durable: false, faults: [pause]}                | false | acknowledged writes may be lost; nothing is promised under faults other than pause
-            {faults: []}                                     | false | nothing is promised under faults
+            {isolation: read-committed, except: [power-cut]} | true  | transactions are read-committed; nothing is guaranteed under power-cut
+            {durable: false, faults: [pause]}                | false | acknowledged writes may be lost; nothing is guaranteed under faults other than pause
+            {faults: []}                                     | false | nothing is guaranteed under faults
             """)
     void promises_are_read_and_written_back(String promises, boolean coversKill, String weaknesses) {
         Scenario scenario = ScenarioFile.parse("weak.yaml", HEAD + "promises: " + promises);

@@ -126,7 +126,7 @@ class ScenarioFileTest {
                 fault("{kind: kill, every: 2s, for: 0s}", " kill: one that repeats must end, so it needs a duration"),
                 fault("{kind: kill, every: 0s, for: 1s}", " a period must be positive"),
                 fault("{kind: kill, every: often, for: 1s}", ".every must be a duration such as 500ms, 10s or 2m, not \"often\""),
-                fault("{kind: command, inject: reboot}", " command needs heal, the command that mends it"),
+                fault("{kind: command, inject: reboot}", " command needs heal, the command that undoes the fault"),
                 fault("{kind: kill, heal: reboot}", " kill has no parameter heal"),
                 fault("{kind: kill, target: []}", " a choice of targets needs at least one"),
                 fault("{kind: kill, target: [leader, [n1]]}", ".target[1] must be a plain value"),

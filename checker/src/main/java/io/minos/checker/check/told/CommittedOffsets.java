@@ -52,7 +52,7 @@ final class CommittedOffsets {
         if (listed <= highest) return;
         String fact = committed < 0 ? "nothing had been committed"
                 : "no offset above " + committed + " had been committed";
-        ruling.anomaly("uncommitted-offset", "#" + list.index() + " was told that the committed offset of " + key
+        ruling.anomaly("uncommitted-offset", "#" + list.index() + " observed that the committed offset of " + key
                 + " is "
                 + listed + ", but " + fact + ".", key, List.of(list.index()), List.of());
     }

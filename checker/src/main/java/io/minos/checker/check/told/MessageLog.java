@@ -50,7 +50,7 @@ final class MessageLog {
         Placed now = new Placed(message, offset, operation);
         Placed before = placed.putIfAbsent(offset, now);
         if (before != null && !before.message().equals(message)) {
-            tell(ruling, "inconsistent-offsets", "#" + before.operation() + " was told that offset " + offset + " of " + key + " has " + before.message()
+            tell(ruling, "inconsistent-offsets", "#" + before.operation() + " observed that offset " + offset + " of " + key + " has " + before.message()
                     + ", and #" + operation + " that it has " + message + ".", before.operation(), operation);
         }
         Placed other = places.putIfAbsent(message, now);

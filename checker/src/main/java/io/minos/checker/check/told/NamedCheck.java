@@ -49,7 +49,7 @@ public record NamedCheck(String name, String description, String promise, List<S
             Ruling ruling = new Ruling(name, promise, history);
             List<String> judged = objects.stream().map(object -> object.judge(ruling)).toList();
             if (judged.isEmpty()) ruling.doubt("no operation that says something");
-            return ruling.result(judged.size() == 1 ? judged.get(0) : Quantity.of(judged.size(), "object") + ", each kept its promise");
+            return ruling.result(judged.size() == 1 ? judged.get(0) : Quantity.of(judged.size(), "object") + ", each without a violation");
         }
     }
 }

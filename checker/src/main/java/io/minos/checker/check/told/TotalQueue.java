@@ -48,7 +48,7 @@ final class TotalQueue implements Promise {
                 if (operation.ok()) emptiedBy(operation);
                 if (operation.ok()) return new Taken(operation.index(), operation.returned(), operation.answered().itemsOrNone());
             }
-            default -> throw new IllegalArgumentException(operation.f() + " is no operation of this promise");
+            default -> throw new IllegalArgumentException(operation.f() + " is not an operation of this model");
         }
         return null;
     }

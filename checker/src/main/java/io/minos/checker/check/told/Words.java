@@ -9,7 +9,7 @@ final class Words {
 
     /** @throws IllegalArgumentException in one line, if it is another operation */
     static void only(Recorded operation, String f) {
-        if (!operation.f().equals(f)) throw new IllegalArgumentException(operation.f() + " is no operation of this promise");
+        if (!operation.f().equals(f)) throw new IllegalArgumentException(operation.f() + " is not an operation of this model");
     }
 
     /** @throws IllegalArgumentException if it is no whole number */

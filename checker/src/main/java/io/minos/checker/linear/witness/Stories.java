@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
 /** Contradictions as data, with words for a person. Operations are named by their places in the history. */
 record Stories(Columns columns, Slots slots, Unknowns unknowns) {
     Contradicted doubled(int one, int other) {
-        String summary = "Revision " + columns.revision[one] + " was told to two changes, " + name(one) + " and " + name(other) + "; each change makes a revision of its own.";
+        String summary = "Revision " + columns.revision[one] + " was returned for two changes, " + name(one) + " and " + name(other) + "; each change makes a revision of its own.";
         return new Contradicted("doubled-revision", summary, null, List.of(place(one), place(other)), List.of());
     }
 
     Contradicted notNew(int op) {
-        String summary = name(op) + " was told revision " + columns.revision[op] + " for its change, which an empty store already has.";
+        String summary = name(op) + " received revision " + columns.revision[op] + " for its change, which an empty store already has.";
         return new Contradicted("not-new", summary, null, List.of(place(op)), List.of());
     }
 
@@ -27,7 +27,7 @@ record Stories(Columns columns, Slots slots, Unknowns unknowns) {
         String saw = name(reader) + " shows " + shown(part) + ", but ";
         if (tooLate != Slots.NOBODY) {
             int before = firstToReturn(columns.mod[part]);
-            String summary = saw + name(tooLate) + ", which could have written it, was asked for only after " + name(before) + " had returned, which was told revision " + columns.revision[before] + ".";
+            String summary = saw + name(tooLate) + ", which could have written it, was asked for only after " + name(before) + " had returned, which received revision " + columns.revision[before] + ".";
             return new Contradicted("real-time", summary, key(part), List.of(place(reader), place(tooLate), place(before)), List.of());
         }
         return new Contradicted("from-nowhere", saw + "nobody wrote that value at revision " + columns.mod[part] + ".", key(part), List.of(place(reader)), List.of());

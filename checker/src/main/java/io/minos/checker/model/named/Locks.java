@@ -22,7 +22,7 @@ final class Locks {
     }
 
     private static NamedModel<?, ?> fenced(String name, String description, boolean reentrant) {
-        return new NamedModel<>(name, description, List.of("acquire → fence, above 0; nil or 0: not told (refused: it was taken)", "release (refused: another held it, or nobody)"),
+        return new NamedModel<>(name, description, List.of("acquire → fence, above 0; nil or 0: unknown (refused: it was taken)", "release (refused: another held it, or nobody)"),
                 told -> action(told, true), (object, actions) -> new Mutex(object, reentrant));
     }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** The vocabularies of a set and of queues. */
 final class SetAndQueue {
     static final NamedModel<?, ?> SET = new NamedModel<>("set", "a set with add, remove, contains and reads of the whole; it is empty at first",
-            List.of("add element → true; false, or refused: it was in; else: not told", "remove element → true; false, or refused: it was not in; else: not told", "contains element → true or false", "read → [element …]"),
+            List.of("add element → true; false, or refused: it was in; else: unknown", "remove element → true; false, or refused: it was not in; else: unknown", "contains element → true or false", "read → [element …]"),
             SetAndQueue::set, FiniteSet::new, "add");
     static final NamedModel<?, ?> FIFO_QUEUE = new NamedModel<>("fifo-queue", "a queue, first in, first out; it is empty at first",
             List.of("enqueue value", "dequeue → value, or nil: it was empty (as is meant by refused)"), SetAndQueue::queue, (name, actions) -> new FifoQueue(name), "enqueue");

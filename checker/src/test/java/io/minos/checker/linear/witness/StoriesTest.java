@@ -79,7 +79,7 @@ class StoriesTest {
     void a_writer_who_was_asked_for_too_late_is_told_with_who_returned_before() {
         Contradicted told = told("(3 w z 1 @3 | 1 w y 1 @5 | 1 w q 1 @6 | 3 | 0? w x 2 | 0b r x 2~4 @6");
         assertThat(told.kind()).isEqualTo("real-time");
-        assertThat(told.summary()).isEqualTo("#8 shows x=2 (mod 4), but #6, which could have written it, was asked for only after #1 had returned, which was told revision 5.");
+        assertThat(told.summary()).isEqualTo("#8 shows x=2 (mod 4), but #6, which could have written it, was asked for only after #1 had returned, which received revision 5.");
         assertThat(told.operations()).containsExactly(1L, 6L, 8L);
         assertThat(told.key()).isEqualTo("x");
     }

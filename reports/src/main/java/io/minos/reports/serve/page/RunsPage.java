@@ -60,7 +60,7 @@ public record RunsPage(Contents contents, Filter filter, String served) {
         int shown = Math.min(filter.page(), pages);
         List<JudgedRun> rows = wanted.subList((shown - 1) * ROWS, Math.min(wanted.size(), shown * ROWS));
         page.open("form", "method", "get", "action", Links.COMPARE, "class", "runs").open("table");
-        TableHead.write(page, "", "Verdict", "Run", "Store", "Began (UTC)", ">Load", ">Operations", "Broken promises");
+        TableHead.write(page, "", "Verdict", "Run", "Store", "Began (UTC)", ">Load", ">Operations", "Violations");
         page.open("tbody");
         rows.forEach(run -> row(page, run));
         page.close().close();

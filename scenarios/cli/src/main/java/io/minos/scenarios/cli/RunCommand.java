@@ -243,7 +243,7 @@ final class RunCommand extends Subcommand {
     /** @throws ScenarioException it is not here, or has not the bug that is planted */
     static StoreProgram program(String target) {
         if (Endpoints.of(target).isPresent()) {
-            throw new ScenarioException("only 'minos run' judges a cluster that runs already");
+            throw new ScenarioException("only 'minos run' tests an existing cluster");
         }
         try {
             StoreProgram program = Stores.program(target);

@@ -56,7 +56,7 @@ final class ShrinkCommand extends Subcommand {
         long deadline = System.nanoTime() + Overrides.duration(timeLimit).toNanos();
         Played failing = SimulatedRun.play(simulation.scenarios().apply(chosen), chosen);
         if (failing.violation().isEmpty()) {
-            throw new ScenarioException("seed " + chosen + " breaks no promise with these options: there is nothing to make smaller");
+            throw new ScenarioException("seed " + chosen + " has no violation with these options, so there is nothing to shrink");
         }
         terminal.println(SimulationText.violation(failing.violation().get()));
         terminal.println(String.format(Locale.ROOT, "%5d plays  %-22s  %s", 1, "as drawn", SimulationSize.of(failing).line()));

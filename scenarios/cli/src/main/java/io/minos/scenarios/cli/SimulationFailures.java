@@ -101,10 +101,10 @@ final class SimulationFailures {
                     Quantity.of(doubt.seeds(), "seed"), doubt.seed(), doubt.reason()));
         }
         if (tally.violations().isEmpty()) {
-            out.println(tally.seeds() == tally.failed() ? "no seed was played to its end, so nothing was checked" : "no promise was broken");
+            out.println(tally.seeds() == tally.failed() ? "no seed was played to its end, so nothing was checked" : "no guarantee was violated");
             return;
         }
-        out.println("INVALID  " + Quantity.of(tally.invalid(), "seed") + " of " + tally.seeds() + " broke a promise, by the promise broken first:");
+        out.println("INVALID  " + Quantity.of(tally.invalid(), "seed") + " of " + tally.seeds() + " had a violation, grouped by the first guarantee violated:");
         List<SearchResult.Found> written = tally.violations().values().stream().limit(WRITTEN_MAX).toList();
         tally.violations().values().forEach(found -> out.println(SimulationText.found(found, !written.contains(found))));
         for (SearchResult.Found found : written) {

@@ -41,7 +41,7 @@ final class TimeLine {
         plan.differences().forEach(out::println);
         line(out, "0s", "the nodes serve, and the load begins");
         faults(out, scenario);
-        line(out, YamlText.duration(scenario.duration()), "the load ends; faults are healed, everything is read back and judged");
+        line(out, YamlText.duration(scenario.duration()), "the load ends; faults are healed, everything is read back and checked");
         experiment(out, scenario);
         List<String> checks = scenario.checks();
         out.println("  checks: " + (checks.isEmpty() ? "all that concern what was recorded" : String.join(", ", checks)));

@@ -77,7 +77,7 @@ final class Simulation {
         });
         String seeds = first == last ? "seed " + first : "seeds " + first + " to " + last;
         String text = switch (tally.verdict()) {
-            case VALID -> "VALID: Every promise checked held in " + Quantity.of(tally.seeds(), "simulation") + ", ";
+            case VALID -> "VALID: Every checked guarantee held in " + Quantity.of(tally.seeds(), "simulation") + ", ";
             default -> "UNKNOWN: Nothing was found broken, and " + tally.undecided() + " of " + Quantity.of(tally.seeds(), "simulation") + " showed a check too little to decide, ";
         };
         return new Judged(Judged.Outcome.valueOf(tally.verdict().name()), text + seeds + ".", first, Optional.empty());

@@ -92,7 +92,7 @@ record Subject(Scenario scenario, Optional<StoreProgram> program, Offer offer) {
         if (lack.isPresent()) {
             return lack;
         } else if (!promises().covers(kind.text())) {
-            return Optional.of("is not covered by the store's promises");
+            return Optional.of("is not covered by the store's guarantees");
         } else if (program.isEmpty() && !OF_MAELSTROM.contains(kind) && !scenario.faultKinds().contains(kind)) {
             return Optional.of("is drawn for a Maelstrom program only if its scenario file has such a fault");
         }

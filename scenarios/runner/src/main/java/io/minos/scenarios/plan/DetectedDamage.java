@@ -31,7 +31,7 @@ public final class DetectedDamage {
         Guarantees promises = scenario.promises();
         for (Damage damage : others) {
             promises = promises.without(damage.kind());
-            sentences.add("The store does not promise to detect " + damage.kind() + " of " + damage.files()
+            sentences.add("The store does not guarantee to detect " + damage.kind() + " of " + damage.files()
                     + "; if it should, list that in promises.detects.");
         }
         return others.isEmpty() ? scenario : scenario.withPromises(promises);

@@ -303,7 +303,7 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
                 .flatMap(fault -> FaultEffects.kinds(fault.kind().text(), fault.parameters()).stream()).distinct()
                 .filter(kind -> !scenario.promises().covers(kind)).toList();
         if (!uncovered.isEmpty()) {
-            sentences.add("The store's promises do not cover " + String.join(", ", uncovered) + ".");
+            sentences.add("The store's guarantees do not cover " + String.join(", ", uncovered) + ".");
         }
         return sentences;
     }

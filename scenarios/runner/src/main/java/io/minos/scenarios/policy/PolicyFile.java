@@ -211,7 +211,7 @@ public final class PolicyFile {
     }
 
     private static Waiver waiver(Fields fields) {
-        Fingerprint fingerprint = fields.optional("fingerprint", "promise/operation/what, as reports have it", Fingerprint::of).orElseThrow(() -> missing(fields, "fingerprint"));
+        Fingerprint fingerprint = fields.optional("fingerprint", "check/operation/what, as reports have it", Fingerprint::of).orElseThrow(() -> missing(fields, "fingerprint"));
         if (!checkNames().contains(fingerprint.promise())) {
             throw fields.unknown("fingerprint", fingerprint.promise(), checkNames());
         }

@@ -1,5 +1,5 @@
 name: smoke
-description: every workload, no faults, 10 s; for a first look and for CI
+description: five workloads, no faults, 10 s; for a first look and for CI
 
 workloads:
   - {kind: register}

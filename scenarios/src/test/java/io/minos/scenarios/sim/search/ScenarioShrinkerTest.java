@@ -127,7 +127,7 @@ class ScenarioShrinkerTest {
     void what_broke_nothing_cannot_be_made_smaller() {
         var none = new PlantedBug((scenario, seed) -> false);
 
-        assertThatThrownBy(() -> shrunk(none)).hasMessage("seed 7 broke no promise");
+        assertThatThrownBy(() -> shrunk(none)).hasMessage("seed 7 violated no guarantee");
     }
 
     private Played shrunk(Simulator player) {

@@ -50,6 +50,6 @@ class InstallationTest {
         Path server = jar("zookeeper.jar", "3.4.13");
 
         assertThatThrownBy(() -> Installation.ofDebian(directory)).hasMessage(
-                "ZooKeeper 3.4.13 in " + server + " is too old: 3.6.1 and newer can be judged; give --target zookeeper:PATH of an unpacked release");
+                "ZooKeeper 3.4.13 in " + server + " is too old: 3.6.1 and newer can be tested; give --target zookeeper:PATH of an unpacked release");
     }
 }

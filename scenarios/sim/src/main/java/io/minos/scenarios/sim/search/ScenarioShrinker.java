@@ -77,7 +77,7 @@ public final class ScenarioShrinker {
      * @return what is left; {@code failing} itself, when nothing could be left out
      */
     public Played shrink(Played failing) {
-        String promise = failing.violation().orElseThrow(() -> new IllegalArgumentException("seed " + failing.seed() + " broke no promise")).promise();
+        String promise = failing.violation().orElseThrow(() -> new IllegalArgumentException("seed " + failing.seed() + " violated no guarantee")).promise();
         Played smallest = failing;
         boolean smaller = true;
         while (smaller && !outOfTime.getAsBoolean()) {

@@ -55,7 +55,7 @@ record Installation(Path server, String classPath, Version version) {
     private static Installation of(Path server, String classPath) throws IOException {
         Version version = version(server);
         if (version.compareTo(OLDEST) < 0) {
-            throw new IOException("ZooKeeper " + version + " in " + server + " is too old: " + OLDEST + " and newer can be judged; give --target zookeeper:PATH of an unpacked release");
+            throw new IOException("ZooKeeper " + version + " in " + server + " is too old: " + OLDEST + " and newer can be tested; give --target zookeeper:PATH of an unpacked release");
         }
         return new Installation(server, classPath, version);
     }
