@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.nemesis.disk.NodeDisks;
 import io.minos.nemesis.testkit.Abroad;
+import io.minos.nemesis.testkit.Prerequisites;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +27,7 @@ final class LanguagesTest {
     @ValueSource(strings = {"de-DE", "tr-TR"})
     void a_disk_fills_a_link_is_cut_and_a_taken_port_is_known_as_one(String language) throws Exception {
         try (NodeDisks disks = NodeDisks.open(directory, List.of("n1"), 1 << 20)) {
-            Assumptions.assumeTrue(disks.bounded(), "skipped: " + disks.describe());
+            Prerequisites.assumeMounts();
             var command = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1", "-Xmx64m",
                     "-Duser.language=" + language.substring(0, 2), "-Duser.country=" + language.substring(3),
                     "-cp", System.getProperty("java.class.path"), Abroad.class.getName(), disks.diskFromHere("n1").toString());

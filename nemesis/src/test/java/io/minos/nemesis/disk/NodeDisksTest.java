@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.nemesis.process.Commands;
 import io.minos.nemesis.process.ProcFs;
+import io.minos.nemesis.testkit.Prerequisites;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -30,22 +31,19 @@ final class NodeDisksTest {
     @TempDir
     Path directory;
 
-    private interface Opener {
-        NodeDisks open(Path directory, List<String> nodes, long bytes) throws IOException;
+    private NodeDisks ofRoot() throws IOException {
+        Prerequisites.assumeMounts();
+        return NamespaceDisks.ofRoot(directory, NODES, BYTES);
     }
 
-    private NodeDisks openOrSkip(Opener opener) {
-        try {
-            return opener.open(directory, NODES, BYTES);
-        } catch (IOException e) {
-            assumeTrue(false, "skipped: " + e.getMessage());
-            throw new AssertionError(e);
-        }
+    private NodeDisks ofAnybody() throws IOException {
+        Prerequisites.assumeUserNamespaces();
+        return NamespaceDisks.ofAnybody(directory, NODES, BYTES);
     }
 
     @Test
     void a_mounted_disk_fills_up_stays_full_and_is_free_again() throws Exception {
-        try (NodeDisks disks = openOrSkip(NamespaceDisks::ofRoot)) {
+        try (NodeDisks disks = ofRoot()) {
             fillsUpStaysFullAndIsFreeAgain(disks);
             assertThat(Files.readString(Path.of("/proc/self/mounts"))).as("nobody else sees it").doesNotContain(directory.toString());
         }
@@ -53,7 +51,7 @@ final class NodeDisksTest {
 
     @Test
     void a_disk_in_a_namespace_fills_up_stays_full_and_is_free_again() throws Exception {
-        try (NodeDisks disks = openOrSkip(NamespaceDisks::ofAnybody)) {
+        try (NodeDisks disks = ofAnybody()) {
             fillsUpStaysFullAndIsFreeAgain(disks);
         }
     }
@@ -85,7 +83,7 @@ final class NodeDisksTest {
     /** As after copy-on-write: what a process believes to have is not there when it writes. */
     @Test
     void a_disk_that_kills_who_writes_what_it_has_allocated_is_told_from_one_that_does_not() throws Exception {
-        try (NodeDisks disks = openOrSkip(NamespaceDisks::ofRoot)) {
+        try (NodeDisks disks = ofRoot()) {
             Path disk = disks.diskFromHere("n1");
             FullDiskTrial.pass(disk);
             assertThat(disk.resolve("trial")).doesNotExist();
@@ -100,7 +98,7 @@ final class NodeDisksTest {
 
     @Test
     void some_bytes_can_be_left() throws Exception {
-        try (NodeDisks disks = openOrSkip(NamespaceDisks::ofRoot)) {
+        try (NodeDisks disks = ofRoot()) {
             Ballast ballast = Ballast.load(disks.diskFromHere("n1"), 300_000);
             assertThat(ballast.usableBytes()).isBetween(296_000L, 304_000L);
             assertThat(ballast.refusal()).isEmpty();
@@ -110,7 +108,7 @@ final class NodeDisksTest {
 
     @Test
     void a_process_in_the_namespace_is_the_node_itself_and_its_data_outlives_it() throws Exception {
-        try (NodeDisks disks = openOrSkip(NamespaceDisks::ofAnybody)) {
+        try (NodeDisks disks = ofAnybody()) {
             String script = "echo $$; echo kept > " + disks.dataDir("n1").resolve("file");
             Process node = new ProcessBuilder(disks.wrap(List.of("sh", "-c", script))).redirectErrorStream(true).start();
             assertThat(node.waitFor(20, TimeUnit.SECONDS)).isTrue();
@@ -123,7 +121,7 @@ final class NodeDisksTest {
 
     @Test
     void mounts_that_an_older_minos_left_are_unmounted_and_those_of_a_living_one_are_not() throws Exception {
-        openOrSkip(NamespaceDisks::ofRoot).close();
+        ofRoot().close();
         Path left = Files.createDirectories(directory.resolve("left over"));
         Path living = Files.createDirectories(directory.resolve("living"));
         long deadPid = new ProcessBuilder("true").start().onExit().get(20, TimeUnit.SECONDS).pid();
@@ -145,11 +143,17 @@ final class NodeDisksTest {
     @ParameterizedTest
     @EnumSource
     void nothing_is_left_of_the_disks_of_a_killed_run(DiskOwner.Disks kind) throws Exception {
+        switch (kind) {
+            case ROOT -> Prerequisites.assumeMounts();
+            case DEVICES -> assumeTrue(Devices.missing().isEmpty(), () -> Devices.missing().orElseThrow());
+            case ANYBODY -> Prerequisites.assumeUserNamespaces();
+            case PLAIN -> { }
+        }
         Path disks = directory.resolve("disks");
         Process owner = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1", "-Xmx32m",
                 "-cp", System.getProperty("java.class.path"), DiskOwner.class.getName(), kind.name(), disks.toString()).redirectErrorStream(true).start();
         String said = owner.inputReader(StandardCharsets.UTF_8).readLine();
-        assumeTrue("open".equals(said), "skipped: " + said);
+        assertThat(said).isEqualTo("open");
         assertThat(holders(disks)).isNotEmpty();
         owner.destroyForcibly().waitFor();
 

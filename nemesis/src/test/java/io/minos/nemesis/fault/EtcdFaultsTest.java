@@ -9,6 +9,7 @@ import io.minos.nemesis.fault.Evidence.Weight;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.testkit.EtcdCluster;
 import io.minos.nemesis.testkit.ListRecorder;
+import io.minos.nemesis.testkit.Prerequisites;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -125,7 +126,7 @@ final class EtcdFaultsTest {
 
     @Test
     void a_full_disk_of_a_follower_is_proved_and_healed() {
-        assumeTrue(disks.bounded(), "skipped: " + disks.describe());
+        Prerequisites.assumeMounts();
         awaitAllAgree();
         ActiveFault fault = nemesis.inject(FaultSpec.of(FaultKind.DISK_FULL, new Target.Follower()));
         nemesis.observe();

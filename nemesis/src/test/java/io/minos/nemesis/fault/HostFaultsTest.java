@@ -2,7 +2,6 @@ package io.minos.nemesis.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.HostNetwork;
@@ -14,6 +13,7 @@ import io.minos.nemesis.network.Traffic;
 import io.minos.nemesis.network.Way;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.testkit.ListRecorder;
+import io.minos.nemesis.testkit.Prerequisites;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -43,12 +43,9 @@ class HostFaultsTest {
 
     @BeforeEach
     void open() throws IOException {
-        try {
-            hosts = Namespaces.withNames(3);
-        } catch (IOException e) {
-            assumeTrue(false, e.getMessage());
-        }
-        assumeTrue(HostNetwork.missing(hosts.host(0)).isEmpty(), "needs nft: apt install nftables");
+        Prerequisites.assumeNetworkNamespaces();
+        Prerequisites.assumePrograms("dnsmasq", "tc");
+        hosts = Namespaces.withNames(3);
         for (int i = 0; i < 3; i++) {
             InetAddress ip = InetAddress.getByName(hosts.address(i));
             nodes.add(new HostedNode(new NodeAddress("n" + (i + 1), new InetSocketAddress(ip, 2380), new InetSocketAddress(ip, 2379)), hosts.host(i)));

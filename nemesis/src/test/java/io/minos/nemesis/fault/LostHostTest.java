@@ -1,8 +1,6 @@
 package io.minos.nemesis.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
-import static org.assertj.core.api.Assumptions.assumeThatCode;
 
 import io.minos.nemesis.network.HostNetwork;
 import io.minos.nemesis.network.HostedNode;
@@ -12,6 +10,7 @@ import io.minos.nemesis.network.PacketFilter;
 import io.minos.nemesis.network.Way;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.testkit.ListRecorder;
+import io.minos.nemesis.testkit.Prerequisites;
 import io.minos.nemesis.testkit.Vpn;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -41,8 +40,8 @@ class LostHostTest {
     @BeforeEach
     void open() throws IOException {
         vpn = new Vpn(directory.resolve("down"));
-        assumeThatCode(() -> hosts = Namespaces.open(3)).doesNotThrowAnyException();
-        assumeThat(HostNetwork.missing(hosts.host(0))).isEmpty();
+        Prerequisites.assumeNetworkNamespaces();
+        hosts = Namespaces.open(3);
     }
 
     @AfterEach

@@ -1,7 +1,6 @@
 package io.minos.nemesis.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.Event;
@@ -15,6 +14,7 @@ import io.minos.nemesis.process.Signal;
 import io.minos.nemesis.testkit.FakeCluster;
 import io.minos.nemesis.testkit.IdleToxiproxy;
 import io.minos.nemesis.testkit.ListRecorder;
+import io.minos.nemesis.testkit.Prerequisites;
 import io.minos.nemesis.testkit.TcpClient;
 import io.minos.nemesis.toxiproxy.ToxiproxyServer;
 import java.io.IOException;
@@ -517,7 +517,7 @@ final class NemesisTest {
 
     @Test
     void a_full_disk_is_proved_by_a_refused_write_and_heals() throws Exception {
-        assumeTrue(disks.bounded(), "skipped: " + disks.describe());
+        Prerequisites.assumeMounts();
         cluster.putDisk("n2", disks.dataDirFromHere("n2"));
         ActiveFault fault = nemesis.inject(spec(FaultKind.DISK_FULL, "n2"));
         assertThat(details(fault, Weight.FOR)).singleElement().asString().contains("a write fails: ");
@@ -534,7 +534,7 @@ final class NemesisTest {
 
     @Test
     void a_full_disk_is_proved_though_its_node_writes_and_frees_all_the_time() throws Exception {
-        assumeTrue(disks.bounded(), "skipped: " + disks.describe());
+        Prerequisites.assumeMounts();
         Path file = disks.dataDirFromHere("n2").resolve("segment");
         AtomicBoolean done = new AtomicBoolean();
         CompletableFuture<Void> node = CompletableFuture.runAsync(() -> {
@@ -567,7 +567,7 @@ final class NemesisTest {
 
     @Test
     void a_node_that_dies_of_its_full_disk_is_noted_and_started_again() throws Exception {
-        assumeTrue(disks.bounded(), "skipped: " + disks.describe());
+        Prerequisites.assumeMounts();
         ActiveFault fault = nemesis.inject(spec(FaultKind.DISK_FULL, "n2"));
         cluster.kill("n2");
         nemesis.heal(fault);

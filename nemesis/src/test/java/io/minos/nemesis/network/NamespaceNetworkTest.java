@@ -1,10 +1,9 @@
 package io.minos.nemesis.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThatCode;
 
 import io.minos.nemesis.process.Held;
-import io.minos.nemesis.process.Host;
+import io.minos.nemesis.testkit.Prerequisites;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -64,8 +63,9 @@ class NamespaceNetworkTest {
 
     @BeforeAll
     void open() throws IOException {
-        assumeThatCode(() -> Host.HERE.run("command -v nft && command -v python3")).doesNotThrowAnyException();
-        assumeThatCode(() -> namespaces = Namespaces.open(3)).doesNotThrowAnyException();
+        Prerequisites.assumeNetworkNamespaces();
+        Prerequisites.assumePrograms("python3");
+        namespaces = Namespaces.open(3);
         opened.push(namespaces);
         List<NodeAddress> nodes = IntStream.range(0, 3).mapToObj(node -> new NodeAddress("n" + (node + 1),
                 new InetSocketAddress(namespaces.address(node), 2380),

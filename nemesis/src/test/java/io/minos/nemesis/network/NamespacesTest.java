@@ -1,8 +1,8 @@
 package io.minos.nemesis.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThatCode;
 
+import io.minos.nemesis.testkit.Prerequisites;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -21,7 +21,7 @@ class NamespacesTest {
 
     @Test
     void runs_that_begin_at_the_same_moment_each_get_a_network_of_their_own() throws Exception {
-        assumeThatCode(() -> Namespaces.open(1).close()).doesNotThrowAnyException();
+        Prerequisites.assumeNetworkNamespaces();
         List<Namespaces> made = new CopyOnWriteArrayList<>();
         Callable<String> run = () -> {
             Namespaces own = Namespaces.open(1);

@@ -1,7 +1,6 @@
 package io.minos.scenarios.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThatCode;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
@@ -57,7 +56,7 @@ class AttachTest {
 
     @BeforeAll
     static void start() throws Exception {
-        assumeThatCode(() -> Stores.program("etcd")).as("etcd is on the PATH").doesNotThrowAnyException();
+        StoreRuns.assumeInstalled("etcd");
         http = HttpTransport.start("test");
         cluster = PlainCluster.start(Stores.program("etcd"), 3, directory.resolve("cluster"), http);
         for (ProcessHandle member : ProcessHandle.current().descendants().toList()) {

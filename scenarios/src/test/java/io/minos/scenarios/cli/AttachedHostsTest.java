@@ -2,7 +2,6 @@ package io.minos.scenarios.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
-import static org.assertj.core.api.Assumptions.assumeThatCode;
 
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
@@ -13,7 +12,6 @@ import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.network.NameServer;
 import io.minos.nemesis.network.Namespaces;
 import io.minos.scenarios.process.Pause;
-import io.minos.scenarios.store.Stores;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -43,8 +41,9 @@ class AttachedHostsTest {
 
     @BeforeAll
     static void start() throws IOException {
-        assumeThatCode(() -> Stores.program("etcd")).as("etcd is on the PATH").doesNotThrowAnyException();
-        assumeThatCode(() -> hosts = Namespaces.withNames(3)).doesNotThrowAnyException();
+        StoreRuns.assumeInstalled("etcd");
+        StoreRuns.assumeNamespaces("dnsmasq:dnsmasq-base", "tc:iproute2");
+        hosts = Namespaces.withNames(3);
         assumeThat(FaultKind.REORDER.missing(hosts.host(0))).isEmpty();
         for (int i = 0; i < 3; i++) {
             List<String> etcd = List.of("etcd", "--name=m" + i, "--data-dir=" + directory.resolve("m" + i), "--listen-client-urls=" + url(i), "--advertise-client-urls=" + url(i),

@@ -67,7 +67,7 @@ class BypassRestartTest {
                 ? List.of("setpriv", "--bounding-set=-net_admin,-sys_admin", "--inh-caps=-all") : List.of());
         List<String> trial = new ArrayList<>(command);
         trial.addAll(NamespacePrivileges.granting(List.of("true")));
-        Assumptions.assumeThatCode(() -> Commands.run(trial)).doesNotThrowAnyException();
+        Assumptions.assumeThatCode(() -> Commands.run(trial)).as("needs user namespaces").doesNotThrowAnyException();
         command.addAll(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Main.class.getName()));
         command.addAll(run("$2", "$2"));

@@ -1,12 +1,10 @@
 package io.minos.scenarios.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThatCode;
 
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.ScenarioText;
-import io.minos.scenarios.store.Stores;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -82,7 +80,7 @@ class ConnectionsTest {
     }
 
     private static void assumeEtcd() {
-        assumeThatCode(() -> Stores.program("etcd")).as("etcd is on the PATH").doesNotThrowAnyException();
+        StoreRuns.assumeInstalled("etcd");
     }
 
     private int run(String cluster, String faults, String... options) throws IOException {

@@ -1,13 +1,10 @@
 package io.minos.scenarios.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThatCode;
 
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
-import io.minos.nemesis.network.Namespaces;
-import io.minos.scenarios.store.Stores;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -26,8 +23,8 @@ class NamespacesTest {
 
     @Test
     void a_run_in_a_network_namespace_is_valid_and_leaves_no_data() throws Exception {
-        assumeThatCode(() -> Stores.program("etcd")).as("etcd is on the PATH").doesNotThrowAnyException();
-        assumeThatCode(() -> Namespaces.open(1).close()).doesNotThrowAnyException();
+        StoreRuns.assumeInstalled("etcd");
+        StoreRuns.assumeNamespaces();
         Path scenario = Files.writeString(directory.resolve("inside.yaml"), """
                 name: inside
                 cluster: {target: etcd, hosts: namespaces, nodes: 1}

@@ -1,9 +1,7 @@
 package io.minos.scenarios.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThatCode;
 
-import io.minos.scenarios.store.Stores;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -20,7 +18,8 @@ class OperatedEtcdTest {
 
     @Test
     void a_backup_is_restored_and_a_learner_comes_and_goes_while_clients_write(@TempDir Path directory) throws IOException {
-        assumeThatCode(() -> Stores.program("etcd").restoreTool().get(0)).as("etcd and its tools are on the PATH").doesNotThrowAnyException();
+        StoreRuns.assumeInstalled("etcd");
+        StoreRuns.assumeInstalled("etcdctl");
         Path scenario = Files.writeString(directory.resolve("operated.yaml"), """
                 name: operated
                 cluster: {target: etcd, nodes: 1}

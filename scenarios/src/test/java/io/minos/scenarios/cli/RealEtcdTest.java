@@ -1,7 +1,6 @@
 package io.minos.scenarios.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThatCode;
 
 import io.minos.checker.history.Credentials;
 import io.minos.checker.history.HistoryReader;
@@ -32,7 +31,7 @@ class RealEtcdTest {
 
     @BeforeAll
     static void etcdIsHere() {
-        assumeThatCode(() -> Stores.program("etcd")).as("etcd is on the PATH").doesNotThrowAnyException();
+        StoreRuns.assumeInstalled("etcd");
     }
 
     @Test
@@ -194,7 +193,7 @@ class RealEtcdTest {
 
     @Test
     void a_full_quota_raises_the_alarm_which_survives_a_restart_and_is_checked_and_cleared() throws Exception {
-        assumeThatCode(() -> Stores.program("etcd")).as("etcd is on the PATH").doesNotThrowAnyException();
+        StoreRuns.assumeInstalled("etcd");
         Path scenario = Files.writeString(directory.resolve("full.yaml"), """
                 name: full
                 cluster: {disk: 192MiB}

@@ -1,20 +1,17 @@
 package io.minos.scenarios.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Verdict;
-import io.minos.scenarios.store.Stores;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,13 +22,9 @@ class RedisTest {
     @TempDir
     Path directory;
 
-    @BeforeAll
-    static void there_is_a_redis_server() {
-        try {
-            Stores.program("redis");
-        } catch (IOException e) {
-            assumeTrue(false, e.getMessage());
-        }
+    @BeforeEach
+    void there_is_a_redis_server() {
+        StoreRuns.assumeInstalled("redis-server");
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.scenarios.store.Executables;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -15,6 +16,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Runs scenarios on real stores for their tests. */
 public final class StoreRuns {
@@ -51,5 +54,12 @@ public final class StoreRuns {
     public static Path printing(Path directory, String text) throws IOException {
         Path script = Files.writeString(Files.createTempFile(directory, "store", ""), "#!/bin/sh\necho '" + text + "'\n");
         return Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+    }
+
+    /** Skips the test unless this process may make network namespaces, and has these programs for them. */
+    public static void assumeNamespaces(String... tools) {
+        assumeTrue(NamespacePrivileges.areHeld(), "needs root, to make network namespaces");
+        Stream.of(NamespacePrivileges.missing(), NamespacePrivileges.missingTool(tools)).flatMap(Optional::stream)
+                .forEach(missing -> assumeTrue(false, missing));
     }
 }

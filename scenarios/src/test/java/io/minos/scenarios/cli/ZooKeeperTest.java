@@ -7,13 +7,12 @@ import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
-import io.minos.scenarios.store.Stores;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,13 +23,9 @@ class ZooKeeperTest {
     @TempDir
     Path directory;
 
-    @BeforeAll
-    static void there_is_a_zookeeper() {
-        try {
-            Stores.program("zookeeper");
-        } catch (IOException e) {
-            assumeTrue(false, e.getMessage());
-        }
+    @BeforeEach
+    void there_is_a_zookeeper() {
+        assumeTrue(Files.exists(Path.of("/usr/share/java/zookeeper.jar")), "Debian's zookeeper is not installed");
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.minos.scenarios.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assumptions.assumeThatCode;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.minos.checker.history.HistoryWriter;
@@ -12,6 +11,7 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Nemesis;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.process.ProcFs;
+import io.minos.scenarios.cli.StoreRuns;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.store.Stores;
@@ -98,7 +98,7 @@ class OtherHostsTest {
     }
 
     private ClusterUnderTest cluster(Hosts hosts, FaultKind... faults) throws IOException {
-        assumeThatCode(() -> Stores.program("etcd")).as("etcd is on the PATH").doesNotThrowAnyException();
+        StoreRuns.assumeInstalled("etcd");
         var plan = new Scenario.Cluster("etcd", hosts.places().size(), Map.of(), 192 << 20, Optional.of(hosts));
         return new ClusterUnderTest(new ClusterUnderTest.Plan(Stores.program("etcd"), plan, directory.resolve("nodes"), Optional.empty(), new SplittableRandom(1), Set.of(faults)));
     }

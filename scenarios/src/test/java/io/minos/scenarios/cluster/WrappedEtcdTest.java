@@ -1,14 +1,13 @@
 package io.minos.scenarios.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThatCode;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.minos.checker.history.HistoryWriter;
 import io.minos.nemesis.process.ProcFs;
 import io.minos.nemesis.process.ProcessTable;
+import io.minos.scenarios.cli.StoreRuns;
 import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.store.Stores;
 import io.minos.scenarios.store.etcd.EtcdBinary;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +29,7 @@ class WrappedEtcdTest {
 
     @Test
     void a_cluster_behind_a_script_that_does_not_exec_forms_and_is_killed_started_again_and_stopped_whole() throws Exception {
-        assumeThatCode(() -> Stores.program("etcd")).as("etcd is on the PATH").doesNotThrowAnyException();
+        StoreRuns.assumeInstalled("etcd");
         Path wrapper = Files.writeString(directory.resolve("wrapper"), "#!/bin/sh\netcd \"$@\"\nexit $?\n");
         assertThat(wrapper.toFile().setExecutable(true)).isTrue();
         var plan = new ClusterUnderTest.Plan(new EtcdBinary(wrapper), new Scenario.Cluster("etcd", 3, Map.of(), 192 << 20), directory.resolve("nodes"),
