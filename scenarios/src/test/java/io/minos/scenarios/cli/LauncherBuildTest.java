@@ -130,6 +130,19 @@ class LauncherBuildTest {
     }
 
     @Test
+    void a_long_build_shows_its_progress_and_a_failed_one_its_errors() throws Exception {
+        Files.writeString(checkout.home().resolve("pom.xml"), MadeUpCheckout.POM + "changed");
+        ProcessBuilder launcher = checkout.launcher("exit 100", "run").redirectError(checkout.home().resolve("console").toFile());
+        launcher.environment().put("MAVEN_DOES", "echo '[INFO] Building checker 7.8  [2/16]'; echo '[ERROR] no such class';"
+                + " timeout 20 sh -c 'until grep -q checker console; do sleep 0.1; done'; exit 1");
+
+        assertThat(MadeUpCheckout.end(launcher.start()).code()).isEqualTo(Main.HARNESS_FAILED);
+
+        assertThat(checkout.home().resolve("console")).content()
+                .contains("minos: module 2 of 16: checker\n[ERROR] no such class\n").doesNotContain("[INFO]");
+    }
+
+    @Test
     void the_lint_runs_once_and_at_the_lowest_priority() throws Exception {
         assertThat(test("case $* in *-o?-pl*) nice >niceness ;; esac").code()).isZero();
 

@@ -49,6 +49,10 @@ record MadeUpCheckout(Path home) {
         }
         Files.writeString(home.resolve("pom.xml"), POM);
         Files.writeString(home.resolve("version"), "1");
+        Files.createDirectory(home.resolve(".ci"));
+        for (String file : List.of(".ci/reports.py", ".ci/expected-skips.txt")) {
+            Files.copy(Path.of("..", file), home.resolve(file));
+        }
         return programs(home);
     }
 

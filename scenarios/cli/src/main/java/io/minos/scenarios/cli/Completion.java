@@ -34,6 +34,7 @@ final class Completion {
                         .addSubcommand("snapshot", CommandSpec.create().addSubcommand("status", CommandSpec.create()))
                         .addSubcommand("restore", flags(restore).addPositional(PositionalParamSpec.builder().index("0").paramLabel("FILE").type(Path.class).build()))
                         .addSubcommand("backup", flags(backup)));
+        minos.addSubcommand("setup", CommandSpec.create().addOption(OptionSpec.builder("--prefix").type(Path.class).build()));
         new CommandLine(new Main()).getSubcommands().forEach(minos::addSubcommand);
         // picocli has a space before the first name of a file, which then matches nothing
         return AutoComplete.bash("minos", new CommandLine(minos)).replace("${commands} ${positionals}", "${commands}${commands:+ }${positionals}");
