@@ -1,4 +1,5 @@
-# A campaign on eight machines of GitHub Actions, each night, and a gate on its runs. Copy this file to .github/workflows.
+# A nightly campaign on eight machines of GitHub Actions, and a gate on its runs. Copy this file to .github/workflows,
+# and suite.yaml and policy.yaml to the top of your repository. Replace OWNER/minos by the repository of Minos.
 name: campaign
 on:
   workflow_dispatch:
@@ -14,35 +15,32 @@ jobs:
         shard: [1, 2, 3, 4, 5, 6, 7, 8]
     steps:
       - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
-        with: {distribution: temurin, java-version: 17}
-      - run: ./minos campaign examples/suite.yaml --shard auto --time-limit 2h --out campaign
+      # Build your store here, and name it in the targets of suite.yaml and policy.yaml.
+      - uses: OWNER/minos/.ci/action@main
+        with:
+          args: campaign suite.yaml --shard auto --time-limit 2h
+          out: campaign
+          artifact: shard-${{ matrix.shard }}
         env:
           CI_NODE_INDEX: ${{ matrix.shard }}
           CI_NODE_TOTAL: ${{ strategy.job-total }}
-      - uses: actions/upload-artifact@v4
-        if: always()
-        with: {name: "shard-${{ matrix.shard }}", path: campaign}
 
-  merge:
+  gate:
     needs: shard
     if: always()          # a missing shard is named in the summary
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
-        with: {distribution: temurin, java-version: 17}
       - uses: actions/download-artifact@v4
-        with: {path: shards}
-      - run: ./minos merge shards --out whole
+        with: {pattern: shard-*, path: shards}
+      - uses: OWNER/minos/.ci/action@main
         continue-on-error: true    # the gate decides: a missing run holds the release back, a waived violation does not
-      - run: ./minos gate examples/policy.yaml whole --out gate
-      - run: cat gate/gate.md whole/summary.md >> "$GITHUB_STEP_SUMMARY"
-        if: always()
-      - uses: actions/upload-artifact@v4
-        if: always()
         with:
-          name: whole
-          path: |
-            whole
-            gate
+          args: merge shards
+          out: whole
+          artifact: whole
+      - uses: OWNER/minos/.ci/action@main
+        with:
+          args: gate policy.yaml whole
+          out: gate
+          artifact: gate

@@ -1,25 +1,15 @@
-# Judges your store at each push, on GitHub Actions: the verdict stands in the job's summary, the report is an artifact.
-# Copy this file to .github/workflows, and set the repository's variable MINOS_DEB to the address where you keep Minos's package.
+# Tests your store at each push, on GitHub Actions. The verdict is the job's summary, and the report an artifact.
+# Copy this file to .github/workflows, and replace OWNER/minos by the repository of Minos. See docs/ci.md.
 name: verdict
 on: [push, pull_request]
 
 jobs:
-  judge:
+  test:
     runs-on: ubuntu-latest
-    timeout-minutes: 15
+    timeout-minutes: 20
     steps:
       - uses: actions/checkout@v4
-      - run: make my-store    # yours: takes etcd's flags and speaks its API
-      - name: Install Minos
-        env:
-          MINOS_DEB: ${{ vars.MINOS_DEB }}
-        run: |
-          curl -fsSL -o minos.deb "$MINOS_DEB"
-          sudo apt-get update -q
-          sudo apt-get install -qy ./minos.deb
-      - run: minos run --target etcd:./my-store --out verdict
-      - run: cat verdict/summary.md >> "$GITHUB_STEP_SUMMARY"
-        if: always()
-      - uses: actions/upload-artifact@v4
-        if: always()
-        with: {name: verdict, path: verdict}
+      - run: make my-store    # your build; the program takes etcd's flags and speaks its API
+      - uses: OWNER/minos/.ci/action@main
+        with:
+          args: run --target etcd:./my-store

@@ -1,14 +1,24 @@
-# Judges your store at each push, on GitLab CI: every check is a case of the merge request's test report, Minos's own report an artifact.
-# Copy this job to .gitlab-ci.yml, and set the variable MINOS_IMAGE to an image made with the Dockerfile beside this file.
-verdict:
-  image: $MINOS_IMAGE
-  timeout: 15 minutes
+# Tests your store at each push, on GitLab CI. Each check is a case in the merge request's test report.
+# Copy this file to .gitlab-ci.yml, and replace OWNER/minos by a copy of Minos on your GitLab. See docs/ci.md.
+include:
+  - project: OWNER/minos
+    ref: main
+    file: .ci/gitlab.yml
+
+# Your build, in your own image. The program takes etcd's flags, speaks its API, and must run in the next job's image.
+build:
+  stage: build
+  image: golang:1
   script:
-    - ./build my-store    # yours: takes etcd's flags and speaks its API
-    - minos run --target etcd:./my-store --out verdict
+    - make my-store
   artifacts:
-    when: always
-    paths: [verdict]
-    expose_as: Minos report
-    reports:
-      junit: verdict/junit.xml
+    paths: [my-store]
+
+verdict:
+  extends: .minos
+  stage: test
+  variables:
+    MINOS_URL: $CI_SERVER_URL/OWNER/minos.git
+    MINOS_REF: main
+  script:
+    - minos run --target etcd:./my-store --out verdict

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.minos.reports.Reports;
 import io.minos.scenarios.policy.PolicyFile;
 import io.minos.scenarios.scenario.RealRun;
 import io.minos.scenarios.scenario.Scenario;
@@ -25,7 +24,7 @@ import picocli.CommandLine;
 /** The files in {@code examples}: what they start exists, and what they say twice is the same. */
 class ExamplesTest {
     private static final Path EXAMPLES = Manual.ROOT.resolve("examples");
-    private static final Pattern COMMAND = Pattern.compile("(?<![\\w/])(?:\\./)?minos ((?:campaign|merge|run|gate) [^\"|\n]*)");
+    private static final Pattern COMMAND = Pattern.compile("(?:(?<![\\w/])(?:\\./)?minos|args:) ((?:campaign|merge|run|gate) [^\"|\n]*)");
 
     private static JsonNode yaml(String file) throws Exception {
         return new YAMLMapper().readTree(EXAMPLES.resolve(file).toFile());
@@ -70,17 +69,6 @@ class ExamplesTest {
         assertThat(job.path("completionMode").asText()).isEqualTo("Indexed");
         assertThat(job.at("/template/spec/containers/0/env/0/name").asText()).isEqualTo("JOB_COMPLETIONS");
         assertThat(job.at("/template/spec/containers/0/env/0/value").asInt()).isEqualTo(job.path("completions").asInt()).isPositive();
-    }
-
-    @Test
-    void what_ci_systems_collect_is_what_the_run_writes() throws Exception {
-        JsonNode gitlab = yaml("gitlab-ci.yml").path("verdict");
-        String run = gitlab.at("/script/1").asText();
-
-        assertThat(run).endsWith(" --out " + gitlab.at("/artifacts/paths/0").asText());
-        assertThat(gitlab.at("/artifacts/reports/junit").asText()).isEqualTo("verdict/" + Reports.JUNIT);
-        assertThat(gitlab.at("/artifacts/expose_as").asText()).matches("\\w[-\\w ]*"); // else GitLab refuses the file
-        assertThat(yaml("github-verdict.yaml").at("/jobs/judge/steps").findValuesAsText("run")).contains(run, "cat verdict/" + Reports.SUMMARY + " >> \"$GITHUB_STEP_SUMMARY\"");
     }
 
     @Test

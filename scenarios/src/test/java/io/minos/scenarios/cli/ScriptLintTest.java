@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Lints the project's Python, Go and Perl. {@code ./minos test} installs the tools. */
+/** Lints the project's Python, Go, Perl and shell scripts. {@code ./minos test} installs the tools. */
 class ScriptLintTest {
     private static final Path TOOLS = Manual.ROOT.resolve("target/python/bin");
     private static final Set<String> NOT_SOURCES = Set.of("target", "runs", ".git", "node_modules");
@@ -66,6 +66,13 @@ class ScriptLintTest {
         for (String module : sources("/go.mod")) {
             run(Manual.ROOT.resolve(module).getParent(), List.of("./..."), "go", "vet");
         }
+    }
+
+    @Test
+    void shell_scripts_pass_shellcheck() {
+        StoreRuns.assumeInstalled("shellcheck");
+
+        run(Manual.ROOT, List.of(".ci/run", ".ci/action/step", "scenarios/distribution/setup"), "shellcheck");
     }
 
     @Test

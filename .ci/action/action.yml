@@ -1,0 +1,49 @@
+name: Minos
+description: Installs Minos, tests a key-value store under faults, and publishes the verdict and the report.
+inputs:
+  args:
+    description: >-
+      A command of Minos without --out, such as "run --target etcd:./my-store". Quotes group words, and nothing is
+      expanded. If it is empty, the action only puts minos on the PATH of later steps.
+    default: ""
+  out:
+    description: The directory for the results. It must be new or empty.
+    default: verdict
+  artifact:
+    description: The name of the artifact with that directory, which must be unique in the workflow. Empty uploads none.
+    default: verdict
+outputs:
+  exit-code:
+    description: The exit code of Minos. 0 is VALID, 1 INVALID, 2 UNKNOWN, 254 wrong usage, and 255 a failure of Minos.
+    value: ${{ steps.run.outputs.exit-code }}
+runs:
+  using: composite
+  steps:
+    - id: sources
+      shell: bash
+      run: bash "$GITHUB_ACTION_PATH/step" identify
+    - uses: actions/cache/restore@v4
+      id: cache
+      with:
+        path: ${{ runner.temp }}/minos
+        key: ${{ steps.sources.outputs.key }}
+    - shell: bash
+      run: bash "$GITHUB_ACTION_PATH/step" install
+    # Saved at once, because the cache action saves nothing after a job that failed.
+    - uses: actions/cache/save@v4
+      if: steps.cache.outputs.cache-hit != 'true'
+      with:
+        path: ${{ runner.temp }}/minos
+        key: ${{ steps.sources.outputs.key }}
+    - id: run
+      if: inputs.args != ''
+      shell: bash
+      env:
+        ARGS: ${{ inputs.args }}
+        OUT: ${{ inputs.out }}
+      run: bash "$GITHUB_ACTION_PATH/step" run
+    - uses: actions/upload-artifact@v4
+      if: always() && inputs.args != '' && inputs.artifact != ''
+      with:
+        name: ${{ inputs.artifact }}
+        path: ${{ inputs.out }}
