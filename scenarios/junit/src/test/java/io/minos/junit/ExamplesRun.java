@@ -3,17 +3,19 @@ package io.minos.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.minos.scenarios.store.Executables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The examples as people run them: copied, with Maven, against what is installed. Needs the jar, and so comes after it. */
+/** The examples as people run them: copied, with Maven or Gradle, against what is installed. Needs the jar, and so comes after it. */
 class ExamplesRun {
     private static final Path ROOT = Path.of("..", "..").toAbsolutePath().normalize();
     private static final int MINUTES_MAX = 10;
@@ -24,22 +26,33 @@ class ExamplesRun {
     @ParameterizedTest
     @ValueSource(strings = {"junit", "own-client"})
     void an_example_passes_as_it_is(String name) throws Exception {
+        assertThat(build(name, "mvn", "-B", "-ntp", "-Dmaven.repo.local=" + installed(), "test"))
+                .contains("Failures: 0, Errors: 0, Skipped: 0").contains("BUILD SUCCESS");
+    }
+
+    @Test
+    void the_gradle_example_passes_as_it_is() throws Exception {
+        assumeTrue(Executables.missing("gradle", List.of("gradle"), ROOT).isEmpty(), "there is no gradle on the PATH");
+
+        assertThat(build("gradle", "gradle", "--no-daemon", "--offline", "--gradle-user-home", directory.resolve("home").toString(),
+                "-Dmaven.repo.local=" + installed(), "test")).contains("BUILD SUCCESSFUL");
+        assertThat(directory.resolve("gradle/build/minos")).isDirectoryRecursivelyContaining("glob:**/report.html");
+    }
+
+    private static String build(String name, String... command) throws Exception {
         Path project = directory.resolve(name);
         copy(ROOT.resolve("examples").resolve(name), project);
         Path said = directory.resolve(name + ".log");
-
-        var builder = new ProcessBuilder("mvn", "-B", "-ntp", "-Dmaven.repo.local=" + installed(), "test").directory(project.toFile()).redirectErrorStream(true).redirectOutput(said.toFile());
+        var builder = new ProcessBuilder(command).directory(project.toFile()).redirectErrorStream(true).redirectOutput(said.toFile());
         builder.environment().put("MINOS_JAVA_OPTS", "-XX:TieredStopAtLevel=1"); // nodes that live for seconds
-        Process maven = builder.start();
+        Process tool = builder.start();
         try {
-            assertThat(maven.waitFor(MINUTES_MAX, TimeUnit.MINUTES)).as(name + " ends in time").isTrue();
+            assertThat(tool.waitFor(MINUTES_MAX, TimeUnit.MINUTES)).as(name + " ends in time").isTrue();
         } finally {
-            maven.destroy();
+            tool.destroy();
         }
 
-        String output = Files.readString(said);
-        assumeTrue(!output.contains("Could not transfer artifact"), "what " + name + " needs cannot be fetched");
-        assertThat(output).contains("Failures: 0, Errors: 0, Skipped: 0").contains("BUILD SUCCESS");
+        return Files.readString(said);
     }
 
     /** The user's repository with this library in it, which the user's own does not get. */
@@ -67,7 +80,7 @@ class ExamplesRun {
     }
 
     private static void install(String artifact, Path file, String type, Path repository) throws IOException {
-        assumeTrue(Files.isRegularFile(file), file + " is not built");
+        assertThat(file).isRegularFile();
         String version = System.getProperty("minos.version"); // an example that names another finds nothing
         Path place = Files.createDirectories(repository.resolve(Path.of("io", "minos", artifact, version)));
         Files.createSymbolicLink(place.resolve(artifact + "-" + version + "." + type), file.toAbsolutePath());
