@@ -37,11 +37,11 @@ import picocli.CommandLine;
 class ManualCommandsTest {
     /** How commands begin that are not run, as patterns, and why; the tests named do what they do. */
     private static final Map<String, String> NOT_RUN = table(
-            "git clone ", "this is a clone",
+            "git clone ", "this is a clone; SetupTest installs a small package",
             "./minos build", "builds everything; LauncherBuildTest builds a small checkout",
             "./minos test", "runs this test",
             "./minos (package|install)", "builds everything; PackagedLauncherTest runs a small package",
-            "(tar|sudo apt-get|docker|minos|minos-\\*/minos) ", "unpacks, installs or runs the package; PackagedLauncherTest",
+            "(tar|sudo apt-get|docker|minos) ", "unpacks, installs or runs the package; PackagedLauncherTest",
             "./minos shrink ", "runs clusters for minutes; ShrinkRunCommandTest, ShrinkingTest",
             "./minos node wal ", "needs a member's files; WalDumpTest, LogDigestTest",
             "./minos node snapshot ", "needs a member's files; SnapshotStatusTest",
@@ -142,7 +142,7 @@ class ManualCommandsTest {
     }
 
     static Stream<Command> run() {
-        return Manual.commands().stream().filter(command -> notRun(command).isEmpty());
+        return Manual.commands().stream().filter(command -> notRun(command).isEmpty() && !command.page().equals(TutorialTest.PAGE));
     }
 
     @ParameterizedTest
