@@ -49,8 +49,9 @@ public final class Hunt implements AutoCloseable {
      * @param grace how long an interrupted step may take to stop its nodes
      */
     record Timing(LongSupplier nanos, UnaryOperator<Duration> deadline, Duration grace) {
+        /** Five of the ten minutes are the overtime that a run may take to inject all its faults. */
         static final Timing REAL = new Timing(System::nanoTime,
-                expected -> expected.multipliedBy(2).plusMinutes(5), Duration.ofSeconds(20));
+                expected -> expected.multipliedBy(2).plusMinutes(10), Duration.ofSeconds(20));
     }
 
     private final HuntDirectory directory;
