@@ -125,6 +125,9 @@ public final class KnownBugs {
             etcd(14110, "a member panics if a read-only transaction is cancelled while it reads",
                     Set.of(NODE_LOGS), Set.of("panic"), "3.5 until 3.5.5")
                     .saying("\"unexpected error during txn\",\"error\":\"context "),
+            etcd(20426, "a leader whose database is ahead of its commit index after a crash fails an assertion of ETCD_VERIFY when it sends a snapshot",
+                    Set.of(NODE_LOGS), Set.of("panic"), "3.7 to 3.7.99")
+                    .saying("consistent_index isn't equal to snapshot index"),
             advisory("CVE-2023-32082", "GHSA-3p4g-rcw5-8298", "the keys of a lease are listed for a user who may not read them",
                     Shapes.LISTED_LEASE_KEYS, "3.4 until 3.4.26", "3.5 until 3.5.9"),
             advisory("CVE-2026-33343", "GHSA-rfx7-8w68-q57q", "a transaction inside a transaction needs no permission",

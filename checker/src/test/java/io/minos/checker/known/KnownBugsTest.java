@@ -123,6 +123,16 @@ class KnownBugsTest {
     }
 
     @Test
+    void a_failed_assertion_of_the_snapshot_index_is_named() {
+        List<String> log = List.of("panic: consistent_index isn't equal to snapshot index. details: map[consistent_index:938]");
+        History history = Notation.history("0 w x 1");
+        CheckResult found = new NodeLogs(Map.of("n1", log::stream)).check(history, budget());
+
+        assertThat(KnownBugs.of("etcd", "3.7.5").namedIn(List.of(found), new Circumstances(() -> history, Map.of())).get(0).anomalies())
+                .singleElement().extracting(anomaly -> anomaly.looksLike().name()).isEqualTo("etcd issue 20426");
+    }
+
+    @Test
     void nothing_is_named_of_another_store_or_of_a_version_that_nobody_knows() {
         for (String version : List.of("", "unknown", "3", "3.3.27", "4.0.0")) {
             assertThat(named("etcd", version, new WatchCheck(), PROGRESS_BELOW_START)).as(version).isEqualTo("-");
