@@ -46,7 +46,8 @@ class ExamplesTest {
     @ParameterizedTest
     @ValueSource(strings = {"github-actions.yaml", "github-verdict.yaml", "gitlab-ci.yml", "kubernetes-job.yaml", "slurm.sbatch"})
     void the_commands_are_understood(String file) throws Exception {
-        List<String> commands = COMMAND.matcher(Files.readString(EXAMPLES.resolve(file))).results().map(found -> found.group(1).strip()).toList();
+        List<String> commands = COMMAND.matcher(Files.readString(EXAMPLES.resolve(file))).results()
+                .map(found -> found.group(1).strip() + (found.group().startsWith("args:") ? " --out verdict" : "")).toList();
 
         assertThat(commands).isNotEmpty().allSatisfy(command -> assertThat(new CommandLine(new Main()).parseArgs(command.split(" ")).hasSubcommand()).isTrue());
     }

@@ -12,6 +12,8 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
@@ -33,6 +35,7 @@ import picocli.CommandLine.Spec;
 final class TargetsCommand implements Callable<Integer> {
     private static final int NAME_WIDTH = 19;
     private static final int WIDTH = 100;
+    private static final Pattern LINE = Pattern.compile("\\S.{0," + (WIDTH - NAME_WIDTH - 3) + "}(?= |$)|\\S+");
 
     @Spec
     private CommandSpec spec;
@@ -77,7 +80,11 @@ final class TargetsCommand implements Callable<Integer> {
             table.addRowValues(name, "here" + program.file().map(file -> ": " + file).orElse(""));
             addWorkloads(table, program::answers);
         } catch (IOException e) {
-            table.addRowValues(name, e.getMessage());
+            // The table would also break lines at the dots and hyphens of a command that people have to copy.
+            List<String> lines = LINE.matcher(String.valueOf(e.getMessage())).results().map(MatchResult::group).toList();
+            for (int i = 0; i < lines.size(); i++) {
+                table.addRowValues(i == 0 ? name : "", lines.get(i));
+            }
             addWorkloads(table, kind::wouldAnswer);
         }
     }
