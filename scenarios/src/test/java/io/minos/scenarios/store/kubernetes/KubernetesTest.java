@@ -101,4 +101,12 @@ class KubernetesTest {
     void a_write_has_failed_only_if_the_server_says_that_it_did_nothing(int status, boolean definite) {
         assertThat(ApiServer.error(new KubernetesClientException("failure", status, null), true).definite()).isEqualTo(definite);
     }
+
+    @ParameterizedTest
+    @CsvSource({"410, continue-expired", "500, status-500"})
+    void an_expired_continue_token_is_not_the_error_of_a_compacted_revision(int status, String name) {
+        var failure = new KubernetesClientException("failure", status, null);
+
+        assertThat(ConfigMapStore.ofLaterPage(ApiServer.error(failure, false)).name()).isEqualTo(name);
+    }
 }

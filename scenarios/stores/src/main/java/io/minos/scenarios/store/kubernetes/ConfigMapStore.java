@@ -136,8 +136,17 @@ final class ConfigMapStore implements Store {
             if (next == null || next.isEmpty()) {
                 return at(revision, new Action.Range(range.prefix(), range.serializable(), kvs, kvs.size()));
             }
-            page = server.list(range.prefix(), new ListOptionsBuilder().withLimit(limit).withContinue(next).build());
+            try {
+                page = server.list(range.prefix(), new ListOptionsBuilder().withLimit(limit).withContinue(next).build());
+            } catch (CallFailedException e) {
+                throw new CallFailedException(ofLaterPage(e.error()));
+            }
         }
+    }
+
+    /** A compaction may overtake a list between its pages, although the range that was asked for names no revision. */
+    static CallError ofLaterPage(CallError error) {
+        return error.name().equals(ApiServer.COMPACTED) ? new CallError("continue-expired", true, error.detail()) : error;
     }
 
     static long revision(ConfigMapList list) {
