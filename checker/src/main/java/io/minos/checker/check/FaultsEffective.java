@@ -55,7 +55,7 @@ public final class FaultsEffective implements Check {
             if (value == null || !(note.f().equals(F.FAULT_ACTIVE) || note.f().equals(F.FAULT_HEALED))) continue;
             for (JsonNode seen : value.path("evidence")) {
                 if (seen.path("malfunction").asBoolean()) malfunctions.putIfAbsent(value.path("id").asText(), ": " + seen.path("detail").asText());
-                if (seen.path("against").asBoolean()) reasons.putIfAbsent(value.path("id").asText(), ": " + seen.path("detail").asText());
+                if (seen.path("against").asBoolean() || seen.path("what").asText().equals("not-injected")) reasons.putIfAbsent(value.path("id").asText(), ": " + seen.path("detail").asText());
             }
         }
         reasons.putAll(malfunctions);

@@ -92,4 +92,12 @@ final class OptionalFaultsTest {
     void a_fault_that_was_never_injected_is_hidden_from_checks_that_excuse() throws IOException {
         assertThat(Faults.of(history(journal -> journal.missed(OPTIONAL)))).isEmpty();
     }
+
+    @Test
+    void a_required_fault_that_was_never_injected_says_why() throws IOException {
+        var required = new FaultSpec(FaultKind.PARTITION, new Target.Any(), Map.of(), ELECTION, Duration.ZERO, false);
+
+        assertThat(judge(journal -> journal.missed(required)).checks().get(0).reason())
+                .contains("has no evidence that it took effect: the load ended before ");
+    }
 }
