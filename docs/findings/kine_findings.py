@@ -3,6 +3,8 @@
 
     kine_findings.py lost-put ADDRESS
     kine_findings.py incomplete-list ADDRESS
+    kine_findings.py progress-goes-back ADDRESS
+    kine_findings.py refused-create ADDRESS
     kine_findings.py skipped-events ADDRESS OTHER_ADDRESS OTHER_PID
 
 An address is HOST:PORT of a kine or etcd that may be written to and compacted. The exit code is 1 if the bug showed.
@@ -25,6 +27,10 @@ END = PREFIX[:-1] + b"0"
 TIMEOUT_SECONDS = 30
 
 
+class RefusedError(Exception):
+    """The comparison of a transaction failed."""
+
+
 def channel(address: str) -> Any:
     return grpc.insecure_channel(address, options=[("grpc.enable_http_proxy", 0)])
 
@@ -34,7 +40,8 @@ def if_unchanged(kv: Any, key: bytes, revision: int, change: Any) -> int:
     compare = rpc.Compare(key=key, target=rpc.Compare.MOD, result=rpc.Compare.EQUAL, mod_revision=revision)
     read = [rpc.RequestOp(request_range=rpc.RangeRequest(key=key))] if revision else []
     response = kv.Txn(rpc.TxnRequest(compare=[compare], success=[change], failure=read), TIMEOUT_SECONDS)
-    assert response.succeeded
+    if not response.succeeded:
+        raise RefusedError(key)
     return int(response.header.revision)
 
 
@@ -104,12 +111,74 @@ def skipped_events(address: str, other: str, other_pid: str) -> bool:
     raise RuntimeError("the watch ended early")
 
 
+def progress_goes_back(address: str) -> bool:
+    kv = rpc.KVStub(channel(address))
+    requests: queue.Queue[Any] = queue.Queue()
+    requests.put(rpc.WatchRequest(create_request=rpc.WatchCreateRequest(key=PREFIX, range_end=END)))
+    responses = rpc.WatchStub(channel(address)).Watch(iter(requests.get, None), 4 * TIMEOUT_SECONDS)
+    next(responses)
+    # An empty progress_request is field 3, which this client's schema lacks.
+    progress_request = rpc.WatchRequest.FromString(b"\x1a\x00")
+
+    def write(number: int) -> None:
+        create(kv, f"key-{number}")
+        for _ in range(5):
+            requests.put(progress_request)
+
+    newest = events = notifications = behind = 0
+    with ThreadPoolExecutor(8) as threads:
+        threads.map(write, range(3000))
+        for response in responses:
+            events += len(response.events)
+            if response.events:
+                newest = response.events[-1].kv.mod_revision
+            elif not response.canceled:
+                notifications += 1
+                behind += response.header.revision < newest
+            if events == 3000 or response.canceled:
+                break
+    responses.cancel()
+    print(f"{behind} of {notifications} progress notifications had a lower revision than an earlier event")
+    return bool(behind)
+
+
+def refused_create(address: str) -> bool:
+    kv = rpc.KVStub(channel(address))
+
+    def create_and_delete(name: str) -> None:
+        key = PREFIX + name.encode()
+        if_unchanged(kv, key, create(kv, name), rpc.RequestOp(request_delete_range=rpc.DeleteRangeRequest(key=key)))
+
+    def is_refused(name: str) -> bool:
+        try:
+            create(kv, name)
+            return False
+        except RefusedError:
+            return not kv.Range(rpc.RangeRequest(key=PREFIX + name.encode()), TIMEOUT_SECONDS).kvs
+
+    names = [f"key-{number}" for number in range(300)]
+    with ThreadPoolExecutor(16) as threads:
+        list(threads.map(create_and_delete, names))
+        # kine keeps the last 1,000 revisions.
+        newest = max(threads.map(lambda number: create(kv, f"other-{number}"), range(1100)))
+        creations = [threads.submit(is_refused, name) for name in names]
+        creations[20].result()
+        kv.Compact(rpc.CompactionRequest(revision=newest), TIMEOUT_SECONDS)
+    refused = sum(creation.result() for creation in creations)
+    print(f"{refused} of {len(names)} creations were refused although the key did not exist")
+    return bool(refused)
+
+
 def main(arguments: list[str]) -> int:
     match arguments:
         case ["lost-put", address]:
             return int(lost_put(address))
         case ["incomplete-list", address]:
             return int(incomplete_list(address))
+        case ["progress-goes-back", address]:
+            return int(progress_goes_back(address))
+        case ["refused-create", address]:
+            return int(refused_create(address))
         case ["skipped-events", address, other, other_pid]:
             return int(skipped_events(address, other, other_pid))
     print(__doc__, file=sys.stderr)
