@@ -5,6 +5,7 @@ import io.minos.checker.check.FaultEffects;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.client.operation.WatchOptions;
 import io.minos.nemesis.cluster.Capability;
+import io.minos.nemesis.disk.Mounts;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
@@ -152,7 +153,8 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
                 throw new ScenarioException(name + ": hosts: namespaces " + missing);
             });
         }
-        return StoreOffer.of(program).and(Place.of(cluster)).and(new MachineOffer(cluster.hosts(), askHosts));
+        return StoreOffer.of(program).and(Place.of(cluster)).and(new MachineOffer(cluster.hosts(), askHosts))
+                .and(new FullDiskOffer(program.hasQuota(), Mounts::arePossible));
     }
 
     /**
