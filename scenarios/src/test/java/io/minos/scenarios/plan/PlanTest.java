@@ -141,7 +141,7 @@ class PlanTest {
         assertThat(Plan.of(mixed, withoutRevisions).skippedWorkloads()).containsOnlyKeys("bank", "long-fork", "watch");
         assertThatThrownBy(() -> Plan.of(ScenarioFile.parse("f.yaml", head + "[{kind: bank}]"), withoutRevisions))
                 .hasMessageContaining("none of its workloads can run: bank (nothing would judge it: the store does not"
-                        + " promise an isolation level that forbids lost updates)");
+                        + " guarantee an isolation level that forbids lost updates)");
     }
 
     @Test

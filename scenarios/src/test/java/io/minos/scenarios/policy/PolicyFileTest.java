@@ -91,7 +91,7 @@ class PolicyFileTest {
             {scenarios: [kills], minDuration: {kils: 30s}}               ~ line 2, column 36: minDuration.kils is not a field             ~ (did you mean kills?)
             bugs: {confidence: 95%}                                      ~ line 2, column 1: bugs.oneRunIn is missing                     ~ missing
             bugs: {oneRunIn: 9, confidence: 100%}                        ~ line 2, column 21: bugs.confidence must be above 0%            ~ certain
-            waivers: [{fingerprint: watch}]                              ~ line 2, column 12: waivers[0].fingerprint must be promise/     ~ not "watch"
+            waivers: [{fingerprint: watch}]                              ~ line 2, column 12: waivers[0].fingerprint must be check/     ~ not "watch"
             waivers: [{fingerprint: wach/a/b}]                           ~ line 2, column 12: waivers[0].fingerprint cannot be "wach"     ~ (did you mean watch?)
             waivers: [{fingerprint: set/a/b, reason: x, owner: ' '}]     ~ line 2, column 45: waivers[0].owner is missing                 ~ missing
             waivers: [{fingerprint: set/a/b, reason: x, owner: y}]       ~ line 2, column 11: waivers[0].until is missing                 ~ missing
