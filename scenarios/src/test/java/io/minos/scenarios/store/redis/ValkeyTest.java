@@ -1,9 +1,10 @@
 package io.minos.scenarios.store.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.nemesis.fault.FaultKind;
 import io.minos.scenarios.cli.StoreRuns;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,19 +12,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Valkey runs through the code for Redis, whose failover {@code RedisTest} covers. */
 @Timeout(120)
 class ValkeyTest {
     @Test
-    void a_primary_that_is_cut_off_loses_what_it_acknowledged(@TempDir Path directory) throws IOException {
+    void a_node_keeps_its_configuration_in_a_power_cut(@TempDir Path directory) throws IOException {
         StoreRuns.assumeInstalled("valkey-server");
+        assumeTrue(FaultKind.POWER_CUT.missing().isEmpty(), () -> FaultKind.POWER_CUT.missing().orElseThrow());
 
-        Judgement judgement = StoreRuns.run(directory, Verdict.INVALID, """
-                cluster: {target: valkey}
+        StoreRuns.run(directory, Verdict.VALID, """
+                cluster: {target: valkey, nodes: 1, flags: {appendfsync: always}}
                 workloads: [{kind: set}]
-                duration: 6s
-                faults: [{kind: partition, target: leader, at: 500ms, for: 4s}]
+                duration: 3s
+                faults: [{kind: power-cut, target: n1, at: 1s, for: 200ms}]
                 """);
 
-        assertThat(StoreRuns.checks(judgement, Verdict.INVALID)).contains("set");
+        assertThat(directory.resolve("run/nodes/n1.log")).content().doesNotContain("port=6379", "port=26379");
     }
 }

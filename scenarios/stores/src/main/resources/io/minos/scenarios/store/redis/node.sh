@@ -23,7 +23,9 @@ $sentinel_settings
 sentinel announce-ip ${sentinel_reached% *}
 sentinel announce-port ${sentinel_reached#* }
 END
-  mv sentinel.new sentinel.conf || exit 1
+  # A power cut must not take what Minos has written, since that would be no fault of the store.
+  sync redis.conf sentinel.new && mv sentinel.new sentinel.conf && sync . || exit 1
 fi
-"$server" sentinel.conf --sentinel &
-exec "$server" redis.conf "$@"
+# The addresses are repeated, so that a process whose file was damaged does not listen on all interfaces.
+"$server" sentinel.conf --bind "${sentinel% *}" --port "${sentinel#* }" --sentinel &
+exec "$server" redis.conf --bind "${listen% *}" --port "${listen#* }" "$@"
