@@ -134,7 +134,7 @@ class TetherTest {
 
         assertThat(exits.poll(20, TimeUnit.SECONDS)).isEqualTo("3 false");
         assertThat(tree).noneMatch(ProcFs::alive);
-        assertThat(node.lastWords()).matches("exit status 3, and it left sleep \\(pid \\d+\\) behind: a wrapper has to stay as long as its node");
+        assertThat(node.lastWords()).matches("exit status 3, its log .*; it left sleep \\(pid \\d+\\) behind \\(a wrapper has to stay as long as its node\\)");
     }
 
     @Test

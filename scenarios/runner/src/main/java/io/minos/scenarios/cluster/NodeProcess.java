@@ -162,6 +162,7 @@ class NodeProcess {
         }
         String status = "exit status " + process.root().exitValue();
         List<String> left = endRest(process);
-        return left.isEmpty() ? status + ", " + logged : status + ", and it left " + String.join(", ", left) + " behind: a wrapper has to stay as long as its node";
+        return status + ", " + logged
+                + (left.isEmpty() ? "" : "; it left " + String.join(", ", left) + " behind (a wrapper has to stay as long as its node)");
     }
 }
