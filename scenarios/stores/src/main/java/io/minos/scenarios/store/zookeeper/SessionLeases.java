@@ -63,6 +63,10 @@ final class SessionLeases {
         Session session = new Session(server, Session.Identity.ofNew((int) Math.min(Integer.MAX_VALUE, grant.ttl() * 1_000))).within(timeout);
         try {
             Session.Identity granted = session.identity();
+            if (granted.timeoutMillis() < 1_000) {
+                // A history has whole seconds, and 0 would stand for the time that was requested.
+                throw new CallFailedException(new CallError("session-too-short", true, granted.timeoutMillis() + " ms"));
+            }
             leaseOfSession.put(granted.id(), grant.lease());
             leases.put(grant.lease(), new Lease(granted, new Semaphore(1)));
             return new Answer(new LeaseAction.Grant(grant.lease(), grant.ttl(), granted.timeoutMillis() / 1_000));
