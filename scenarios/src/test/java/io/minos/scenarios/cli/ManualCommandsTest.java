@@ -80,7 +80,7 @@ class ManualCommandsTest {
             "^run(?!.*--dry-run)", "run --dry-run",
             "^sim (?!mutants)", "sim --seconds-simulated 2 ",
             "--until-failure --time-limit 10m", "--until-failure --seed 1 --time-limit 300ms",
-            "1\\.\\.1000", "1..2",
+            "1\\.\\.(1000|600)", "1..2",
             "/opt/etcd-3\\.\\d/etcd", "/bin/true",
             "(examples|docs)/", "../$1/",
             "path/to/my\\.yaml|mine\\.yaml|smaller\\.yaml", "DIR/small.yaml",
