@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * etcd's promises to watchers, stream by stream, against the {@link Timeline} of everything the history proves. The kinds of
@@ -27,13 +28,13 @@ public final class WatchCheck implements Check {
             "the store has no revisions and does not guarantee sequential reads, so the order of events is open";
 
 
-    private final Duration liveBound;
+    private final @Nullable Duration liveBound;
 
     public WatchCheck() {
-        this(Duration.ZERO);
+        this.liveBound = null;
     }
 
-    /** @param liveBound how soon after it happened, and after all faults were healed, an event must have been delivered; zero: as the run event says */
+    /** @param liveBound how soon after it happened, and after all faults were healed, an event must have been delivered */
     public WatchCheck(Duration liveBound) {
         this.liveBound = liveBound;
     }
@@ -56,7 +57,7 @@ public final class WatchCheck implements Check {
 
     @Override
     public CheckResult check(History history, Budget budget) {
-        long liveBoundNanos = (liveBound.isZero() ? WatchLimits.of(history).delay() : liveBound).toNanos();
+        long liveBoundNanos = (liveBound == null ? WatchLimits.of(history).delay() : liveBound).toNanos();
         if (!Told.hasRevisions(history)) return new UnversionedWatches(name(), history, liveBoundNanos).judge();
         Ruling ruling = new Ruling(name(), "A watcher receives every change of its keys from its start revision, once, atomically, in order, with the previous value, and in time.", history);
         WatchProtocol.check(history, ruling);

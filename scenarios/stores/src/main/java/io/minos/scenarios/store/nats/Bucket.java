@@ -50,7 +50,7 @@ final class Bucket implements AutoCloseable {
     private static final int NO_MESSAGE = 10037;
     /** The key has another revision, or a write to it is in flight. The leader then proposes nothing. */
     private static final Set<Integer> WRONG_REVISION = Set.of(10071, 10164);
-    /** The server that got the request knew of no subscriber, and so passed it to nobody. */
+    /** The server that got the request had no subscriber for it, and so did not forward it. */
     private static final String NO_RESPONDERS = "503 No Responders";
 
     private interface Request<T> {
