@@ -23,7 +23,7 @@ process 2                     ├─ #11 read x → 1 ─┤
 #9 process 0 on n1: write x=2, ok at revision 111, 0.130 s to 0.134 s
 #11 process 2 on n3: read x → x=1 (mod 2), ok at revision 113, 0.140 s to 0.143 s
 
-A longest order that works: #9.
+A longest linearizable prefix: #9.
 Then x is 2; or x is 3.
 Next would be
   #11, but read x → 1 cannot be: x is 2

@@ -14,6 +14,6 @@ key x: search stopped after 30 s with 2,000,000 states</error>
 </testcase>
 <testcase name="f1 partition n1" classname="minos.small.faults" time="0.540"></testcase>
 <testcase name="f2 disk-full n2" classname="minos.small.faults" time="0.000">
-<error message="the fault took no effect that was seen" type="UNKNOWN">Without evidence that the fault took effect the run is no test of it.</error>
+<error message="the fault had no observed effect" type="UNKNOWN">Without evidence that the fault took effect, the run does not test it.</error>
 </testcase>
 </testsuite>

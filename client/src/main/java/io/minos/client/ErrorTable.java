@@ -37,12 +37,12 @@ public final class ErrorTable {
     private static final String LOOKS_FIRST = "auth/store.go: every change of users and roles looks first, and writes last";
 
     private static final List<Row> ROWS = List.of(
-            definite("connection-refused", broken(NOT_SENT, REFUSED), "nobody listened, so no byte was sent"),
+            definite("connection-refused", broken(NOT_SENT, REFUSED), "nothing was listening, so no byte was sent"),
             definite("connect-timeout", broken(NOT_SENT, TIMEOUT), "time ran out before there was a connection to send on"),
             definite("not-sent", stage(NOT_SENT), "the connection failed before the first byte of the request"),
-            indefinite("timeout", f -> f instanceof Failure.Broken b && b.cause() == TIMEOUT, "the request was sent, its answer may be on the way"),
+            indefinite("timeout", f -> f instanceof Failure.Broken b && b.cause() == TIMEOUT, "the request was sent, and its response may be in flight"),
             indefinite("connection-lost", stage(SENT), "a request that may have been written may have been read"),
-            indefinite("answer-cut", stage(ANSWERING), "the server had begun to answer; what, nobody knows"),
+            indefinite("answer-cut", stage(ANSWERING), "the server had begun to respond, and the response is unknown"),
 
             definite("too-many-requests", text("etcdserver: too many requests"), "v3_server.go, processInternalRaftRequestOnce: refused before it is proposed"),
             definite("request-too-large", text("etcdserver: request is too large"), "v3_server.go, processInternalRaftRequestOnce: refused before it is proposed"),

@@ -21,9 +21,9 @@ record AvailabilitySection(Markup page, Judgement judgement) {
         distributions();
         List<Window> windows = judgement.availability().windows();
         if (windows.isEmpty()) {
-            page.leaf("p", "No span of a second or more without a success was found.", "class", "none");
+            page.leaf("p", "No outage of a second or more was found.", "class", "none");
         } else {
-            page.leaf("h3", "Spans without one success");
+            page.leaf("h3", "Outages");
             windows(windows);
         }
         if (!judgement.availability().recoveries().isEmpty()) {
@@ -49,7 +49,7 @@ record AvailabilitySection(Markup page, Judgement judgement) {
             page.close();
         }
         page.close().close().close();
-        page.leaf("p", "Spans count from a second on. Median and p90 are by nearest rank. A dash: nobody saw it, which is not zero.", "class", "muted");
+        page.leaf("p", "An outage is at least one second without a successful operation. Median and p90 are by nearest rank. A dash means not observed, which is not zero.", "class", "muted");
     }
 
     private void windows(List<Window> windows) {

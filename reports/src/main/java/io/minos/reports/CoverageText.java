@@ -59,7 +59,7 @@ public record CoverageText(ApiCoverage coverage) {
         coverage.rows().values().stream().filter(row -> row.sent() == 0).map(Row::reason)
                 .filter(reason -> !reason.isEmpty()).distinct().sorted()
                 .forEach(reason -> gaps.add(
-                        gap("Asked by no workload", reason, row -> row.sent() == 0 && row.reason().equals(reason))));
+                        gap("Sent by no workload", reason, row -> row.sent() == 0 && row.reason().equals(reason))));
         gaps.removeIf(gap -> gap.fieldsByRpc.isEmpty());
         return gaps;
     }

@@ -11,7 +11,7 @@ record FaultsSection(Markup page, List<FaultRecord> faults, boolean isForeign) {
     void write() {
         if (faults.isEmpty()) {
             page.leaf("p", isForeign ? "Minos knows of none in this history, which another program recorded."
-                    : "None was injected: this run says nothing about how the store bears them.", "class", "none");
+                    : "None was injected, so this run says nothing about the store's fault tolerance.", "class", "none");
             return;
         }
         FaultGroups groups = FaultGroups.of(faults);

@@ -74,7 +74,7 @@ public record Headline(Verdict verdict, String sentence) {
         if (judgement.experiment().abort() != null) {
             return ended(judgement.reason());
         }
-        return "Nothing was found broken, but there is not enough evidence for a pass: " + ended(judgement.reason());
+        return "No violation was found, but there is not enough evidence for a pass: " + ended(judgement.reason());
     }
 
     private static String ended(String sentence) {

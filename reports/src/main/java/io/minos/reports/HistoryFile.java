@@ -25,7 +25,7 @@ record HistoryFile(Path path) {
         }
         try {
             HistoryReader.Summary read = HistoryReader.forEachWithLine(path, consumer);
-            return read.tornLine() == null ? Optional.empty() : Optional.of("The history's last line is not whole: the run was cut off while it was written.");
+            return read.tornLine() == null ? Optional.empty() : Optional.of("The history's last line is truncated: the run was interrupted while it was written.");
         } catch (HarnessFailure failure) {
             return FileProblem.in(failure).map(problem -> "The history cannot be read: " + problem + ".").or(() -> Optional.of(String.valueOf(failure.getMessage())));
         }

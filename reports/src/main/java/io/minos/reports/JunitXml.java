@@ -98,8 +98,8 @@ public final class JunitXml {
     private static Case fault(FaultRecord fault) {
         String name = fault.id() + " " + fault.kind() + (fault.target().isEmpty() ? "" : " " + String.join(",", fault.target()));
         long millis = fault.healedNanos() == null ? 0 : (fault.healedNanos() - fault.injectedNanos()) / 1_000_000;
-        String detail = "Without evidence that the fault took effect the run is no test of it." + fault.evidence().stream().map(e -> "\n  - " + e).collect(Collectors.joining());
-        return new Case("faults", name, millis, fault.effective() ? Verdict.VALID : Verdict.UNKNOWN, "the fault took no effect that was seen", detail);
+        String detail = "Without evidence that the fault took effect, the run does not test it." + fault.evidence().stream().map(e -> "\n  - " + e).collect(Collectors.joining());
+        return new Case("faults", name, millis, fault.effective() ? Verdict.VALID : Verdict.UNKNOWN, "the fault had no observed effect", detail);
     }
 
     private static Optional<Case> unshown(Judgement judgement, List<Case> shown) {

@@ -17,7 +17,7 @@ record OverTimeSection(Markup page, RunReport report, Optional<String> noTimelin
         page.close().open("figcaption")
                 .text("Shaded bands are faults, numbered as in the table above; diamonds and the dotted lines below them are changes of leader; "
                         + "an octagon and a solid line mark an anomaly. Latency is drawn where an operation was invoked, throughput and errors "
-                        + "where it completed. A black bar on the floor of the throughput: a span without one success.").close();
+                        + "where it completed. A black bar on the floor of the throughput: an outage.").close();
         page.close();
         noTimeline.ifPresentOrElse(why -> page.leaf("p", why, "class", "flaw"),
                 () -> page.open("p").leaf("a", "Zoom into the operations and search them in the timeline →", "href", Reports.TIMELINE, "class", "explore").close());

@@ -57,7 +57,7 @@ record VerdictHeader(Markup page, RunReport report) {
             page.leaf("p", judgement.reason(), "class", "seen");
         }
         page.leaf("p", switch (judgement.verdict()) {
-            case VALID -> "This run gives no reason to doubt the store. It is a test passed, not a proof.";
+            case VALID -> "This run gives no reason to doubt the store. A passed test is not a proof.";
             case INVALID -> "The store violated its guarantees.";
             case UNKNOWN -> "This is not a pass: the run showed too little, or a check could not finish.";
         }, "class", "meaning");

@@ -21,7 +21,7 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
     void write() {
         List<Exhibit> exhibits = report.exhibits();
         if (exhibits.isEmpty()) {
-            page.leaf("p", "The checks gave no counterexample; their reasons below are all there is.", "class", "none");
+            page.leaf("p", "The checks gave no counterexample; their reasons are below.", "class", "none");
         }
         exhibits.stream().limit(CARDS_MAX).forEach(this::card);
         if (exhibits.size() > CARDS_MAX) {
@@ -80,7 +80,7 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
             page.open("details").leaf("summary", "Step by step, as text for a bug report");
             page.leaf("pre", anomaly.summary() + "\n\n" + String.join("\n", text), "class", "scroll").close();
         } else if (exhibit.check().check().equals(InnerPromises.NAME)) {
-            page.leaf("p", "The last transitions before it, as events.log has them all; its head says what they mean:");
+            page.leaf("p", "The last transitions before it, from events.log, which begins with a legend:");
             page.leaf("pre", String.join("\n", anomaly.steps()), "class", "scroll");
         } else if (!anomaly.steps().isEmpty()) {
             page.open("ol", "class", "steps");

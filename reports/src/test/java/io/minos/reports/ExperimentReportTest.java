@@ -32,9 +32,9 @@ class ExperimentReportTest {
         Reports.write(directory, judgement);
         String page = Files.readString(directory.resolve(Reports.HTML));
 
-        assertThat(page).containsOnlyOnce(STATED.text()).contains("✓ held", STATED.why(), "At most 1 of 3 nodes was under faults at a time", "The store was the bound");
+        assertThat(page).containsOnlyOnce(STATED.text()).contains("✓ held", STATED.why(), "At most 1 of 3 nodes was under faults at a time", "The store was the bottleneck");
         assertThat(page.indexOf(STATED.text())).isLessThan(page.indexOf("</header>"));
-        assertThat(Files.readString(directory.resolve(Reports.SUMMARY))).containsOnlyOnce(STATED.text()).contains("it held: writesAgain took 1200 ms", "The store was the bound");
+        assertThat(Files.readString(directory.resolve(Reports.SUMMARY))).containsOnlyOnce(STATED.text()).contains("it held: writesAgain took 1200 ms", "The store was the bottleneck");
         assertThat(Files.readString(directory.resolve(Reports.JUNIT))).contains("<testcase name=\"writes go on within 5 s\" classname=\"minos.run.experiment\"");
     }
 

@@ -42,7 +42,7 @@ class HeadlineTest {
 
     @Test
     void unknown_gives_the_reason_and_is_no_pass() {
-        assertThat(line(Verdict.UNKNOWN, 1, 0)).isEqualTo("UNKNOWN: Nothing was found broken, but there is not enough evidence for a pass: the reason.");
+        assertThat(line(Verdict.UNKNOWN, 1, 0)).isEqualTo("UNKNOWN: No violation was found, but there is not enough evidence for a pass: the reason.");
     }
 
     private static CheckResult check(String name, Verdict verdict) {

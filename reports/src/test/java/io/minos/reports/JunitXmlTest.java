@@ -34,7 +34,7 @@ class JunitXmlTest {
     @Test
     void unknown_and_a_fault_without_evidence_are_errors() throws Exception {
         Document xml = Xml.parse(JunitXml.of(UNKNOWN));
-        assertThat(Xml.all(xml, "error")).extracting(e -> e.getAttribute("message")).containsExactly("key x: search stopped after 30 s with 2,000,000 states", "the fault took no effect that was seen");
+        assertThat(Xml.all(xml, "error")).extracting(e -> e.getAttribute("message")).containsExactly("key x: search stopped after 30 s with 2,000,000 states", "the fault had no observed effect");
         counts(xml, 4, 0, 2);
     }
 

@@ -69,7 +69,7 @@ class ReportsTest {
         Path history = directory.resolve(Reports.HISTORY);
         String whole = Files.readString(history);
         Files.writeString(history, whole.substring(0, whole.length() - 20));
-        assertThat(Files.readString(Reports.write(directory, sample.judgement()).html())).contains("was cut off while it was written", "class=\"overview\"");
+        assertThat(Files.readString(Reports.write(directory, sample.judgement()).html())).contains("was interrupted while it was written", "class=\"overview\"");
     }
 
     @Test

@@ -61,7 +61,7 @@ final class AlarmAnswers {
                 shown.forEach(alarm -> requireCause(answer, alarm));
                 timeline.standings().stream().filter(standing -> isLost(standing, answer)).findFirst()
                         .ifPresent(lost -> report("alarm-lost", answer, lost.alarm() + " is gone, although #"
-                                + lost.listed().index() + " listed it and nobody disarmed it", lost.listed()));
+                                + lost.listed().index() + " listed it and no request disarmed it", lost.listed()));
             }
         }
     }
@@ -70,7 +70,7 @@ final class AlarmAnswers {
         if (Collections.frequency(AlarmTimeline.shown(answer), alarm) > 1) {
             return Optional.of("it has " + alarm + " twice");
         } else if (answer.action() instanceof Administration.Disarm disarm && !disarm.alarm().equals(alarm)) {
-            return Optional.of("nobody asked to disarm " + alarm);
+            return Optional.of("no request disarmed " + alarm);
         } else if (!AlarmTimeline.isNoSpace(alarm) && !alarm.kind().equals(CORRUPT)) {
             return Optional.of("there is no alarm " + alarm.kind());
         } else if (!members.isEmpty() && !members.contains(alarm.member())) {

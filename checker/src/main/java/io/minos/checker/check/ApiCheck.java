@@ -132,9 +132,9 @@ public final class ApiCheck implements Check {
     static void completeness(KeySpaces.Space space, History history, Ruling ruling) {
         ReplayResult replay = space.replay();
         if (replay.wasOutOfTime()) {
-            ruling.unfinished("the time ran out in the replay of " + space.prefix() + "*");
+            ruling.unfinished("the time budget ran out in the replay of " + space.prefix() + "*");
         } else if (replay.hadTooManyStates()) {
-            ruling.doubt("indeterminate writes allow too many states of " + space.prefix() + "* to judge "
+            ruling.doubt("indeterminate writes allow too many states of " + space.prefix() + "* to check "
                     + Quantity.of(replay.notJudged(), "call"));
         }
         if (!FinalReads.areDue(history) || RunOrigin.of(history) == RunOrigin.TEST) {

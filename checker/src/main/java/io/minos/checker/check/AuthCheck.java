@@ -46,7 +46,7 @@ public final class AuthCheck implements Check {
         AuthDecisions decisions = new AuthDecisions(history, store, members, tokens, ruling);
         for (Operation operation : history.operations()) {
             if (!budget.spend(0, 64)) {
-                ruling.unfinished("the time ran out at operation #" + operation.index());
+                ruling.unfinished("the time budget ran out at operation #" + operation.index());
                 break;
             }
             Credentials caller = Credentials.of(operation.action());
@@ -75,7 +75,7 @@ public final class AuthCheck implements Check {
             ruling.doubt("only " + decisions.allowed() + " allowed and " + decisions.denied() + " denied requests had a single "
                     + "possible outcome, and " + DECISIONS_MIN + " of each are needed");
         }
-        return ruling.result(decisions.allowed() + " requests rightly allowed and " + decisions.denied() + " rightly denied, across "
+        return ruling.result(decisions.allowed() + " requests correctly allowed and " + decisions.denied() + " rightly denied, across "
                 + Quantity.of(changes, "change") + " of users and roles" + (tokens.survivors() == 0 ? "" : "; excused: "
                 + Quantity.of(tokens.survivors(), "request") + " accepted with a revoked token, by a member that may have "
                 + "skipped the revocation in a snapshot"));

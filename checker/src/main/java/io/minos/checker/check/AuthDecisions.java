@@ -86,7 +86,7 @@ final class AuthDecisions {
             reportAllowed(request, caller, rights, states.first());
         } else if (!wasAllowed && !mayDeny) {
             String summary = "#" + request.index() + " (" + request.f() + ") " + caller + " was denied by " + request.node()
-                    + ", although the user had every right that it needs.";
+                    + ", although the user had every permission that it needs.";
             report("wrongly-denied", summary, request, caller, states.first(), bound(request, caller, states.first(), false), null);
         } else if (mayAllow && mayDeny) {
             undecided++;

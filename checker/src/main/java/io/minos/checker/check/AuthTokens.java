@@ -59,7 +59,7 @@ final class AuthTokens {
         uses.computeIfAbsent(List.of(credentials.token(), String.valueOf(request.node())), absent -> new ArrayList<>()).add(request);
         Optional<Operation> login = login(credentials);
         if (accepted(request) && login.isEmpty()) {
-            ruling.anomaly("unknown-token", "#" + request.index() + " was accepted with a token that no login gave out.", null, request);
+            ruling.anomaly("unknown-token", "#" + request.index() + " was accepted with a token that no login issued.", null, request);
         } else if (accepted(request) && !credentials.isSigned()) {
             revoked(request, credentials, login.get(), ruling);
         }

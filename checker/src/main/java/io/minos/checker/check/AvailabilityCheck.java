@@ -44,7 +44,7 @@ public final class AvailabilityCheck implements Check {
         for (Map.Entry<String, JsonNode> limit : history.run().path(LIMITS).properties()) {
             Measure measure = Measure.of(limit.getKey()).orElse(null);
             if (measure == null || !limit.getValue().canConvertToLong()) {
-                ruling.doubt("the limit " + limit.getKey() + ": " + limit.getValue() + " is none that can be judged");
+                ruling.doubt("the limit " + limit.getKey() + ": " + limit.getValue() + " cannot be checked");
                 continue;
             }
             judge(measure, limit.getValue().asLong(), cases(measure, reckoning), ruling);
@@ -78,7 +78,7 @@ public final class AvailabilityCheck implements Check {
         Absence absence = each.absence();
         String length = (absence.ended() ? "for " : "for at least ") + absence.millis() + " ms";
         String end = absence.ended() ? "It was over at " + moment(absence.toNanos()) + "."
-                : "It was not over at " + moment(absence.toNanos()) + ", when clients stopped looking or the next fault came.";
+                : "It was not over at " + moment(absence.toNanos()) + ", when the clients stopped or the next fault began.";
         ruling.anomaly(Words.of(measure).kind(), since(measure, each) + " " + Words.of(measure).missing() + " " + length + "; the limit " + measure.text() + " is " + limitMillis + " ms.", null, List.of(),
                 List.of("It began at " + moment(absence.fromNanos()) + ".", end));
     }
@@ -94,7 +94,7 @@ public final class AvailabilityCheck implements Check {
         static Words of(Measure measure) {
             return switch (measure) {
                 case WITHOUT_SUCCESS -> new Words("without-success", "no operation succeeded", "no operation succeeded at all");
-                case NEW_LEADER -> new Words("late-leader", "there was no new leader", "no fault was seen to cost a leader its place");
+                case NEW_LEADER -> new Words("late-leader", "there was no new leader", "no fault was seen to depose a leader");
                 case WRITES_AGAIN -> new Words("late-writes", "no write succeeded", "no write was seen to succeed after a fault, and none was missed for longer");
                 case ELSEWHERE -> new Words("late-elsewhere", "nothing succeeded elsewhere", "no success elsewhere was seen after a fault, and none was missed for longer");
                 case EVERYWHERE_AFTER_HEAL -> new Words("late-everywhere", "nothing succeeded on some node", "no success on every node was seen after a heal, and none was missed for longer");

@@ -220,7 +220,7 @@ final class CandidateQueue {
         for (Candidacy other : acquired.subList(Math.max(0, at - NEIGHBOURS), Math.min(acquired.size(), at + NEIGHBOURS))) {
             if (other != first && other.lastsThrough(operation) && precedes(other, first, operation)) {
                 wrong(kind(first == null ? "wrong-refusal" : "two-holders", other), operation, "passes over " + other.key
-                        + ", which is older, has not been released, and has a lease that an answered renewal covers", other.call);
+                        + ", which is older, has not been released, and has a lease that an acknowledged renewal covers", other.call);
                 return;
             }
         }

@@ -84,7 +84,7 @@ public final class Compactions implements Check {
     private static void refused(Operation read, Action.ReadAt at, List<Operation> compactions, Ruling ruling) {
         long most = compactions.stream().filter(compaction -> compaction.index() < read.completed()).mapToLong(Compactions::of).max().orElse(0);
         if (at.revision() < most) return;
-        ruling.anomaly("refused-above", read.describe() + ": refused as compacted, although nobody had compacted further than revision " + most + ".", at.key(), List.of(read.index()), List.of());
+        ruling.anomaly("refused-above", read.describe() + ": refused as compacted, although no compaction had gone beyond revision " + most + ".", at.key(), List.of(read.index()), List.of());
     }
 
     private static long of(Operation compaction) {

@@ -135,10 +135,10 @@ final class Contradiction<S, A> {
 
     private void conclude(List<String> steps) {
         long optional = spans.stream().filter(Span::optional).count();
-        if (optional > 0) steps.add(Quantity.of(optional, "other change") + " may have taken effect at any moment that fits, or not at all: none helps.");
+        if (optional > 0) steps.add(Quantity.of(optional, "other change") + " may have taken effect at any time, or not at all; no choice explains the responses.");
         int skipped = skipped();
-        if (finding.prefix().isEmpty()) steps.add("Nothing can come first.");
-        else steps.add("A longest order that works: " + (skipped > 0 ? "… " : "") + finding.prefix().stream().skip(skipped).map(id -> "#" + id).collect(Collectors.joining(", ")) + ".");
+        if (finding.prefix().isEmpty()) steps.add("No operation can be linearized first.");
+        else steps.add("A longest linearizable prefix: " + (skipped > 0 ? "… " : "") + finding.prefix().stream().skip(skipped).map(id -> "#" + id).collect(Collectors.joining(", ")) + ".");
         for (String state : finding.states()) steps.add("Then " + state + ".");
         for (Finding.Blocked blocked : finding.blocked()) steps.add("Next would be #" + blocked.id() + ", but " + blocked.why() + ".");
     }

@@ -65,7 +65,7 @@ public final class Convergence implements Check {
 
     @Override
     public CheckResult check(History history, Budget budget) {
-        Ruling ruling = new Ruling(name(), "After heal all members hold the same keys, values and revisions, and list the same members, alarms and leases.", history);
+        Ruling ruling = new Ruling(name(), "After all faults are healed, all members hold the same keys, values and revisions, and list the same members, alarms and leases.", history);
         Map<String, Map<String, Operation>> reads = lastReads(history);
         Set<String> nodes = new TreeSet<>();
         history.run().path("nodes").forEach(node -> nodes.add(node.isObject() ? node.path("name").asText() : node.asText()));

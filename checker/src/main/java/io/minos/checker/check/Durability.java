@@ -109,7 +109,7 @@ public final class Durability implements Check {
         } else if (found.mod() == revision && !found.value().equals(last.value())) {
             wrong = "is " + found + " at the very revision of the change";
         } else if (found.mod() > revision && changes.stream().noneMatch(change -> found.value().equals(change.value()) && mayFollow(change, last, read))) {
-            wrong = "is " + found + ", which nobody can have written after";
+            wrong = "is " + found + ", which no later request can have written";
         }
         if (wrong == null) return;
         ruling.anomaly("lost", "The acknowledged change of " + last.key() + " (" + (last.value() == null ? "deleted" : last.value()) + " at revision " + revision + ") is lost: the key " + wrong + ".", last.key(),

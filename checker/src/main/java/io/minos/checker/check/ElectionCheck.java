@@ -60,7 +60,7 @@ public final class ElectionCheck implements Check {
     @Override
     public CheckResult check(History history, Budget budget) {
         Ruling ruling = new Ruling(name,
-                "One candidate is first at a time, in the order of arrival, until it lets go or its lease ends.", history);
+                "One candidate is first at a time, in the order of arrival, until it resigns or its lease ends.", history);
         Map<String, List<Operation>> byName = new TreeMap<>();
         history.operations(acquisition).forEach(call -> byName.putIfAbsent(call.action().firstKey(), new ArrayList<>()));
         history.operations(ElectionAction.class).stream().filter(call -> byName.containsKey(call.action().firstKey()))

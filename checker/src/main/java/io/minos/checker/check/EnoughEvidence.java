@@ -38,7 +38,7 @@ public final class EnoughEvidence implements Check {
 
     @Override
     public CheckResult check(History history, Budget budget) {
-        Ruling ruling = new Ruling(name(), "The run saw enough to be judged: answered reads and writes of every workload, during the faults and after them, and from every node a final read of all that was changed.", history);
+        Ruling ruling = new Ruling(name(), "The run has enough evidence for a verdict: completed reads and writes of every workload, during the faults and after them, and a final read of all changed keys from every node.", history);
         LoadRequests load = LoadRequests.of(history);
         long ok = load.all().stream().filter(Operation::ok).count();
         if (ok == 0) ruling.doubt("no operation was answered");

@@ -41,7 +41,7 @@ public final class FaultsEffective implements Check {
         long met = faults.stream().filter(fault -> !fault.missed()).count();
         long missed = faults.size() - met + Faults.neverInjected(history).size();
         if (missed > 0) ruling.fact("missed", missed);
-        if (met == 0) ruling.doubt(missed == 0 ? "no fault was injected" : "every fault was optional and missed, so the store met none");
+        if (met == 0) ruling.doubt(missed == 0 ? "no fault was injected" : "every fault was optional and missed, so none affected the store");
         return ruling.result((met == 1 ? "1 fault, with evidence" : met + " faults, each with evidence")
                 + (missed == 0 ? "" : "; " + missed + " optional missed"));
     }

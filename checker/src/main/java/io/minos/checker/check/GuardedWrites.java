@@ -92,8 +92,8 @@ final class GuardedWrites {
                 if (before == null || before.completed() > operation.index() || !Boolean.TRUE.equals(write.succeeded())) continue;
                 Seen read = ((GuardedRead) before.action()).seen();
                 if (read == null || write.prev() == null || read.mod() == write.prev().mod()) continue;
-                into.putIfAbsent(operation.index(), anomaly(kind, write.key(), operation.describe() + " overwrote " + write.prev() + ", which somebody wrote after the holder had read " + read + ".", before, operation,
-                        "It follows that " + write.holder() + " did not hold the lock all the while."));
+                into.putIfAbsent(operation.index(), anomaly(kind, write.key(), operation.describe() + " overwrote " + write.prev() + ", which another client wrote after the holder had read " + read + ".", before, operation,
+                        "It follows that " + write.holder() + " did not hold the lock throughout."));
             }
         }
     }

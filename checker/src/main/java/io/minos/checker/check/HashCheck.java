@@ -67,7 +67,7 @@ public final class HashCheck implements Check {
     @Override
     public CheckResult check(History history, Budget budget) {
         Ruling ruling = new Ruling(name(),
-                "Members that have compacted alike report the same hash of their keys at the same revision.", history);
+                "Members with the same compact revision report the same hash of their keys at the same revision.", history);
         long comparisons = 0;
         Set<String> differing = new HashSet<>();
         Map<Subject, List<Operation>> groups = comparable(history);

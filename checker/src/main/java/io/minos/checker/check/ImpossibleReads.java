@@ -83,7 +83,7 @@ final class ImpossibleReads {
     private void judge(Recorded txn, String key, Datum element, String reads) {
         Recorded writer = writers.get(key + "=" + element);
         if (writer == null) {
-            anomaly("garbage-read", reads + ", but nobody wrote " + element + ".", key, txn, txn);
+            anomaly("garbage-read", reads + ", but no operation wrote " + element + ".", key, txn, txn);
         } else if (writer.failed() && forbidsAbortedReads) {
             anomaly("G1a", reads + ", but #" + writer.index() + ", which wrote " + element + ", had failed.", key, txn,
                     writer);

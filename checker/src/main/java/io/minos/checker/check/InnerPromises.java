@@ -37,7 +37,7 @@ public final class InnerPromises implements Check {
             String promise = value.path("promise").asText();
             ruling.anomaly(promise, promise + ": " + value.path("detail").asText(), null, List.of(), texts(value.path("last")));
         }
-        if (!simulated(history)) ruling.doubt("nobody watched the members: this was no simulation");
+        if (!simulated(history)) ruling.doubt("the members' internal state is visible only in a simulation");
         return ruling.result("no step violated an invariant");
     }
 

@@ -73,7 +73,7 @@ public final class LeaseCheck implements Check {
         LeaseLives lives = new LeaseLives(history, drift, ruling);
         for (Lease lease : leases.all()) {
             if (!budget.spend(0, 1 + lease.keepAlives.size())) {
-                ruling.doubt("the budget ran out before all leases were judged");
+                ruling.doubt("the budget ran out before all leases were checked");
                 break;
             }
             lives.judge(lease);
@@ -92,13 +92,13 @@ public final class LeaseCheck implements Check {
         String remaining = keys == 0 ? "" : "; " + Quantity.of(keys, "key") + " remained in the end";
         boolean current = Guarantees.of(history).hasLinearizableReads();
         if (granted == 0) ruling.doubt("no lease was granted");
-        else if (lives.looksWhileCovered() == 0 && current) ruling.doubt("nobody looked at a key while an answered renewal covered it");
-        else if (ends.keysGone() == 0) ruling.doubt("no key was seen to have gone with its lease");
+        else if (lives.looksWhileCovered() == 0 && current) ruling.doubt("no key was read while an acknowledged renewal covered it");
+        else if (ends.keysGone() == 0) ruling.doubt("no key was seen to be deleted with its lease");
         else if (ends.expiries() == 0 && !Told.hasRevisions(history)) {
-            ruling.doubt("no lease was seen to expire, so expiry is not judged" + remaining);
+            ruling.doubt("no lease was seen to expire, so expiry is not checked" + remaining);
         }
-        String end = ends.expiries() == 0 ? "; none was seen to expire, so expiry is not judged" + remaining
-                : keys == 0 ? ", and gone with its keys in the end" : "; " + ends.expiries() + " were seen to expire" + remaining;
-        return ruling.result(Quantity.of(granted, "lease") + ", each there in all " + lives.looksWhileCovered() + " looks while it was covered" + end);
+        String end = ends.expiries() == 0 ? "; none was seen to expire, so expiry is not checked" + remaining
+                : keys == 0 ? ", and finally deleted with its keys" : "; " + ends.expiries() + " were seen to expire" + remaining;
+        return ruling.result(Quantity.of(granted, "lease") + ", each present in all " + lives.looksWhileCovered() + " reads while it was covered" + end);
     }
 }

@@ -81,7 +81,7 @@ final class LeaseEnds {
         long settleNanos = guarantees.hasLinearizableReads() ? 0 : guarantees.settle().toNanos();
         long overdue = calm.overdueNanos(touched.computeIfAbsent(lease, Lease::lastRenewedNanos), lease.ttlSeconds(), read.invokedNanos());
         if (overdue < boundNanos + settleNanos) return;
-        anomaly(lease, "outlives", kv.key() + " was there " + overdue / 1_000_000 + " ms after its lease " + lease.id + " of " + lease.ttlSeconds() + " s must have run out: nobody can have renewed it since, and no fault was active.", kv.key(), lease.grants.get(0), look);
+        anomaly(lease, "outlives", kv.key() + " was there " + overdue / 1_000_000 + " ms after its lease " + lease.id + " of " + lease.ttlSeconds() + " s must have expired: no request can have renewed it since, and no fault was active.", kv.key(), lease.grants.get(0), look);
     }
 
     private void anomaly(Lease lease, String kind, String summary, String key, Operation before, Look look) {

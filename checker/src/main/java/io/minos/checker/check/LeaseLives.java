@@ -101,7 +101,7 @@ final class LeaseLives {
         for (Operation alive : lease.keepAlives) {
             if (!Leases.renewed(alive) || alive.index() < end.completed() || alive.completed() > lease.until()) continue;
             boolean revoked = lease.revokes.contains(end);
-            ruling.anomaly(revoked ? "renewed-after-revoke" : "renewed-after-gone", "Lease " + lease.id + " was renewed after " + (revoked ? "its revocation was acknowledged." : "an answer had said that it is gone."), null, end, alive);
+            ruling.anomaly(revoked ? "renewed-after-revoke" : "renewed-after-gone", "Lease " + lease.id + " was renewed after " + (revoked ? "its revocation was acknowledged." : "a response had reported that it no longer exists."), null, end, alive);
             return;
         }
     }
@@ -112,7 +112,7 @@ final class LeaseLives {
         Operation second = lease.grants.get(1);
         boolean both = first.ok() && second.ok() && first.completed() < second.index();
         if (!both || second.completedNanos() >= lease.cover(drift).map(Cover::untilNanos).orElse(0L) || lease.mayBeRevokedFrom() < second.completed()) return;
-        ruling.anomaly("granted-twice", "Lease " + lease.id + " was granted again while it lived.", null, first, second);
+        ruling.anomaly("granted-twice", "Lease " + lease.id + " was granted again while it was live.", null, first, second);
     }
 
     /** Pairs of a look and a key that had to be there. */

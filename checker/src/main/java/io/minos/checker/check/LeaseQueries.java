@@ -88,7 +88,7 @@ final class LeaseQueries {
         boolean covered = least > 0 && operation.completed() < lease.mayBeRevokedFrom();
         if (query.granted() == 0) {
             if (covered) {
-                wrong("gone", operation, "finds no lease, although an answered grant or renewal covers it", lease.grants.get(0));
+                wrong("gone", operation, "finds no lease, although an acknowledged grant or renewal covers it", lease.grants.get(0));
             }
         } else if (revoked.isPresent()) {
             wrong("unrevoked", operation, "finds the lease after its revocation was acknowledged", revoked.get());

@@ -22,7 +22,7 @@ public final class LinearizableRegister implements Check {
 
     @Override
     public CheckResult check(History history, Budget budget) {
-        Ruling ruling = new Ruling(name(), "Every read, write, delete and compare-and-set takes effect at one moment between its call and its answer, in the order of its revision.", history);
+        Ruling ruling = new Ruling(name(), "Every read, write, delete and compare-and-set takes effect atomically between its invocation and its response, in the order of its revision.", history);
         Map<String, List<Span<Register.Action>>> registers = Spans.of(history).registers(Workloads.of(history).registers());
         LinearJudge judge = new LinearJudge(history, ruling, budget);
         judge.judge(registers.entrySet().stream().map(register -> new LinearJudge.Named<>(register.getKey(), register.getValue(), new Register(register.getKey()))).toList());

@@ -26,7 +26,7 @@ public final class LinearizableTxn implements Check {
 
     @Override
     public CheckResult check(History history, Budget budget) {
-        Ruling ruling = new Ruling(name(), "Every transaction takes effect as a whole at one moment between its call and its answer, in the order of its revision.", history);
+        Ruling ruling = new Ruling(name(), "Every transaction takes effect atomically between its invocation and its response, in the order of its revision.", history);
         MultiRegister model = new MultiRegister();
         List<List<Span<MultiRegister.Action>>> groups = Partition.byKeys(Spans.of(history).transactions(Workloads.of(history).txns()), model);
         LinearJudge judge = new LinearJudge(history, ruling, budget);

@@ -48,7 +48,7 @@ public final class LockCheck implements Check {
 
     @Override
     public CheckResult check(History history, Budget budget) {
-        Ruling ruling = new Ruling(name(), "A lock has one holder at a time, by its leases' rules; what is fenced by the holder's revision happens only while he holds it.", history);
+        Ruling ruling = new Ruling(name(), "A lock has one holder at a time while its lease is live, and a write that is fenced by the holder's revision succeeds only while the lock is held.", history);
         Holdings holdings = new Holdings(history);
         long handovers = holdings.overlaps(drift, ruling);
         if (!Told.hasRevisions(history) && history.operations(LockAction.GuardedWrite.class).isEmpty()) {
@@ -93,6 +93,6 @@ public final class LockCheck implements Check {
 
     private static String finding(GuardedWrites.Account unfenced) {
         if (unfenced.overlaps().isEmpty()) return "";
-        return ". Finding: of " + Quantity.of(unfenced.succeeded(), "write") + " without a fence " + unfenced.overlaps().size() + " overlapped with another holder's, which etcd's locks are known to allow; not held against the store";
+        return ". Finding: of " + Quantity.of(unfenced.succeeded(), "write") + " without a fence " + unfenced.overlaps().size() + " overlapped with another holder's, which etcd's locks are known to allow; this is not a violation";
     }
 }

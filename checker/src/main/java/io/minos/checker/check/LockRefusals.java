@@ -96,7 +96,7 @@ final class LockRefusals {
             ruling.anomaly("wrong-refusal", summary + ".", lock, refusal);
             return;
         }
-        String end = claim(holder).endIndex() < refusal.index() ? "had given it up"
+        String end = claim(holder).endIndex() < refusal.index() ? "had released it"
                 : "had a lease that should have expired more than " + LeaseCheck.END_BOUND.toSeconds() + " s before";
         ruling.anomaly("wrong-refusal", summary + ": its last holder, #" + holder.index() + ", " + end + ".", lock,
                 holder, refusal);
@@ -132,7 +132,7 @@ final class LockRefusals {
         if (refused && granted.completed() < release.index() && release.completed() < lease.mayBeRevokedFrom()
                 && lease.cover(drift).filter(cover -> release.completedNanos() < cover.untilNanos()).isPresent()) {
             ruling.anomaly("not-held", "#" + release.index() + " was refused because it does not hold the lock "
-                    + attempt.lock() + ", which #" + granted.index() + " had got under a lease that still lived.",
+                    + attempt.lock() + ", which #" + granted.index() + " had acquired under a lease that was still live.",
                     attempt.lock(), granted, release);
         }
     }

@@ -36,7 +36,7 @@ public final class Members implements Check {
 
     @Override
     public CheckResult check(History history, Budget budget) {
-        Ruling ruling = new Ruling(name(), "Members change one at a time, only as was asked for, and no id is used twice.", history);
+        Ruling ruling = new Ruling(name(), "Members change one at a time and only by request, and no id is used twice.", history);
         List<Operation> changes = changes(history);
         long lists = new ByNode(changes, ListedAttributes.unstarted(history), ruling).judge(history);
         reused(changes, ruling);
@@ -47,7 +47,7 @@ public final class Members implements Check {
         ruling.fact("lists", lists);
         ruling.fact("changesInLogs", steps);
         if (changes.stream().noneMatch(Operation::ok)) ruling.doubt("no change of members was acknowledged");
-        else if (lists == 0 && steps == 0) ruling.doubt("nobody saw what became of the changes");
+        else if (lists == 0 && steps == 0) ruling.doubt("no later member list shows the outcome of the changes");
         return ruling.result(Quantity.of(changes.stream().filter(Operation::ok).count(), "change") + " acknowledged, each by itself, as " + Quantity.of(lists, "list") + " and " + Quantity.of(steps, "change") + " in logs show");
     }
 
@@ -165,7 +165,7 @@ public final class Members implements Check {
                 gone.put(list.node() + " " + member.id(), list);
                 if (!asked(Administration.MemberRemove.class, member.id(), list)) changed.add(member.id());
             }
-            if (!changed.isEmpty()) ruling.anomaly("unexplained", "Between two lists of " + list.node() + " these changed, and nobody had asked for it: " + String.join(", ", changed) + ".", null, before, list);
+            if (!changed.isEmpty()) ruling.anomaly("unexplained", "Between two lists of " + list.node() + " these changed without a request: " + String.join(", ", changed) + ".", null, before, list);
         }
 
         /** At any time before: a member that was behind may show now what was asked for long ago. An addition without an answer explains any id. */

@@ -76,13 +76,13 @@ public final class ModelCheck<S, A> implements Check {
     public CheckResult check(History history, Budget budget) {
         List<Part<S, A>> parts = parts();
         decide(parts, budget);
-        Ruling ruling = new Ruling(name(), "Every operation takes effect at one moment between its call and its answer.", history);
+        Ruling ruling = new Ruling(name(), "Every operation takes effect atomically between its invocation and its response.", history);
         LinearJudge judge = new LinearJudge(history, ruling, budget);
         for (Part<S, A> part : parts) judge.rule(part.name, part.spans, part.reduced, part.finding, part.model);
         if (second.isPresent()) compare(parts, ruling);
         judge.summary();
         long operations = parts.stream().mapToLong(part -> part.spans.size()).sum();
-        if (operations == 0) ruling.doubt("no operation that says something");
+        if (operations == 0) ruling.doubt("no operation constrains the state");
         String object = Quantity.of(operations, "operation") + " on " + (objects.size() == 1 ? objects.keySet().iterator().next() : Quantity.of(objects.size(), "object"));
         return ruling.result(object + (objects.size() == 1 ? ", linearizable" : ", each linearizable"));
     }

@@ -68,7 +68,7 @@ final class Past {
         if (known.revision() > shown.mod()) return new Wrong(key, "was changed in between: " + known, known);
         if (!Objects.equals(known.value(), shown.value())) return new Wrong(key, "was changed otherwise: " + known, known);
         boolean asked = last.attempts().stream().anyMatch(attempt -> attempt.index() < answer.completed());
-        return asked ? null : new Wrong(key, "was never asked to be " + shown.value(), null);
+        return asked ? null : new Wrong(key, "was never requested to be " + shown.value(), null);
     }
 
     /** A deletion that is not known by its revision may lie anywhere between: one without an answer, or in a txn, or by a lease's end. */

@@ -51,7 +51,7 @@ public final class Quota implements Check {
 
     @Override
     public CheckResult check(History history, Budget budget) {
-        Ruling ruling = new Ruling(name(), "While NOSPACE stands every member refuses writes with that error, and answers reads and deletions; disarmed, it takes writes again.", history);
+        Ruling ruling = new Ruling(name(), "While NOSPACE is raised, every member refuses writes with that error and serves reads and deletions; once it is disarmed, writes succeed again.", history);
         AlarmTimeline timeline = new AlarmTimeline(history);
         new AlarmAnswers(history, timeline, ruling).check();
         if (concerns(history) && !wasFull(history)) return ruling.result("no store was full; " + Quantity.of(timeline.listings().size(), "list") + " of other alarms, each with a cause");
@@ -74,11 +74,11 @@ public final class Quota implements Check {
         ruling.fact("writesRefused", refused.all());
         ruling.fact("readsMeanwhile", reads.all());
         ruling.fact("deletionsMeanwhile", deletions.all());
-        if (standings.isEmpty()) ruling.doubt("nobody saw the alarm NOSPACE stand");
-        if (refused.all() == 0) ruling.doubt("no write was refused for want of space");
-        if (reads.all() == 0) ruling.doubt("no read was answered while NOSPACE stood");
-        if (deletions.all() == 0) ruling.doubt("no deletion was answered while NOSPACE stood");
-        reads.unlike(refused).forEach(node -> ruling.doubt(node + " answered while NOSPACE stood, and was seen to refuse no write"));
+        if (standings.isEmpty()) ruling.doubt("no response showed the alarm NOSPACE");
+        if (refused.all() == 0) ruling.doubt("no write was refused for lack of space");
+        if (reads.all() == 0) ruling.doubt("no read was answered while NOSPACE was raised");
+        if (deletions.all() == 0) ruling.doubt("no deletion was answered while NOSPACE was raised");
+        reads.unlike(refused).forEach(node -> ruling.doubt(node + " answered while NOSPACE was raised, and was seen to refuse no write"));
         worksAgain(history, ruling);
         return ruling.result(Quantity.of(refused.all(), "write") + " refused by " + refused.nodes() + "; meanwhile " + Quantity.of(reads.all(), "read") + " and " + Quantity.of(deletions.all(), "deletion") + " answered, and writes after disarming");
     }
@@ -122,22 +122,22 @@ public final class Quota implements Check {
     private static void needless(Operation refused, Ruling ruling) {
         boolean deletion = isDeletion(refused);
         if (!deletion && (writes(refused) || !reads(refused))) return;
-        String summary = refused.describe() + ": refused for want of space, which it does not need.";
+        String summary = refused.describe() + ": refused for lack of space, which it does not need.";
         ruling.anomaly(deletion ? "deletion-refused" : "read-refused", summary, null, List.of(refused.index()), List.of(), new Impossible(refused.index(), null, deletion ? "done" : "an answer"));
     }
 
     private static void accepted(Operation write, List<Standing> standings, Ruling ruling) {
         Standing standing = standings.stream().filter(one -> one.covers(write)).findFirst().orElseThrow();
-        ruling.anomaly("accepted", write.describe() + ": accepted while NOSPACE stood, as #" + standing.listed().index() + " had listed it.", null, List.of(standing.listed().index(), write.index()),
+        ruling.anomaly("accepted", write.describe() + ": accepted while NOSPACE was raised, as #" + standing.listed().index() + " had listed it.", null, List.of(standing.listed().index(), write.index()),
                 List.of(standing.listed().describe() + ".", write.describe() + "."),
-                new Impossible(write.index(), null, "refused for want of space"));
+                new Impossible(write.index(), null, "refused for lack of space"));
     }
 
     /** A write is refused because the alarm stands, or raises it. Either way it is there until somebody disarms it. */
     private static void requireAlarm(Operation refused, AlarmTimeline timeline, Ruling ruling) {
         List<Operation> later = timeline.listings().stream().filter(listing -> listing.index() > refused.index() && listing.invokedNanos() >= refused.completedNanos()).toList();
         if (later.isEmpty()) {
-            if (timeline.disarmings().stream().noneMatch(disarm -> timeline.mayApplyAfter(disarm, refused))) ruling.doubt("nobody listed the alarms after the last refused write");
+            if (timeline.disarmings().stream().noneMatch(disarm -> timeline.mayApplyAfter(disarm, refused))) ruling.doubt("no request listed the alarms after the last refused write");
             return;
         }
         Operation next = later.get(0);
@@ -148,10 +148,10 @@ public final class Quota implements Check {
                 timeline.disarmings().stream().filter(disarm -> disarm.index() < refused.index()).mapToLong(Operation::completedNanos)).max();
         boolean recently = freedNanos.isPresent() && refused.invokedNanos() - freedNanos.getAsLong() < LAGS_NANOS_MAX;
         if (!timeline.mayLag(refused)) {
-            ruling.anomaly("stuck", refused.describe() + ": refused for want of space, although #" + next.index() + " then listed no alarm and nobody had disarmed one since.",
+            ruling.anomaly("stuck", refused.describe() + ": refused for lack of space, although #" + next.index() + " then listed no alarm and no request had disarmed one since.",
                     null, List.of(refused.index(), next.index()), List.of(refused.describe() + ".", next.describe() + "."), new Impossible(refused.index(), null, "accepted"));
         } else if (!recently) {
-            ruling.doubt("a write was refused for want of space during a fault, and no alarm followed");
+            ruling.doubt("a write was refused for lack of space during a fault, and no alarm followed");
         }
     }
 

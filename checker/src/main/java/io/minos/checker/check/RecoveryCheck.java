@@ -49,7 +49,7 @@ public final class RecoveryCheck implements Check {
 
     @Override
     public CheckResult check(History history, Budget budget) {
-        Ruling ruling = new Ruling(NAME, "Within " + BOUND.toSeconds() + " s after the last fault is healed, the cluster takes writes "
+        Ruling ruling = new Ruling(NAME, "Within " + BOUND.toSeconds() + " s after the last fault is healed, the cluster accepts writes "
                 + "and every node answers.", history);
         long healed = WatchCheck.healedNanos(history);
         Optional<String> unhealed = healed == Long.MAX_VALUE ? Optional.of("a fault was never healed") : failedHeal(history);
@@ -64,7 +64,7 @@ public final class RecoveryCheck implements Check {
         Set<String> looping = inCrashLoop(history, subjects, healed);
         boolean majorityLoops = looping.size() > history.run().path("nodes").size() / 2;
         subjects.forEach((node, requests) -> outage(requests).ifPresent(outage -> {
-            String what = (node.isEmpty() ? "The cluster took no write" : node + " answered no request") + " for "
+            String what = (node.isEmpty() ? "The cluster accepted no write" : node + " answered no request") + " for "
                     + outage.nanos() / 1_000_000_000 + " s " + when;
             String cause = looping.contains(node) ? ": it exited whenever it was started"
                     : majorityLoops ? ": a majority of the nodes exited whenever they were started" : "";

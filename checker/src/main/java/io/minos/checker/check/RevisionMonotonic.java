@@ -42,7 +42,7 @@ public final class RevisionMonotonic implements Check {
 
     @Override
     public CheckResult check(History history, Budget budget) {
-        Ruling ruling = new Ruling(name(), "Revisions never fall, every change has one of its own, and none comes from nowhere.", history);
+        Ruling ruling = new Ruling(name(), "Revisions never decrease, every change has its own revision, and every revision has a change.", history);
         List<Operation> told = Told.of(history).answers();
         ownRevisions(told, ruling);
         realTime(history, ruling);
@@ -108,7 +108,7 @@ public final class RevisionMonotonic implements Check {
     private static void newerThanItself(Operation operation, Ruling ruling) {
         Changes.shown(operation, kv -> {
             if (kv.mod() > operation.revision() || kv.create() > kv.mod()) {
-                ruling.anomaly("newer-than-header", "An answer at revision " + operation.revision() + " shows " + kv + ", created at " + kv.create() + ".", kv.key(), operation);
+                ruling.anomaly("newer-than-header", "A response at revision " + operation.revision() + " shows " + kv + ", created at " + kv.create() + ".", kv.key(), operation);
             }
         });
     }

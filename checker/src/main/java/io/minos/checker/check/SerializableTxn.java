@@ -40,10 +40,10 @@ public final class SerializableTxn implements Check {
 
     @Override
     public CheckResult check(History history, Budget budget) {
-        Ruling ruling = new Ruling(name(), "What transactions read and wrote, and when they ran, contradicts itself nowhere.", history);
+        Ruling ruling = new Ruling(name(), "Transactions are strictly serializable: their dependencies and their real-time order form no cycle.", history);
         Optional<Txns> txns = TxnColumns.of(Workloads.of(history).txns(), budget);
         if (txns.isEmpty()) {
-            ruling.unfinished("time was over before the history's transactions were put together");
+            ruling.unfinished("the time budget ran out before the history's transactions were assembled");
             return ruling.result("");
         }
         TxnReport report = TxnAnalysis.of(txns.get(), Options.NOTHING_GRANTED, budget);

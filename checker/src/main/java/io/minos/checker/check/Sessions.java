@@ -35,7 +35,7 @@ public final class Sessions implements Check {
 
     @Override
     public CheckResult check(History history, Budget budget) {
-        Ruling ruling = new Ruling(name(), "A client that goes from member to member reads its own writes, and never anything older than it has seen.", history);
+        Ruling ruling = new Ruling(name(), "A client that moves between members reads its own writes, and never anything older than it has seen.", history);
         Map<String, List<Operation>> sessions = ByProcess.of(history);
         long ownElsewhere = 0;
         long pinned = 0;
@@ -48,7 +48,7 @@ public final class Sessions implements Check {
         ruling.fact("sessions", sessions.size());
         ruling.fact("ownWritesReadElsewhere", ownElsewhere);
         ruling.fact("serializableReadsOfToldRevisions", pinned);
-        if (sessions.isEmpty()) ruling.doubt("no client went from one member to another");
+        if (sessions.isEmpty()) ruling.doubt("no client moved from one member to another");
         else if (ownElsewhere == 0) ruling.doubt("no client read at another member what it had written");
         return ruling.result(Quantity.of(sessions.size(), "session") + " over several members; " + Quantity.of(ownElsewhere, "read") + " of own writes elsewhere");
     }

@@ -58,10 +58,10 @@ public final class SetCheck implements Check {
         ruling.fact("elements", elements.size());
         ruling.fact("acknowledged", acknowledged);
         ruling.fact("reads", reads.size());
-        if (acknowledged == 0) ruling.doubt("no element was added for certain");
+        if (acknowledged == 0) ruling.doubt("no addition was acknowledged");
         if (!judged) ruling.doubt("no read of the whole set was answered");
         else if (presence.unread > 0 && history.isWhole()) ruling.doubt("no read follows the addition of " + Quantity.of(presence.unread, "element") + ", so a loss would not show");
-        return ruling.result(Quantity.of(acknowledged, "element") + " added, none lost, stale or doubled in " + Quantity.of(reads.size(), "read"));
+        return ruling.result(Quantity.of(acknowledged, "element") + " added, none lost, stale or duplicated in " + Quantity.of(reads.size(), "read"));
     }
 
     private static final class Element {
@@ -125,7 +125,7 @@ public final class SetCheck implements Check {
     }
 
     private static void phantom(Operation read, Kv kv, List<Operation> adds, Ruling ruling) {
-        String why = adds.isEmpty() ? "nobody had tried to add" : "was only added by operations that certainly failed";
+        String why = adds.isEmpty() ? "no operation had tried to add" : "was only added by operations that definitely failed";
         ruling.anomaly("phantom", "A read contains " + kv.key() + ", which " + why + ".", kv.key(), indices(adds, read), List.of(read.describe() + "."));
     }
 

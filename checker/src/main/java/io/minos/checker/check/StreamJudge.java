@@ -146,7 +146,7 @@ final class StreamJudge {
         if (space.isCertain(event) ? change == null : !event.delete() && !space.mayBeWritten(event.kv(), response.index())) {
             anomaly("phantom", "No operation explains " + event + ".", key, response, List.of());
         } else if (change == null || !space.isCertain(event)) {
-            if (!space.mayBeWritten(event.prev(), response.index())) prevAnomaly("came with a value before it that nobody wrote: " + event.prev(), response, event, null);
+            if (!space.mayBeWritten(event.prev(), response.index())) prevAnomaly("came with a previous value that no operation wrote: " + event.prev(), response, event, null);
         } else if (!event.kv().equals(change.kv())) {
             anomaly("wrong-event", "The event " + event + " has " + KeyState.describe(event.kv()) + "; it must be " + change + " with " + KeyState.describe(change.kv()) + ".", key, response, List.of());
         } else if (event.prev() != null && !event.prev().equals(change.prev())) {
@@ -184,13 +184,13 @@ final class StreamJudge {
             if (stream.wasCanceledByClientBefore(response)) return;
             // etcd reads the previous value when it sends the event, so only a compaction before that can have removed it.
             if (wasThere && (compactions.areUnrecorded() || compactions.removed(event.revision() - 1, response.index()))) prevsExcused++;
-            else if (wasThere) prevAnomaly("came without the value before it", response, event, before);
+            else if (wasThere) prevAnomaly("came without its previous value", response, event, before);
             return;
         }
-        if (!prev.key().equals(key) || prev.mod() >= event.revision()) prevAnomaly("came with the value before it " + prev, response, event, before);
-        else if (before != null && prev.mod() < before.revision()) prevAnomaly("came with an old value before it: " + prev, response, event, before);
-        else if (before != null && prev.mod() == before.revision() && !prev.value().equals(before.value())) prevAnomaly("came with a wrong value before it: " + prev, response, event, before);
-        else if (space == null && attempts(prev, place).isEmpty()) prevAnomaly("came with a value before it that nobody wrote: " + prev, response, event, before);
+        if (!prev.key().equals(key) || prev.mod() >= event.revision()) prevAnomaly("came with the previous value " + prev, response, event, before);
+        else if (before != null && prev.mod() < before.revision()) prevAnomaly("came with a stale previous value: " + prev, response, event, before);
+        else if (before != null && prev.mod() == before.revision() && !prev.value().equals(before.value())) prevAnomaly("came with a wrong previous value: " + prev, response, event, before);
+        else if (space == null && attempts(prev, place).isEmpty()) prevAnomaly("came with a previous value that no operation wrote: " + prev, response, event, before);
     }
 
     private List<Operation> attempts(Kv prev, @Nullable Place before) {
@@ -214,7 +214,7 @@ final class StreamJudge {
         else if (before != null && before.delete() && kv.create() <= before.revision()) wrong = "has create revision " + kv.create() + " although it was deleted at " + before.revision();
         else if (before != null && before.kv() != null && kv.create() < before.kv().create()) wrong = "has create revision " + kv.create() + ", below the one before, " + before.kv().create();
         else if (creates && before != null && !before.delete() && before.revision() == kv.mod() - 1) wrong = "claims to create the key, which was there one revision before";
-        else if (creates && prev != null) wrong = "claims to create the key, and had a value before it";
+        else if (creates && prev != null) wrong = "claims to create the key, and has a previous value";
         if (wrong != null) anomaly("create-flag", "The event " + event + " " + wrong + ".", kv.key(), response, before == null ? List.of() : List.of(before));
     }
 
@@ -337,7 +337,7 @@ final class StreamJudge {
     }
 
     private static String before(Known known) {
-        return known.delete() ? "no value before it" : known.key() + "=" + known.value() + " (mod " + known.revision() + ") before it";
+        return known.delete() ? "no previous value" : known.key() + "=" + known.value() + " (mod " + known.revision() + ") before it";
     }
 
     /** What could have been told instead. */

@@ -72,7 +72,7 @@ public record SuccessfulRequests(Recording recording, double required) implement
         List<String> phases = history.notes(F.PHASE).stream().map(Event::value).filter(Objects::nonNull)
                 .map(phase -> phase.path("name").asText()).toList();
         if (phases.contains("setup") && !phases.contains("done")) {
-            ruling.doubt("the run broke off in the phase " + phases.get(phases.size() - 1));
+            ruling.doubt("the run was interrupted in the phase " + phases.get(phases.size() - 1));
         }
     }
 

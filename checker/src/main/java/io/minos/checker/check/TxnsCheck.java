@@ -58,7 +58,7 @@ public final class TxnsCheck implements Check {
     @Override
     public CheckResult check(History history, Budget budget) {
         String models = promised.stream().map(Object::toString).collect(Collectors.joining(" and "));
-        Ruling ruling = new Ruling(name, "What transactions read and wrote fits to a store that is " + models + ".", history);
+        Ruling ruling = new Ruling(name, "The transactions' reads and writes are consistent with a store that is " + models + ".", history);
         TxnReport report = TxnAnalysis.of(txns, Options.NOTHING_GRANTED, budget);
         SerializableTxn.tell(report, ruling);
         List<TxnAnomaly> breaches = report.anomalies().stream().filter(anomaly -> forbidden(anomaly.kind())).toList();
@@ -85,7 +85,7 @@ public final class TxnsCheck implements Check {
             List<TxnAnomaly> found = breaches(TxnAnalysis.of(txns, model.getKey().grants(), budget), model.getKey());
             found.forEach(breach -> SerializableTxn.tell(breach, ruling));
             if (found.isEmpty()) continue;
-            ruling.fact("models", "The store did not keep " + model.getKey() + "; this does not rule out " + model.getValue() + ".");
+            ruling.fact("models", "The store violated " + model.getKey() + "; this does not rule out " + model.getValue() + ".");
             return true;
         }
         return false;

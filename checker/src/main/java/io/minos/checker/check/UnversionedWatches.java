@@ -59,7 +59,7 @@ final class UnversionedWatches {
         this.liveBoundNanos = liveBoundNanos;
         this.healedNanos = history.notes(F.PHASE).isEmpty() ? Long.MAX_VALUE : WatchCheck.healedNanos(history);
         this.ruling = new Ruling(check, "A watch delivers every change of a key that is made after it began, once, "
-                + "in the same order as all other watches, and in good time.", history);
+                + "in the same order as all other watches, and in time.", history);
         for (Change change : Changes.of(history)) {
             Operation operation = change.operation();
             boolean plain = operation.action() instanceof Action.OfKey || operation.action() instanceof Action.Txn;
@@ -92,7 +92,7 @@ final class UnversionedWatches {
 
     private void judge(WatchStream stream) {
         if (WatchStream.MALFORMED.equals(stream.request().error())) {
-            ruling.doubt("the adapter of watch #" + stream.request().index() + " printed something that is no event");
+            ruling.doubt("the adapter of watch #" + stream.request().index() + " printed something that is not an event");
         }
         String prefix = stream.watch().prefix();
         Map<String, List<Delivery>> byKey = new HashMap<>();

@@ -122,7 +122,7 @@ final class WatchProtocol {
         if (response.progress() && response.isOfNoWatch()) {
             if (!watch.watch().askProgress()) {
                 anomaly("unrequested", watch, response,
-                        "reports the progress of the whole stream, which nobody asked for");
+                        "reports the progress of the whole stream without a request");
             }
             return;
         }

@@ -80,7 +80,7 @@ public final class WeakReads implements Check {
         }
         ruling.fact("reads", reads);
         ruling.fact("staleReads", stale);
-        return ruling.result(Quantity.of(reads, "read") + " judged as " + level + ", not as linearizable; " + stale
+        return ruling.result(Quantity.of(reads, "read") + " checked as " + level + ", not as linearizable; " + stale
                 + " of them missed an acknowledged write");
     }
 

@@ -69,12 +69,12 @@ final class EventLines {
             }
             if (skipped == SKIPPED_LINES_MAX) {
                 throw new HarnessFailure(file + " line " + lines.number() + " follows "
-                        + Quantity.of(SKIPPED_LINES_MAX, "line") + " without an event, so the file is no history.");
+                        + Quantity.of(SKIPPED_LINES_MAX, "line") + " without an event, so the file is not a history.");
             }
             titled |= first != 0;
         }
         if (titled) {
-            throw new HarnessFailure(file + " line 1 is no event of a history, and no other line is.");
+            throw new HarnessFailure(file + " line 1 is not an event of a history, and no other line is.");
         }
         return null;
     }
@@ -94,7 +94,7 @@ final class EventLines {
                 return null;
             }
             throw new HarnessFailure(
-                    file + " line " + lines.number() + " is no event of a history: " + e.getMessage() + ".", e);
+                    file + " line " + lines.number() + " is not an event of a history: " + e.getMessage() + ".", e);
         }
     }
 
@@ -129,7 +129,7 @@ final class EventLines {
         JsonNode run = first.value();
         int version = run == null ? 0 : run.path(HistoryFormat.VERSION_FIELD).asInt();
         if (!first.f().equals(F.RUN) || version <= 0) {
-            throw new HarnessFailure(file + " is no history: line " + line + ", its first, is not a run event with a "
+            throw new HarnessFailure(file + " is not a history: line " + line + ", its first, is not a run event with a "
                     + HistoryFormat.VERSION_FIELD + ".");
         }
         if (version > HistoryFormat.VERSION) {

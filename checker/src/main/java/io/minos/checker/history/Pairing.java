@@ -61,7 +61,7 @@ final class Pairing {
     private void invoke(Event event) {
         Open before = open.get(event.process());
         if (before != null) throw broken(event, "process " + event.process() + " already runs operation #" + before.invocation().index());
-        if (retired.contains(event.process())) throw broken(event, "process " + event.process() + " goes on after an operation of unknown outcome");
+        if (retired.contains(event.process())) throw broken(event, "process " + event.process() + " continues after an indeterminate operation");
         List<WatchStream.Response> responses = event.f().equals(F.WATCH) ? new ArrayList<>() : null;
         if (responses != null) streams.put(event.process(), responses);
         open.put(event.process(), new Open(event, responses));
@@ -69,7 +69,7 @@ final class Pairing {
 
     private void complete(Event event) {
         Open begun = open.remove(event.process());
-        if (begun == null) throw broken(event, "process " + event.process() + " completes what it never began");
+        if (begun == null) throw broken(event, "process " + event.process() + " completes an operation that it never invoked");
         if (!begun.invocation().f().equals(event.f())) throw broken(event, "process " + event.process() + " began " + begun.invocation().f() + " and completes " + event.f());
         // A watch changes nothing, so a watcher may open its next stream under the same number.
         if (event.type() == Event.Type.INFO && !event.f().equals(F.WATCH)) retired.add(event.process());
@@ -126,6 +126,6 @@ final class Pairing {
     }
 
     private static HarnessFailure broken(Event event, String why) {
-        return HarnessFailure.at(event, "The history breaks its own rules at event #" + event.index() + " (" + event.f() + "): " + why + ".");
+        return HarnessFailure.at(event, "The history is malformed at event #" + event.index() + " (" + event.f() + "): " + why + ".");
     }
 }

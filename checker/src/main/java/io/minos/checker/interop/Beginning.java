@@ -40,7 +40,7 @@ final class Beginning {
         } catch (IOException | Edn.Broken e) {
             // it is told below
         }
-        throw new HarnessFailure("The initial value is to be one value, such as 0 or [1 2], not \"" + text + "\".");
+        throw new HarnessFailure("The initial value must be one value, such as 0 or [1 2], not \"" + text + "\".");
     }
 
     private static Map<@Nullable String, List<Datum>> puts(List<Recorded> operations, Datum value) {

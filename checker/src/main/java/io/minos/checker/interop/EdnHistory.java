@@ -28,7 +28,7 @@ final class EdnHistory {
             if (edn.peek() != Edn.END) throw pairs.wrong(edn.line(), "there is more after the end of the history");
         } catch (Edn.Broken e) {
             // An event of an earlier line that lacks its end has swallowed those after it, which must not be dropped.
-            if (!e.unfinished() || !text.isCutOffIn(begun)) throw pairs.wrong(edn.line(), "this is no EDN: " + e.getMessage());
+            if (!e.unfinished() || !text.isCutOffIn(begun)) throw pairs.wrong(edn.line(), "this is not EDN: " + e.getMessage());
             pairs.cutOff("an event has no end");
         }
     }

@@ -83,9 +83,9 @@ final class EtcdReport {
                 Comparator.comparingLong(Timed::nanos).thenComparing(event -> !event.line().type().equals("invoke")));
         report.events.forEach(event -> all.accept(report.withCandidates(event)));
         if (files.size() > 1) {
-            all.remark("the operations of all " + files.size() + " clients of the report are judged together");
+            all.remark("the operations of all " + files.size() + " clients of the report are checked together");
         }
-        if (!watches.isEmpty()) all.remark("its watches (watch.json) place indeterminate writes, and are not judged");
+        if (!watches.isEmpty()) all.remark("its watches (watch.json) place indeterminate writes, and are not checked");
         return all.recording(Format.JSON);
     }
 
@@ -116,7 +116,7 @@ final class EtcdReport {
             events.add(new Timed(returned, new Pairs.Line(line, -1, process, converted.type(), converted.f(), null,
                     converted.response(), converted.error(), returned, null, false), request));
         } catch (IllegalArgumentException e) {
-            throw place.wrong(line, "this is no operation of an etcd report: " + e.getMessage());
+            throw place.wrong(line, "this is not an operation of an etcd report: " + e.getMessage());
         }
     }
 
@@ -131,7 +131,7 @@ final class EtcdReport {
                 }
             }
         } catch (IllegalArgumentException e) {
-            throw place.wrong(line, "this is no watch of an etcd report: " + e.getMessage());
+            throw place.wrong(line, "this is not a watch of an etcd report: " + e.getMessage());
         }
     }
 

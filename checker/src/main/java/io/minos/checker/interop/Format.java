@@ -59,7 +59,7 @@ public enum Format {
         if (head.lines().anyMatch(JepsenLog::speaks)) return JEPSEN_LOG;
         String history = head.lines().map(String::stripLeading).dropWhile(line -> line.isEmpty() || !begins(line.charAt(0))).collect(Collectors.joining("\n"));
         if (history.isEmpty()) {
-            throw new HarnessFailure(file + " line 1: this is no history in a known format (" + names() + "); if it is all the same, say which with --format.");
+            throw new HarnessFailure(file + " line 1: this is not a history in a known format (" + names() + "); if it is one, name its format with --format.");
         }
         if (!JSON_START.matcher(history).matches()) return EDN;
         return history.contains(OWN) ? MINOS : JSON;

@@ -17,7 +17,7 @@ final class JepsenEvents {
 
     /** @param line where the event begins */
     static void accept(long line, Datum event, Pairs pairs) {
-        if (!(event instanceof Datum.Fields)) throw pairs.wrong(line, "this is no event: " + event);
+        if (!(event instanceof Datum.Fields)) throw pairs.wrong(line, "this is not an event: " + event);
         try {
             String process = event.field("process").text();
             if (NEMESIS.equals(process)) {

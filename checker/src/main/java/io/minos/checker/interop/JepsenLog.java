@@ -69,7 +69,7 @@ public final class JepsenLog {
             if (!cutOff && line.indexOf(':') < 0) continue;
             Optional<Matcher> event = event(line);
             if (event.isPresent()) accept(number, event.get(), cutOff, pairs);
-            else if (cutOff && !line.isBlank()) pairs.remark("its last line has no line end and is no event; what came before is judged");
+            else if (cutOff && !line.isBlank()) pairs.remark("its last line has no line end and is not an event; the events before it are checked");
             else if (LIKE_AN_EVENT.matcher(line).matches()) throw pairs.wrong(number, "this event is damaged: it needs a process, a type, an f and a value");
             else if (line.contains(":nemesis")) nemesis(line, pairs);
         }
@@ -111,7 +111,7 @@ public final class JepsenLog {
             String error = edn.rest();
             pairs.accept(new Line(number, -1, event.group(1), event.group(2), event.group(3), null, value, error.isEmpty() ? Datum.NIL : Datum.of(error), 0, null, false));
         } catch (Edn.Broken e) {
-            if (!cutOff || !e.unfinished()) throw pairs.wrong(number, "the value is no EDN: " + e.getMessage());
+            if (!cutOff || !e.unfinished()) throw pairs.wrong(number, "the value is not EDN: " + e.getMessage());
             pairs.cutOff("an event has no end");
         }
     }

@@ -80,14 +80,14 @@ final class Pairs {
     /** The file ends before its last event does, which is left out: whoever wrote it was stopped. */
     void cutOff(String how) {
         if (index < 0) throw new HarnessFailure(file + " ends before its first event does: " + how + ".");
-        remarks.add("the file is cut off (" + how + "); what came before is judged");
+        remarks.add("the file is cut off (" + how + "); the events before it are checked");
     }
 
     /** @throws HarnessFailure if it does not fit to what came before */
     void accept(Line line) {
         if (line.index() >= 0 && line.index() <= index) throw wrong(line.line(), "the index " + line.index() + " is not greater than " + index + ", the one before");
         if (operations.size() + open.size() + completions.size() > operationsMax) {
-            throw wrong(line.line(), "the heap is too small to judge more than " + operationsMax + " operations; MINOS_JAVA_OPTS=-Xmx… makes it larger");
+            throw wrong(line.line(), "the heap is too small to check more than " + operationsMax + " operations; MINOS_JAVA_OPTS=-Xmx… makes it larger");
         }
         index = line.index() >= 0 ? line.index() : index + 1;
         nanos = Math.max(nanos, line.nanos());
@@ -107,7 +107,7 @@ final class Pairs {
         Open before = open.putIfAbsent(process, new Open(index, process, line, nanos));
         if (before != null) throw wrong(line.line(), "process " + process + " has not completed its operation of line " + before.line().line());
         Long since = retired.get(process);
-        if (since != null) throw wrong(line.line(), "process " + process + " goes on after an operation of unknown outcome, in line " + since);
+        if (since != null) throw wrong(line.line(), "process " + process + " continues after an indeterminate operation, in line " + since);
     }
 
     /** Clients may also note something in between. */
@@ -134,7 +134,7 @@ final class Pairs {
     }
 
     private HarnessFailure neverBegan(Line line) {
-        return wrong(line.line(), "process " + (line.process() == null ? UNNAMED : line.process()) + " completes what it never began");
+        return wrong(line.line(), "process " + (line.process() == null ? UNNAMED : line.process()) + " completes an operation that it never invoked");
     }
 
     private void add(Open begun, @Nullable Line end, Event.Type outcome) {
@@ -151,7 +151,7 @@ final class Pairs {
         open.clear();
         if (completions.first().isPresent()) {
             operations.addAll(completions.operations());
-            remarks.add("the history has completions only: when operations began is not known, and not judged");
+            remarks.add("the history has completions only: invocation times are unknown, so real-time order is not checked");
         }
         operations.sort(Comparator.comparingLong(Recorded::index));
         List<String> nodes = operations.stream().map(Recorded::node).filter(Objects::nonNull).distinct().sorted().toList();

@@ -42,7 +42,7 @@ public final class Transactions {
     }
 
     private void add(Recorded operation) {
-        if (!operation.f().equals("txn")) throw new IllegalArgumentException(operation.f() + " is no transaction: its f would be txn");
+        if (!operation.f().equals("txn")) throw new IllegalArgumentException(operation.f() + " is not a transaction: its f must be txn");
         boolean ok = operation.outcome() == Event.Type.OK;
         Txns.Outcome outcome = ok ? Txns.Outcome.OK : operation.outcome() == Event.Type.FAIL ? Txns.Outcome.FAIL : Txns.Outcome.INFO;
         builder.begin(operation.index(), numbering.ofProcess(operation.process()), operation.invoked() + shift, operation.returned() == Recorded.NEVER ? Txns.NEVER : operation.returned() + shift, outcome, 0);
@@ -62,7 +62,7 @@ public final class Transactions {
             }
             case "w", "write" -> write(key, value.text());
             case "d", "delete" -> write(key, null);
-            default -> throw new IllegalArgumentException(micro.get(0) + " is no part of a transaction: it is r, w, d or append");
+            default -> throw new IllegalArgumentException(micro.get(0) + " is not part of a transaction: it is r, w, d or append");
         }
     }
 

@@ -53,7 +53,7 @@ record Experiments(History history, List<FaultRecord> faults) {
                 }
             }
         }
-        return measures.isEmpty() ? new Hypothesis(text, Verdict.UNKNOWN, "its limits were not judged") : new Hypothesis(text, Verdict.VALID, String.join("; ", measures));
+        return measures.isEmpty() ? new Hypothesis(text, Verdict.UNKNOWN, "its limits were not checked") : new Hypothesis(text, Verdict.VALID, String.join("; ", measures));
     }
 
     @Nullable Abort abort() {

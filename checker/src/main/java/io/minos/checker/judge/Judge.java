@@ -174,7 +174,7 @@ public final class Judge {
 
     private static String failFast(History history) {
         return history.notes(F.FAIL_FAST).stream().findFirst().map(note -> note.value() != null && note.value().has("gaveUp")
-                ? " Nothing was judged while the run went on: " + note.value().path("gaveUp").asText() + "."
+                ? " Nothing was checked during the run: " + note.value().path("gaveUp").asText() + "."
                 : String.format(Locale.ROOT, " The load was ended there, %.1f s into the run.", note.timeNanos() / 1e9)).orElse("");
     }
 

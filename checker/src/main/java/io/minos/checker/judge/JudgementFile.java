@@ -38,13 +38,13 @@ public final class JudgementFile {
                 throw new HarnessFailure(file + " has result format " + judgement.formatVersion() + "; this Minos reads 1 to " + Judgement.FORMAT_VERSION + ".");
             }
             if (judgement.verdict() == null || judgement.availability() == null || judgement.counts() == null) { // whatever its type says, a file may lack them
-                throw new HarnessFailure(file + " is no judgement: it lacks a verdict, the availability or the counts.");
+                throw new HarnessFailure(file + " is not a result file: it lacks a verdict, the availability or the counts.");
             }
             return judgement;
         } catch (NoSuchFileException e) {
             throw new HarnessFailure("There is no " + file + ".", e);
         } catch (JsonProcessingException e) {
-            throw new HarnessFailure(file + " is no judgement: " + e.getOriginalMessage().lines().findFirst().orElse(""), e);
+            throw new HarnessFailure(file + " is not a result file: " + e.getOriginalMessage().lines().findFirst().orElse(""), e);
         } catch (IOException e) {
             throw new HarnessFailure(file + " cannot be read: " + e.getMessage(), e);
         }

@@ -32,7 +32,7 @@ final class ClassPath {
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
         } catch (IOException e) {
-            throw new HarnessFailure("The class path of Knossos names " + directory + ", which is no directory.", e);
+            throw new HarnessFailure("The class path of Knossos names " + directory + ", which is not a directory.", e);
         }
     }
 
@@ -41,7 +41,7 @@ final class ClassPath {
         try {
             return path.toUri().toURL();
         } catch (MalformedURLException e) {
-            throw new HarnessFailure("The class path of Knossos names " + path + ", which is no path.", e);
+            throw new HarnessFailure("The class path of Knossos names " + path + ", which is not a path.", e);
         }
     }
 }

@@ -105,7 +105,7 @@ public final class KnownBugs {
                     Set.of("watch"), Set.of(Shapes.GAP_BELOW_COMPACTION), "3.4 until 3.4.31", "3.5 until 3.5.13"),
             etcd(15271, "a watch goes back in time after its member caught up by a snapshot",
                     Set.of("watch"), Set.of(Shapes.BACK_IN_TIME), "3.4 until 3.4.25", "3.5 until 3.5.8"),
-            etcd(15220, "progress that is asked for overtakes events, or comes after them with an older revision",
+            etcd(15220, "a requested progress notification overtakes events, or comes after them with an older revision",
                     Set.of("watch"), Set.of(Shapes.PROGRESS_OUT_OF_STEP), "3.4 until 3.4.25", "3.5 until 3.5.8"),
             etcd(15247, "a leader that was stuck, and deposed meanwhile, revokes leases that its successor has renewed",
                     Set.of("lease", "lock-service", "election"), Set.of("gone"), "3.4 until 3.4.31", "3.5 until 3.5.13"),

@@ -53,7 +53,7 @@ public record ModelDefinition(String name, String description, List<String> oper
     }
 
     static ModelDefinition ofTransactions(String name, String objects, Transactions.Kind kind, String operation) {
-        return new ModelDefinition(name, "transactions over " + objects + ", judged by what depends on what",
+        return new ModelDefinition(name, "transactions over " + objects + ", checked by their dependency graph",
                 List.of(operation), Method.DEPENDENCIES,
                 (recording, settings) -> new TxnsCheck(name, recording, kind, settings.consistency()));
     }

@@ -20,7 +20,7 @@ final class Edges {
 
     /** @param about what made it known; its meaning is that of who added the edge */
     void add(int source, int target, Dependency kind, int about) {
-        if (source == target) throw new IllegalArgumentException("Nothing comes before itself: " + source);
+        if (source == target) throw new IllegalArgumentException("A transaction cannot depend on itself: " + source);
         pace.step();
         from.add(source);
         to.add(target);

@@ -40,7 +40,7 @@ record Evidence(Txns txns, Writes writes, ListVersions lists, Versions versions,
         while (writers[before] == Writes.NOBODY || txns.owner(writers[before]) != from) before--;
         String words = story.write(writers[before]) + " before " + story.write(append);
         int read = lists.reader(list, place == ListVersions.UNSEEN ? before + 1 : place + 1);
-        return words + " (" + story.read(read) + (place == ListVersions.UNSEEN ? ", and nobody read " + story.written(append) : "") + ")";
+        return words + " (" + story.read(read) + (place == ListVersions.UNSEEN ? ", and no transaction read " + story.written(append) : "") + ")";
     }
 
     private String unread(Story story, int from, int append) {

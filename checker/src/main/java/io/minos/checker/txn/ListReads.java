@@ -52,7 +52,7 @@ record ListReads(Txns txns, Writes writes, ListVersions versions, Findings findi
     }
 
     private void garbage(int list, int index) {
-        findings.add(Phenomenon.GARBAGE_READ, txns.lists().key(list), story -> read(story, list, index) + ", but nobody appended " + element(story, list, index) + ".");
+        findings.add(Phenomenon.GARBAGE_READ, txns.lists().key(list), story -> read(story, list, index) + ", but no operation appended " + element(story, list, index) + ".");
     }
 
     private void aborted(int list, int index) {
@@ -67,7 +67,7 @@ record ListReads(Txns txns, Writes writes, ListVersions versions, Findings findi
     private void incompatible(int list) {
         int key = txns.lists().key(list);
         int agrees = versions.agrees(list);
-        findings.add(Phenomenon.INCOMPATIBLE_ORDER, key, story -> read(story, list, agrees) + ", but " + read(story, txns.lists().main(key), agrees) + ": neither is the beginning of the other.");
+        findings.add(Phenomenon.INCOMPATIBLE_ORDER, key, story -> read(story, list, agrees) + ", but " + read(story, txns.lists().main(key), agrees) + ": neither is a prefix of the other.");
     }
 
     /** What the first read saw that shows the list up to this element. */

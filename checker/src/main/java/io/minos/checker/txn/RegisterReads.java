@@ -19,7 +19,7 @@ final class RegisterReads {
         int key = txns.key(read);
         int write = writes.of(key, txns.value(read));
         if (write == Writes.NOBODY) {
-            findings.add(Phenomenon.GARBAGE_READ, key, story -> story.read(read) + ", but nobody wrote that.");
+            findings.add(Phenomenon.GARBAGE_READ, key, story -> story.read(read) + ", but no operation wrote that.");
         } else if (txns.outcome(txns.owner(write)) == Outcome.FAIL) {
             findings.add(Phenomenon.G1A, key, story -> story.read(read) + ", but " + story.write(write) + " and failed.");
         } else if (writes.intermediate(write) && txns.owner(write) != txns.owner(read)) {

@@ -43,7 +43,7 @@ public final class TxnAnalysis {
             analysis.judge(options);
         } catch (Pace.TimeOver e) {
             finished = false;
-            analysis.doubts.add("time was over when the analysis was at " + analysis.stage);
+            analysis.doubts.add("the time budget ran out during the analysis of " + analysis.stage);
         }
         return analysis.report(finished);
     }

@@ -34,7 +34,7 @@ record Wanted(Phenomenon kind, Dependency begins, int mask, int members, boolean
             case G_SINGLE -> new Wanted(kind, RW, reads | ONWARD.bit(), all, ordered, false, false);
             case G_NONADJACENT -> new Wanted(kind, RW, all, all, ordered, true, true);
             case G2_ITEM -> new Wanted(kind, RW, all, all, ordered, true, false);
-            default -> throw new IllegalArgumentException(base + " is no kind of cycle");
+            default -> throw new IllegalArgumentException(base + " is not a kind of cycle");
         };
     }
 }

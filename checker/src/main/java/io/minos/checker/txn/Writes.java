@@ -45,7 +45,7 @@ final class Writes {
         if (value == Txns.NIL) {
             if (txns.outcome(txns.owner(micro)) != Outcome.FAIL) deleted.set(key);
         } else if (microOf.put(key, value, micro) != NOBODY) {
-            doubt(key, txns.names().value(value) + " was written to " + txns.names().key(key) + " twice: nobody can tell whose write a read saw");
+            doubt(key, txns.names().value(value) + " was written to " + txns.names().key(key) + " twice, so its reads are ambiguous");
         }
     }
 

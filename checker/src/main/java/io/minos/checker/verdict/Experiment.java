@@ -100,15 +100,15 @@ public record Experiment(@Nullable Hypothesis hypothesis, @Nullable Abort abort,
 
         public String sentence() {
             String busy = String.format(Locale.ROOT, "%.1f of %d processors", processors, ofProcessors);
-            String clients = "its clients waited for answers " + percent(waiting) + " of the time" + (resting < 0.005 ? "" : " and rested after errors " + percent(resting));
+            String clients = "its clients waited for responses " + percent(waiting) + " of the time" + (resting < 0.005 ? "" : " and backed off after errors " + percent(resting));
             String rates = asked > 0
-                    ? String.format(Locale.ROOT, "%,.0f operations a second were asked for, and %,.0f reached", asked, reached)
+                    ? String.format(Locale.ROOT, "%,.0f operations a second were requested, and %,.0f reached", asked, reached)
                     : String.format(Locale.ROOT, "At rate max, %,.0f operations a second were reached", reached);
             return rates + switch (bound()) {
                 case NONE -> "; the driver took " + busy + ", and " + clients + ".";
-                case STORE -> ". The store was the bound: " + clients.replaceFirst("its", "the") + ", and the driver took " + busy + ". More clients may reach more.";
-                case MACHINE -> ". This machine was the bound: its processors were busy " + percent(machine) + " of the time, and the driver took " + busy + ".";
-                case DRIVER -> ". The driver was the bound: it took " + busy + ", and " + clients + ".";
+                case STORE -> ". The store was the bottleneck: " + clients.replaceFirst("its", "the") + ", and the driver took " + busy + ". More clients may reach more.";
+                case MACHINE -> ". This machine was the bottleneck: its processors were busy " + percent(machine) + " of the time, and the driver took " + busy + ".";
+                case DRIVER -> ". The driver was the bottleneck: it took " + busy + ", and " + clients + ".";
             };
         }
     }

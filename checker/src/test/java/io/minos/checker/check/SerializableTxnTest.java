@@ -27,14 +27,14 @@ class SerializableTxnTest {
     void a_history_too_long_to_be_put_together_is_unknown() {
         CheckResult result = new SerializableTxn().check(Notation.history(times(3_000, "0 txn r,x,-")), looks(2));
         assertThat(result.verdict()).isEqualTo(Verdict.UNKNOWN);
-        assertThat(result.reason()).isEqualTo("time was over before the history's transactions were put together");
+        assertThat(result.reason()).isEqualTo("the time budget ran out before the history's transactions were assembled");
     }
 
     @Test
     void one_that_could_not_be_judged_in_time_is_unknown_and_says_how_far_it_went() {
         CheckResult result = new SerializableTxn().check(Notation.history(times(3_000, "0 txn r,x,-")), looks(4));
         assertThat(result.verdict()).isEqualTo(Verdict.UNKNOWN);
-        assertThat(result.reason()).isEqualTo("time was over when the analysis was at who wrote what");
+        assertThat(result.reason()).isEqualTo("the time budget ran out during the analysis of who wrote what");
     }
 
     @Test
@@ -42,6 +42,6 @@ class SerializableTxnTest {
         CheckResult result = new TxnsCheck("list-append", TxnNotation.txns("0 x+1 x?[] | " + times(3_000, "0 x?[1]"))).check(History.of(List.of()), looks(14));
         assertThat(result.verdict()).isEqualTo(Verdict.INVALID);
         assertThat(result.anomalies().get(0).kind()).isEqualTo("internal");
-        assertThat(result.facts()).containsEntry("unfinished", "time was over when the analysis was at what each read shows");
+        assertThat(result.facts()).containsEntry("unfinished", "the time budget ran out during the analysis of what each read shows");
     }
 }

@@ -43,7 +43,7 @@ class DamagedHistoryTest {
             'index':2       | 'index':4            | has index 4 after index 1, so the file is damaged: events are missing
             'index':2       | 'index':1            | an event is repeated or out of order
             'time':9        | 'time':1             | time went back
-            'process':'3'   | 'process':'4'        | process 4 completes what it never began
+            'process':'3'   | 'process':'4'        | process 4 completes an operation that it never invoked
             """)
     void a_complete_last_line_with_a_mistake_is_refused(String right, String wrong, String why) {
         for (String end : new String[] {"", "\n"}) {

@@ -121,7 +121,7 @@ class HistoryFileTest {
     void a_line_that_is_not_utf_8_is_a_failure_that_names_the_line() throws IOException {
         Path file = sample();
         Files.write(file, new byte[] {'{', '"', (byte) 0xc3, '"', '\n', '{', '}', '\n'}, StandardOpenOption.APPEND);
-        fails(file, "line 3 is no event of a history: it is neither UTF-8 nor UTF-16");
+        fails(file, "line 3 is not an event of a history: it is neither UTF-8 nor UTF-16");
     }
 
     static Stream<UnaryOperator<String>> layouts() {

@@ -49,12 +49,12 @@ class HistoryTest {
 
     @Test
     void a_completion_follows_its_invocation() {
-        broken(List.of(event(0, 0, "0", Event.Type.OK)), "completes what it never began");
+        broken(List.of(event(0, 0, "0", Event.Type.OK)), "completes an operation that it never invoked");
     }
 
     @Test
     void a_process_of_unknown_outcome_never_comes_back() {
-        broken(List.of(event(0, 0, "0", Event.Type.INVOKE), event(1, 1, "0", Event.Type.INFO), event(2, 2, "0", Event.Type.INVOKE)), "process 0 goes on after an operation of unknown outcome");
+        broken(List.of(event(0, 0, "0", Event.Type.INVOKE), event(1, 1, "0", Event.Type.INFO), event(2, 2, "0", Event.Type.INVOKE)), "process 0 continues after an indeterminate operation");
     }
 
     @Test

@@ -87,7 +87,7 @@ class EtcdReportTest {
         assertThat(judged(report).reason()).isEqualTo("8 operations on etcd, linearizable");
         assertThat(judged(second).verdict()).isEqualTo(Verdict.VALID);
         assertThat(HistoryFile.read(report, null).remarks())
-                .contains("its watches (watch.json) place indeterminate writes, and are not judged");
+                .contains("its watches (watch.json) place indeterminate writes, and are not checked");
         assertThat(DeclaredModel.of(HistoryFile.in(report))).contains(new DeclaredModel("etcd", null));
     }
 
@@ -138,6 +138,6 @@ class EtcdReportTest {
         Path second = write("client-2", SECOND.replace("leaseRevoke", "leaseSteal"));
 
         assertThatThrownBy(() -> judged(report)).isInstanceOf(HarnessFailure.class)
-                .hasMessage(second + " line 15: this is no operation of an etcd report: there is no request of type leaseSteal.");
+                .hasMessage(second + " line 15: this is not an operation of an etcd report: there is no request of type leaseSteal.");
     }
 }

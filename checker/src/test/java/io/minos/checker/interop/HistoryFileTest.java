@@ -117,8 +117,8 @@ class HistoryFileTest {
     void half_a_last_event_is_left_out_and_told(String half) throws IOException {
         Recording recording = read(WRITE_AND_READ.replaceAll("\\{[^{]*\\n$", half));
         assertThat(recording.operations()).extracting(Recorded::words, Recorded::outcome).containsExactly(tuple("write 1", Event.Type.OK), tuple("read", Event.Type.INFO));
-        assertThat(recording.remarks()).containsExactly("the file is cut off (an event has no end); what came before is judged");
-        assertThat(read("[" + WRITE_AND_READ).remarks()).containsExactly("the file is cut off (] is missing); what came before is judged");
+        assertThat(recording.remarks()).containsExactly("the file is cut off (an event has no end); the events before it are checked");
+        assertThat(read("[" + WRITE_AND_READ).remarks()).containsExactly("the file is cut off (] is missing); the events before it are checked");
         assertThat(read(WRITE_AND_READ).remarks()).isEmpty();
     }
 
@@ -233,28 +233,28 @@ class HistoryFileTest {
         String first = "{:type :invoke, :f :write, :value 1, :process 0, :index 5}\n";
         return Stream.of(
                 Arguments.of("", "line 1: the file is empty."),
-                Arguments.of("hello\n", "line 1: this is no history in a known format (edn, json, jepsen-log, minos); if it is all the same, say which with --format."),
-                Arguments.of(first + "{:type :ok, :f :write\n", "line 3: this is no EDN: } is missing: { of line 2 has no end."),
+                Arguments.of("hello\n", "line 1: this is not a history in a known format (edn, json, jepsen-log, minos); if it is one, name its format with --format."),
+                Arguments.of(first + "{:type :ok, :f :write\n", "line 3: this is not EDN: } is missing: { of line 2 has no end."),
                 Arguments.of("{:type :invoke, :f", "ends before its first event does: an event has no end."),
-                Arguments.of("[" + first + "} ", "line 2: this is no EDN: } closes nothing."),
-                Arguments.of(first + "{:type}\n", "line 2: this is no EDN: the field type of a map has no value."),
-                Arguments.of("[".repeat(1_000) + "]".repeat(1_000), "line 1: this is no EDN: values are nested deeper than 500."),
+                Arguments.of("[" + first + "} ", "line 2: this is not EDN: } closes nothing."),
+                Arguments.of(first + "{:type}\n", "line 2: this is not EDN: the field type of a map has no value."),
+                Arguments.of("[".repeat(1_000) + "]".repeat(1_000), "line 1: this is not EDN: values are nested deeper than 500."),
                 Arguments.of("[{\"type\": \"invoke\", \"f\": \"read\", \"process\": 0},\n {\"type\" \"ok\"}]", "line 2: this is broken JSON, at character 10."),
                 Arguments.of("[{\"type\": \"invoke\", \"f\": \"read\", \"process\": 0, \"value\": " + "[".repeat(1_200), "line 1: this event is nested too deep, or a value in it is too long."),
                 Arguments.of("{\"type\": \"invoke\", \"f\": \"read\", \"process\": 0\n\n", "line 1: what begins here has no end."),
                 Arguments.of("[" + first + "] 7", "line 2: there is more after the end of the history."),
-                Arguments.of(first + "17\n", "line 2: this is no event: 17."),
+                Arguments.of(first + "17\n", "line 2: this is not an event: 17."),
                 Arguments.of(first + "{:type :ok, :process 0}\n", "line 2: the event has no :f."),
                 Arguments.of(first + "\n{:type :done, :process 0, :f :write}\n", "line 3: there is no type of event done; there are invoke, ok, fail and info."),
-                Arguments.of(first + "{:type :ok, :process 7, :f :write}\n", "line 2: process 7 completes what it never began."),
+                Arguments.of(first + "{:type :ok, :process 7, :f :write}\n", "line 2: process 7 completes an operation that it never invoked."),
                 Arguments.of(first + "{:type :ok, :process 0, :f :read}\n", "line 2: process 0 completes read, but began write in line 1."),
                 Arguments.of(first + "{:type :invoke, :process 0, :f :read}\n", "line 2: process 0 has not completed its operation of line 1."),
-                Arguments.of(first + "{:type :info, :process 0, :f :write}\n{:type :invoke, :process 0, :f :read}\n", "line 3: process 0 goes on after an operation of unknown outcome, in line 2."),
+                Arguments.of(first + "{:type :info, :process 0, :f :write}\n{:type :invoke, :process 0, :f :read}\n", "line 3: process 0 continues after an indeterminate operation, in line 2."),
                 Arguments.of(first + "{:type :ok, :process 0, :f :write, :index 5}\n", "line 2: the index 5 is not greater than 5, the one before."),
                 Arguments.of(first + "{:type :ok, :process 0, :f :write, :index :x}\n", "line 2: x is not a whole number."),
-                Arguments.of(first + "{:type :invoke, :process 1, :f :jump}\n", "line 2: jump is no operation of this model (cas-register)."),
+                Arguments.of(first + "{:type :invoke, :process 1, :f :jump}\n", "line 2: jump is not an operation of this model (cas-register)."),
                 Arguments.of(first + "{:type :invoke, :process 1, :f :cas, :value 3}\n", "line 2: 3 is not a sequence of values (cas-register)."),
-                Arguments.of("INFO  jepsen.util - 0\t:invoke\t:cas\t[1\n", "line 1: the value is no EDN: ] is missing: [ of line 1 has no end."));
+                Arguments.of("INFO  jepsen.util - 0\t:invoke\t:cas\t[1\n", "line 1: the value is not EDN: ] is missing: [ of line 1 has no end."));
     }
 
     @ParameterizedTest

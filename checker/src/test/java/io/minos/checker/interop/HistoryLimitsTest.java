@@ -71,27 +71,27 @@ class HistoryLimitsTest {
         String numbers = "1,".repeat(BoundedText.VALUES_PER_EVENT_MAX);
         return Stream.of(
                 Arguments.of("edn", "{:type :ok, :f :read, :process 0\n{:type :invoke, :f",
-                        "line 5: this is no EDN: } is missing"),
+                        "line 5: this is not EDN: } is missing"),
                 Arguments.of("edn", "{:type :ok, :f :read, :process 0, :value}",
-                        "line 4: this is no EDN: the field value"),
+                        "line 4: this is not EDN: the field value"),
                 Arguments.of("json", "{\"type\": \"ok\", \"f\": \"read\", \"process\": 0,}",
                         "line 4: this is broken JSON"),
                 Arguments.of("json", "{\"type\": \"ok\", \"f\": \"read\", \"value\": nul}",
                         "line 4: this is broken JSON"),
                 Arguments.of("json", "{\"type\": \"ok\",\n\"f\": \"re", "line 4: what begins here has no end"),
-                Arguments.of("log", "0\t:ok\t:read\t[1 2\n", "line 4: the value is no EDN"),
+                Arguments.of("log", "0\t:ok\t:read\t[1 2\n", "line 4: the value is not EDN"),
                 Arguments.of("log", "0\t:okay\t:read\t1\n" + LOG, "line 4: this event is damaged"),
                 Arguments.of("edn", "#_".repeat(20_000) + "1",
-                        "line 4: this is no EDN: values are nested deeper than 500"),
+                        "line 4: this is not EDN: values are nested deeper than 500"),
                 Arguments.of("edn", "#a ".repeat(20_000) + "1",
-                        "line 4: this is no EDN: values are nested deeper than 500"),
+                        "line 4: this is not EDN: values are nested deeper than 500"),
                 Arguments.of("log", "0\t:ok\t:read\t" + "#_ ".repeat(20_000),
-                        "line 4: the value is no EDN: values are nested deeper"),
+                        "line 4: the value is not EDN: values are nested deeper"),
                 Arguments.of("edn", "{:value [" + numbers + "1]}",
-                        "line 4: this is no EDN: an event has more than 2 million values"),
+                        "line 4: this is not EDN: an event has more than 2 million values"),
                 Arguments.of("json", "{\"value\": [" + numbers + "1]}",
                         "line 4: an event has more than 2 million values"),
-                Arguments.of("edn", "[" + "1 ".repeat(10_000) + "]", "line 4: this is no event: [1 1"));
+                Arguments.of("edn", "[" + "1 ".repeat(10_000) + "]", "line 4: this is not an event: [1 1"));
     }
 
     @ParameterizedTest(name = "{0}: {2}")
@@ -132,7 +132,7 @@ class HistoryLimitsTest {
         Pairs pairs = new Pairs("long", 15_000);
         BoundedText text = new BoundedText(new StringReader("0\t:invoke\t:read\tnil\n0\t:ok\t:read\t1\n".repeat(20)), pairs);
 
-        assertThatThrownBy(() -> JepsenLog.read(text, pairs)).hasMessageContaining("too small to judge more than 10 operations");
+        assertThatThrownBy(() -> JepsenLog.read(text, pairs)).hasMessageContaining("too small to check more than 10 operations");
     }
 
     @Test

@@ -287,7 +287,7 @@ class ModelSpecTest {
     @CsvSource(delimiter = ';', value = {
         "counter; add 1 | add many; line 3: many is not a whole number.",
         "pn-counter; add 9223372036854775807 | add 1 | read -> 0; line 3: the additions exceed a 64-bit counter.",
-        "register; write 1 | jump -> 2; line 3: jump is no operation of this model (register).",
+        "register; write 1 | jump -> 2; line 3: jump is not an operation of this model (register).",
         "cas-register; write [a 1] | read [a nil] -> [a 1] | cas [a 1 2 3]; line 5: a pair of a key and a value is needed: [a 1 2 3] are not 2 values.",
     })
     void a_request_that_the_model_cannot_read_is_an_error_in_the_file(String model, String operations, String message) {

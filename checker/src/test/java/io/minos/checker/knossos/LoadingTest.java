@@ -27,7 +27,7 @@ class LoadingTest {
     @Test
     void a_class_path_of_what_is_not_there_is_refused() {
         assertThatThrownBy(() -> Knossos.load("/no/such.jar", Algorithm.WGL)).isInstanceOf(HarnessFailure.class).hasMessage("The class path of Knossos names /no/such.jar, which does not exist.");
-        assertThatThrownBy(() -> Knossos.load("/no/such/*", Algorithm.WGL)).isInstanceOf(HarnessFailure.class).hasMessage("The class path of Knossos names /no/such, which is no directory.");
+        assertThatThrownBy(() -> Knossos.load("/no/such/*", Algorithm.WGL)).isInstanceOf(HarnessFailure.class).hasMessage("The class path of Knossos names /no/such, which is not a directory.");
     }
 
     @Test

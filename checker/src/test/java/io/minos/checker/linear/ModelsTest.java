@@ -114,21 +114,21 @@ class ModelsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
-        "register; 0 cas [1 2]; cas is no operation of this model",
-        "register; 0! write 1; write that was refused is no operation of this model",
+        "register; 0 cas [1 2]; cas is not an operation of this model",
+        "register; 0! write 1; write that was refused is not an operation of this model",
         "cas-register; 0 cas 1; 1 is not a sequence of values",
         "cas-register; 0 cas [1 2 3]; [1 2 3] are not 2 values",
         "cas-register; 0 write [1]; [1] is not one value",
         "cas-register; 0 cas [1 nil]; nil where a value is needed",
-        "multi-register; 0 txn [[x x 1]]; x is no part of a transaction: it reads, writes or deletes",
+        "multi-register; 0 txn [[x x 1]]; x is not part of a transaction: it reads, writes or deletes",
         "versioned-register; 0 read -> [x 1]; x is not a whole number",
         "set; 0 contains 1 -> maybe; maybe is neither true nor false",
-        "set; 0! read; read that was refused is no operation of this model",
+        "set; 0! read; read that was refused is not an operation of this model",
         "fenced-mutex; 0 acquire -> -2; a fence is above 0, not -2",
         "etcd; 0 put 1; 1 is not a map",
-        "etcd; 0 write {key a}; write is no operation of this model",
-        "etcd; 0! put {key a} -> 'out of luck'; \"out of luck\" is no error that this model knows",
-        "etcd; 0 range {key a, sort_order UP} -> {}; sort_order is none that etcd knows: UP",
+        "etcd; 0 write {key a}; write is not an operation of this model",
+        "etcd; 0! put {key a} -> 'out of luck'; \"out of luck\" is not an error of this model",
+        "etcd; 0 range {key a, sort_order UP} -> {}; sort_order is not known to etcd: UP",
         "etcd; 0 txn {success [{request_put {key a}}]} -> {succeeded true}; 1 operations have 0 responses",
     })
     void what_a_model_does_not_know_is_refused_in_one_line(String model, String history, String message) {

@@ -184,13 +184,13 @@ class TxnAnalysisTest {
                 .containsExactly(tuple(0L, 1L, "wr"), tuple(1L, 0L, "rw"));
         assertThat(anomaly.steps()).contains("T1 is #0 of process 0: appended 1 to x, appended 1 to y.",
                 "But T2 came before T1 (rw), because T2 read y as [] before T1 appended 1 to y (T3 read y as [1]).");
-        assertThat(report.models()).isEqualTo("The store did not keep consistent-view nor repeatable-read; this does not rule out cursor-stability, parallel-snapshot-isolation, prefix, strong-read-committed.");
+        assertThat(report.models()).isEqualTo("The store violated consistent-view nor repeatable-read; this does not rule out cursor-stability, parallel-snapshot-isolation, prefix, strong-read-committed.");
     }
 
     @Test
     void values_that_are_not_unique_leave_a_key_unjudged() {
         TxnReport report = TxnAnalysis.of(TxnNotation.txns("0 x+1 | 0 x+1 | 0 x?[1 1] y+1 | 0 y?[]"), Options.NOTHING_GRANTED);
-        assertThat(report.doubts()).containsExactly("1 was written to x twice: nobody can tell whose write a read saw");
+        assertThat(report.doubts()).containsExactly("1 was written to x twice, so its reads are ambiguous");
         assertThat(report.counts()).containsOnlyKeys(Phenomenon.G_SINGLE_PROCESS);
     }
 
@@ -203,7 +203,7 @@ class TxnAnalysisTest {
     @Test
     void which_models_are_ruled_out_is_one_sentence() {
         assertThat(TxnAnalysis.of(TxnNotation.txns("0 x+1 | 0 x?[1]"), Options.NOTHING_GRANTED).models()).isEqualTo("No consistency model is ruled out.");
-        assertThat(TxnAnalysis.of(TxnNotation.txns("(0 x+1 y+1 | 1 x+2 y+2 | 0) | 2 x?[1 2] y?[2 1]"), Options.NOTHING_GRANTED).models()).isEqualTo("The store did not keep read-uncommitted; this does not rule out anything weaker.");
+        assertThat(TxnAnalysis.of(TxnNotation.txns("(0 x+1 y+1 | 1 x+2 y+2 | 0) | 2 x?[1 2] y?[2 1]"), Options.NOTHING_GRANTED).models()).isEqualTo("The store violated read-uncommitted; this does not rule out anything weaker.");
     }
 
     @Test

@@ -58,8 +58,8 @@ class TxnBudgetTest {
             assertThat(report.anomalies()).allMatch(anomaly -> whole.anomalies().stream().anyMatch(other -> other.summary().equals(anomaly.summary())));
             assertThat(report.anomalies().stream().map(TxnAnomaly::kind).distinct()).containsExactlyInAnyOrderElementsOf(report.counts().keySet());
         }
-        assertThat(stages).containsExactly("time was over when the analysis was at who wrote what", "time was over when the analysis was at what each read shows",
-                "time was over when the analysis was at the order of values", "time was over when the analysis was at what depends on what", "time was over when the analysis was at circles of dependencies");
+        assertThat(stages).containsExactly("the time budget ran out during the analysis of who wrote what", "the time budget ran out during the analysis of what each read shows",
+                "the time budget ran out during the analysis of the order of values", "the time budget ran out during the analysis of what depends on what", "the time budget ran out during the analysis of circles of dependencies");
         TxnReport last = reports.get(reports.size() - 1);
         assertThat(last.counts()).isEqualTo(whole.counts());
         assertThat(last.doubts()).isEmpty();

@@ -23,17 +23,17 @@ class TxnWordsTest {
             (0 x+1 x+2 | 1 x?[1] | 0);                      T1 read x as [1], but after T2 appended 1 to x it appended more to it.
             (0 x=1 x=2 | 1 x?1 | 0);                        T1 read x as 1, but after T2 wrote x=1 it wrote it again.
             0! x+1 | 1 x+2 | 2 x?[1 2];                     T1 appended 2 to x after 1, which T2 had appended and which failed: T3 read x as [1 2].
-            0 x?[7];                                        T1 read x as [7], but nobody appended 7.
-            0 x?1;                                          T1 read x as 1, but nobody wrote that.
+            0 x?[7];                                        T1 read x as [7], but no operation appended 7.
+            0 x?1;                                          T1 read x as 1, but no operation wrote that.
             0 x+1 | 0 x+2 | 0 x?[1 2 1];                    T1 read x as [1 2 1], which has 1 twice.
-            0 x+1 | 0 x+2 | 0 x?[1] | 0 x?[2 1];            T1 read x as [1], but T2 read x as [2 1]: neither is the beginning of the other.
+            0 x+1 | 0 x+2 | 0 x?[1] | 0 x?[2 1];            T1 read x as [1], but T2 read x as [2 1]: neither is a prefix of the other.
             0 x+1 x+2 | 0 x?[2 1];                          T1 appended 1 to x and only then 2, but T2 read x as [2 1].
-            0 x+1 | 0 x?[1] | 0 x?[1 7];                    T1 read x as [1 7], but nobody appended 7.
+            0 x+1 | 0 x?[1] | 0 x?[1 7];                    T1 read x as [1 7], but no operation appended 7.
             0 x+1 | 0 x+2 | 0 x?[1 2] | 0 x?[1 2 1];        T1 read x as [1 2 1], which has 1 twice.
             0 x+1 | 1! x+2 | 0 x?[1] | 1 x?[1 2];           T1 read x as [1 2], but T2 appended 2 to x and failed.
             0! x+1 | 1 x+2 | 3 x?[1] | 2 x?[1 2];           T1 appended 2 to x after 1, which T2 had appended and which failed: T3 read x as [1 2].
-            0 x+1 | 0 x+2 | 0 x+3 | 0 x?[1] | 0 x?[1 2] | 1 x?[1 3];                    T1 read x as [1 3], but T2 read x as [1 2]: neither is the beginning of the other.
-            0 x+1 | 0 x+3 | 0 x+2 | 0 x+4 | 0 x?[1] | 0 x?[1 3] | 0 x?[1 2 3 4];        T1 read x as [1 3], but T2 read x as [1 2 3 4]: neither is the beginning of the other.
+            0 x+1 | 0 x+2 | 0 x+3 | 0 x?[1] | 0 x?[1 2] | 1 x?[1 3];                    T1 read x as [1 3], but T2 read x as [1 2]: neither is a prefix of the other.
+            0 x+1 | 0 x+3 | 0 x+2 | 0 x+4 | 0 x?[1] | 0 x?[1 3] | 0 x?[1 2 3 4];        T1 read x as [1 3], but T2 read x as [1 2 3 4]: neither is a prefix of the other.
             0 x+3 | 0 x+1 x+2 | 0 x?[3] | 0 x?[3 2];        T1 appended 1 to x and only then 2, but T2 read x as [3 2].
             (0 x?[] x+1 | 1 x?[] x+2 | 0) | 2 x?[1 2];      T1 read x as [], T2 read x as [], and both replaced it: neither saw the other.
             (0 x?1 x=2 | 1 x?2 x=1 | 0);                    The values of x came each before the other: 2 before 1 (T1), 1 before 2 (T2).
@@ -54,8 +54,8 @@ class TxnWordsTest {
     @CsvSource(delimiter = '%', textBlock = """
             (0 x+1 y?[1] | 1 x?[1] y+1 | 0)%                                T1 appended 1 to x before T2 read x as [1]; T2 appended 1 to y before T1 read y as [1]
             (0 x+1 y+3 | 2 x+3 y+1 | 0) | 1! x+2 | 3 x?[1 2 3] y?[1 3]%     T1 appended 1 to x before T2 appended 3 to x (T3 read x as [1 2 3]); T2 appended 1 to y before T1 appended 3 to y (T3 read y as [1 3])
-            1 x+2 | 0 x+1 | 2 x?[1]%                                        T1 was answered before T2 was asked for; T2 appended 1 to x before T1 appended 2 to x (T3 read x as [1], and nobody read 2)
-            (3 x?[] | 1 x+2 | 0 x+1 | 2 x?[1] | 3)%                         T1 was answered before T2 was asked for; T2 appended 1 to x before T1 appended 2 to x (T3 read x as [1], and nobody read 2)
+            1 x+2 | 0 x+1 | 2 x?[1]%                                        T1 was answered before T2 was asked for; T2 appended 1 to x before T1 appended 2 to x (T3 read x as [1], and no transaction read 2)
+            (3 x?[] | 1 x+2 | 0 x+1 | 2 x?[1] | 3)%                         T1 was answered before T2 was asked for; T2 appended 1 to x before T1 appended 2 to x (T3 read x as [1], and no transaction read 2)
             (3 x?[1] | (0 x+1 y+1 | 1 x+2 y+2 | 0) | 2 x?[1 2] y?[2 1] | 3)%   T1 appended 1 to x before T2 appended 2 to x (T3 read x as [1 2]); T2 appended 2 to y before T1 appended 1 to y (T3 read y as [2 1])
             0 x+1 | 1 x?[]%                                                 T1 was answered before T2 was asked for; T2 read x as [] before T1 appended 1 to x (which nobody read)
             0 x=1 | 1 x?-%                                                  T1 was answered before T2 was asked for; T2 read x as missing before T1 wrote x=1

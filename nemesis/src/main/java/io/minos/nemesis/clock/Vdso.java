@@ -27,7 +27,7 @@ final class Vdso {
     Vdso(byte[] image) throws IOException {
         this.image = ByteBuffer.wrap(image.clone()).order(ByteOrder.LITTLE_ENDIAN);
         if (image.length <= SECTION_COUNT || this.image.slice(0, X86_64_LITTLE.length).compareTo(ByteBuffer.wrap(X86_64_LITTLE)) != 0 || this.image.getShort(MACHINE) != X86_64) {
-            throw new IOException("its clock can be made wrong only on x86-64");
+            throw new IOException("its clock can be skewed only on x86-64");
         }
     }
 

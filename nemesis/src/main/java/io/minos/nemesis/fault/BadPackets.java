@@ -15,23 +15,23 @@ final class BadPackets implements Fault {
         packets.lose(rate(it));
         return packets::hit;
     })
-            .needs(Capability.PACKETS).says("A part of the messages between the targets and the other nodes is lost.");
+            .needs(Capability.PACKETS).says("Some messages between the targets and the other nodes are dropped.");
     static final Particulars DUPLICATE = betweenNodes("packets-duplicated", "packets were sent twice", (packets, it) -> {
         packets.duplicate(rate(it));
         return packets::hit;
     })
-            .needs(Capability.PACKETS).says("A part of the messages between the targets and the other nodes arrives twice.");
+            .needs(Capability.PACKETS).says("Some messages between the targets and the other nodes are duplicated.");
     static final Particulars REORDER = betweenNodes("packets-reordered", "packets arrived out of order", (packets, it) -> {
         long before = packets.outOfOrder();
         packets.reorder(rate(it));
         return () -> packets.hit() == 0 ? 0 : packets.outOfOrder() - before;
     })
-            .needs(Capability.PACKETS).says("A part of the packets between the targets and the other nodes is overtaken by later ones.");
-    static final Particulars DNS_FAILURE = Particulars.breaking(Part.NAMES, making("lookups-refused", "questions to a name server were refused", (packets, it) -> {
+            .needs(Capability.PACKETS).says("Some packets between the targets and the other nodes are reordered.");
+    static final Particulars DNS_FAILURE = Particulars.breaking(Part.NAMES, making("lookups-refused", "DNS queries were refused", (packets, it) -> {
         packets.refuseLookups(it.targets());
         return packets::hit;
     })).on((spec, nodes, targets) -> List.of())
-            .needs(Capability.PACKETS, Capability.NAMES).says("No name can be looked up on the targets' hosts.");
+            .needs(Capability.PACKETS, Capability.NAMES).says("DNS lookups fail on the targets' hosts.");
 
     /** Later ones are looked for while it is in force. */
     private static final Duration FIRST_WITHIN = Duration.ofSeconds(2);

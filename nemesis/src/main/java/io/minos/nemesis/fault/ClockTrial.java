@@ -51,15 +51,15 @@ final class ClockTrial {
 
     Evidence judge(Lie lie) {
         if (ifRight.equals(Ahead.UNKNOWN)) {
-            return Evidence.against("clock", node + " shows nobody its clock now, so what it made of the change is not known");
+            return Evidence.against("clock", node + " does not report its clock now, so the skew is unverified");
         }
         Deadline.await(SEEN_WITHIN, () -> {
             look(lie::told);
             return !ifRight.isPossible() || !ifLying.isPossible();
         });
         if (ifRight.isPossible()) {
-            return Evidence.against("clock", shown + ", as a right one does");
+            return Evidence.against("clock", shown + ", as a correct clock does");
         }
-        return ifLying.isPossible() ? Evidence.proof("clock", shown) : Evidence.against("clock", shown + ", and is wrong in another way than it should be");
+        return ifLying.isPossible() ? Evidence.proof("clock", shown) : Evidence.against("clock", shown + ", which is not the intended skew");
     }
 }

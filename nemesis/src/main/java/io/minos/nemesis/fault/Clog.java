@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 /** A cut that loses nothing: what is sent on these ways waits, and arrives when they are open again. Probes that wait with it show that. */
 final class Clog implements Fault {
     static final Particulars PARTICULARS = Particulars.breaking(Part.LINKS, Clog::new, NamedWays.LINKS)
-            .needs(Capability.PROXIES).says("What the targets and other nodes send each other piles up, and arrives when the fault ends.");
+            .needs(Capability.PROXIES).says("Traffic between the targets and the other nodes is buffered, and delivered when the fault ends.");
 
     /** Longer than any load. */
     private static final Duration WAITING_MAX = Duration.ofDays(1);
@@ -67,7 +67,7 @@ final class Clog implements Fault {
         boolean waited = !waiting.isDone();
         cut.heal(seen);
         if (waited && sharesCutLink.getAsBoolean()) {
-            seen.accept(Evidence.note("probe", "what was sent meanwhile is still held up by another fault"));
+            seen.accept(Evidence.note("probe", "the buffered traffic is still delayed by another fault"));
         } else if (waited) {
             seen.accept(arrival());
         }
@@ -77,10 +77,10 @@ final class Clog implements Fault {
         try {
             List<Passage> arrived = waiting.completeOnTimeout(List.of(), ARRIVES_WITHIN_SECONDS, TimeUnit.SECONDS).join();
             return !arrived.isEmpty() && arrived.stream().allMatch(Passage::returned)
-                    ? Evidence.note("probe", "what was sent meanwhile has arrived")
-                    : Evidence.against("probe", "what was sent meanwhile has not arrived");
+                    ? Evidence.note("probe", "the buffered traffic has arrived")
+                    : Evidence.against("probe", "the buffered traffic has not arrived");
         } catch (CompletionException e) {
-            return Evidence.against("probe", "nobody knows what became of what was sent meanwhile: " + e.getCause().getMessage());
+            return Evidence.against("probe", "cannot tell whether the buffered traffic has arrived: " + e.getCause().getMessage());
         }
     }
 }

@@ -27,7 +27,7 @@ final class Cut implements Fault {
     static final Particulars BETWEEN_SIDES = Particulars.breaking(Part.LINKS, Cut::fault, NamedWays.GROUPS, NamedWays.LINKS).on(Cut::betweenSides)
             .needs(Capability.LINKS).says("No byte passes between the targets and the other nodes.");
     static final Particulars ONE_WAY = Particulars.breaking(Part.LINKS, Cut::fault, DIRECTION, NamedWays.LINKS).on(Cut::oneWay)
-            .needs(Capability.LINKS).says("Nothing that the targets send arrives, or nothing arrives at them.");
+            .needs(Capability.LINKS).says("Traffic from the targets, or to them, is dropped in one direction.");
     static final Particulars FROM_CLIENTS = Particulars.breaking(Part.CLIENTS, Cut::fault).on((spec, nodes, targets) -> Way.between(List.of(Way.CLIENTS), targets))
             .needs(Capability.CLIENT_LINKS).says("Clients cannot reach the targets; the nodes reach each other.");
 

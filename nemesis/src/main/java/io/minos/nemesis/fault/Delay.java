@@ -30,7 +30,7 @@ final class Delay implements Fault {
 
     private static final Parameter<Long> RATE = new Parameter<>("rate", "64KiB", "be 1KiB to 16MiB, bytes a second", Delay::rate);
     static final Particulars BY_RATE = Particulars.straining(Part.LINKS, Delay::byRate, RATE, NamedWays.LINKS)
-            .needs(Capability.PROXIES).says("Only so many bytes a second pass between the targets and other nodes.");
+            .needs(Capability.PROXIES).says("The bandwidth between the targets and the other nodes is limited.");
     private static final long RATE_MIN = 1 << 10;
     private static final long RATE_MAX = 16 << 20;
     /** Of a probe on a link where few bytes pass. */
@@ -150,7 +150,7 @@ final class Delay implements Fault {
             String detail = lane.way() + ": no probe came through; " + earlier;
             return then.length == 0 ? Evidence.note("probe", detail) : Evidence.against("probe", detail);
         }
-        String detail = lane.way() + ": a probe" + (probeBytes > 1 ? " of " + probeBytes + " bytes" : "") + " took " + millis(now[now.length / 2]) + ", the typical one of " + now.length + "; " + earlier;
+        String detail = lane.way() + ": a probe" + (probeBytes > 1 ? " of " + probeBytes + " bytes" : "") + " took " + millis(now[now.length / 2]) + ", the median of " + now.length + "; " + earlier;
         return lateness.isLate(then, now) ? Evidence.proof("probe", detail) : Evidence.against("probe", detail);
     }
 

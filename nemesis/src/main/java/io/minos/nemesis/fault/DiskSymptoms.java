@@ -75,7 +75,7 @@ final class DiskSymptoms {
         Optional<String> refusal = cluster.pid(node).isPresent() ? write.get() : Optional.empty();
         refusals = refusal.isPresent() && !overlapped.getAsBoolean() ? refusals + 1 : 0;
         return refusal.filter(why -> wroteBefore && (error.matcher(why).find() || refusals >= REFUSALS_MIN))
-                .map("took writes before, and refuses them now: "::concat);
+                .map("accepted writes before, and refuses them now: "::concat);
     }
 
     /** Gives the last word; to be called while the disk is still broken. */

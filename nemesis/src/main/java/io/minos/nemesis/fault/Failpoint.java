@@ -22,7 +22,7 @@ final class Failpoint implements Fault {
     private static final Parameter<String> TERM = required("term", ".+", "what happens there", "sleep(\"300ms\")");
     static final Particulars PARTICULARS = Particulars.straining(Part.PROCESS,
             it -> new Failpoint(it.cluster(), it.targets(), NAME.in(it.spec().parameters()), TERM.in(it.spec().parameters()), it.random()), NAME, TERM)
-            .needs(Capability.FAILPOINTS).says("A failpoint that was built into the store does what its term says: sleep, fail or panic.");
+            .needs(Capability.FAILPOINTS).says("A failpoint that was compiled into the store sleeps, fails or panics.");
 
     /** Most are passed with each write. */
     private static final Duration PASSED_WITHIN = Duration.ofSeconds(5);
@@ -88,7 +88,7 @@ final class Failpoint implements Fault {
             name = names.get(random.nextInt(names.size()));
         }
         panics.put(node, new LogWatch(cluster, node, PANIC));
-        doubts.put(node, "does not say whether it came by " + name);
+        doubts.put(node, "does not report whether it reached " + name);
         try {
             failpoints.enable(name, term);
         } catch (IOException e) {
@@ -122,7 +122,7 @@ final class Failpoint implements Fault {
         try {
             OptionalInt count = failpoints.count(name);
             doubts.put(node, count.isPresent() ? "never came by " + name
-                    : "answers without a count of " + name + ", so nothing shows that it came by; build it with a gofail that counts, such as 0.2");
+                    : "answers without a count of " + name + ", so nothing shows that it was reached; build it with a gofail that counts, such as 0.2");
             return count.orElse(0) > 0 ? "came by " + name + ", count " + count.getAsInt() : "";
         } catch (IOException e) {
             return ""; // it may be about to end

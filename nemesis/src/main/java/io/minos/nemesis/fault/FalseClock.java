@@ -18,10 +18,10 @@ final class FalseClock implements Fault {
     private static final Parameter<Duration> BY = Parameter.signedDuration("by", "5s");
     private static final Parameter<Long> GAINING = Parameter.percent("by", "10%", -90, 900);
     static final Particulars JUMP = Particulars.breaking(Part.CLOCK, it -> new FalseClock(it.cluster(), it.targets(), BY.in(it.spec().parameters()), 0), BY)
-            .needs(Capability.CLOCKS).says("The targets' wall clocks jump, and are set right again.")
+            .needs(Capability.CLOCKS).says("The targets' wall clocks jump, and are then corrected.")
             .needing(ProcessClocks::missing);
     static final Particulars DRIFT = Particulars.breaking(Part.CLOCK, it -> new FalseClock(it.cluster(), it.targets(), Duration.ZERO, GAINING.in(it.spec().parameters())), GAINING)
-            .needs(Capability.CLOCKS).says("The targets' wall clocks run too fast or too slow, and are set right again.")
+            .needs(Capability.CLOCKS).says("The targets' wall clocks run too fast or too slow, and are then corrected.")
             .needing(ProcessClocks::missing);
 
     /** How exactly a clock is known before it drifts, so that little is seen soon. */
@@ -69,7 +69,7 @@ final class FalseClock implements Fault {
         for (Map.Entry<String, ProcessClocks> node : List.copyOf(wrong.entrySet())) {
             if (attempts.attempt(node.getValue()::restore)) {
                 wrong.remove(node.getKey());
-                seen.accept(Evidence.note("clock", node.getKey() + ": its clock is set right"));
+                seen.accept(Evidence.note("clock", node.getKey() + ": its clock is corrected"));
             }
         }
         attempts.finish();

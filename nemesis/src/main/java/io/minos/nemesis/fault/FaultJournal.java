@@ -43,8 +43,8 @@ public record FaultJournal(Recorder recorder) {
      */
     public void missed(FaultSpec spec) {
         String id = "missed-" + spec.kind().text();
-        String why = spec.trigger().moment().map(moment -> "the load ended before " + moment.words() + " and there was somebody whom it could hit")
-                .orElse("the load ended before it was due, or before there was anybody whom it could hit");
+        String why = spec.trigger().moment().map(moment -> "the load ended before " + moment.words() + " and it had a target")
+                .orElse("the load ended before it was due, or before it had a target");
         if (spec.optional()) {
             boolean waitsForMoment = spec.trigger().moment().isPresent();
             record(F.FAULT_MISSED, described(id, spec, List.of()).put("reason", waitsForMoment ? why

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 /** The leader is asked to hand over, to the target if that is another node. There is nothing to heal. */
 final class HandOver implements Fault {
     static final Particulars PARTICULARS = Particulars.straining(Part.MEMBERSHIP, it -> new HandOver(it.cluster(), it.targets().get(0)))
-            .needs(Capability.LEADER, Capability.OPERATORS).says("The leader is asked to hand over, to the target if another node leads.");
+            .needs(Capability.LEADER, Capability.OPERATORS).says("Leadership is transferred, to the target if another node leads.");
 
     private static final Duration ANSWERS_WITHIN = Duration.ofMillis(700);
     private static final Duration LEADS_WITHIN = Duration.ofSeconds(5);

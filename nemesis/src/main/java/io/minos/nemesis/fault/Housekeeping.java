@@ -14,9 +14,9 @@ final class Housekeeping implements Fault {
     private static final int KEPT_MAX = 1_000_000;
     private static final Parameter<Integer> KEEP = Parameter.whole("keep", "200", 0, KEPT_MAX);
     static final Particulars COMPACT = of(it -> (operators, node) -> operators.compact(node, KEEP.in(it.spec().parameters())), KEEP)
-            .needs(Capability.OPERATORS).says("The store forgets its old revisions, but for the last ones.");
+            .needs(Capability.OPERATORS).says("The store compacts all but its latest revisions.");
     static final Particulars DEFRAGMENT = of(it -> Operators::defragment)
-            .needs(Capability.OPERATORS).says("The targets' databases give back their free space, while etcd does not serve.");
+            .needs(Capability.OPERATORS).says("The targets' databases are defragmented, during which etcd does not serve.");
     static final Particulars SNAPSHOT = of(it -> (operators, node) -> snapshot(it, operators, node))
             .needs(Capability.OPERATORS).says("A snapshot of the targets' databases is taken, and checked by its hash.");
 

@@ -79,7 +79,7 @@ record IoPointSpec(List<String> calls, String file, int count, boolean after, Io
         IoAction action = ACTION.in(given);
         Duration delay = bounded("delay", action == IoAction.DELAY ? "1s" : "0s", given);
         if (action == IoAction.DELAY && delay.isZero()) {
-            throw new IllegalArgumentException("delay must be more than nothing for the action delay");
+            throw new IllegalArgumentException("delay must be positive for the action delay");
         }
         if (action == IoAction.RECORD && !delay.isZero()) {
             throw new IllegalArgumentException("delay does not apply to the action record");

@@ -222,7 +222,7 @@ final class IoTrap {
         callFailed = false;
         if (survived) {
             crash = new Kill(cluster, List.of(node));
-            crash.inject(one -> seen.accept(Evidence.note(one.what(), "it outlived the error; " + one.detail())));
+            crash.inject(one -> seen.accept(Evidence.note(one.what(), "it survived the error; " + one.detail())));
         }
     }
 

@@ -39,17 +39,17 @@ final class LostFiles implements Fault {
 
     static final Particulars BIT_FLIP = kind((it, files) -> files.flipBit(it.random().nextInt(OLD_RECORDS)), FILES, STAYS, MemberChange.LEARNER)
             .needing(HostNeed.programs("find", "od", "awk", "dd"))
-            .needs(Capability.PROCESSES, Capability.FILES).says("The targets end, a bit of an old record in their logs flips, and new members replace them.");
+            .needs(Capability.PROCESSES, Capability.FILES).says("The targets stop, a bit of an old record in their logs flips, and new members replace them.");
     static final Particulars WIPE = kind((it, files) -> pattern(it.spec().parameters()).isEmpty() ? files.wipe() : files.deleteMatching(),
             FILES, STAYS, MemberChange.LEARNER)
             .needing(HostNeed.programs("find"))
-            .needs(Capability.PROCESSES, Capability.FILES).says("The targets end, their disks are wiped, and new members replace them.");
+            .needs(Capability.PROCESSES, Capability.FILES).says("The targets stop, their disks are wiped, and new members replace them.");
     static final Particulars TORN_END = kind((it, files) -> files.cutEnd(BYTES.in(it.spec().parameters())), BYTES, FILES, STAYS, MemberChange.LEARNER)
             .needing(HostNeed.programs("find", "od", "awk", "dd"))
-            .needs(Capability.PROCESSES, Capability.FILES).says("The targets end, their logs lose the last bytes, and new members replace them.");
+            .needs(Capability.PROCESSES, Capability.FILES).says("The targets stop, their logs lose the last bytes, and new members replace them.");
     static final Particulars ROLL_BACK = kind((it, files) -> files.rollBack(), BY, MemberChange.LEARNER)
             .needing(HostNeed.programs("find", "tar", "gzip", "cksum"))
-            .needs(Capability.PROCESSES, Capability.FILES).says("The targets end, their files are those of a while ago, and new members replace them.");
+            .needs(Capability.PROCESSES, Capability.FILES).says("The targets stop, their files are replaced by an older copy, and new members replace them.");
 
     /** A node that has just started may need a leader before it answers. */
     private static final Duration STAYING_ANSWERS_WITHIN = Duration.ofSeconds(5);
@@ -98,7 +98,7 @@ final class LostFiles implements Fault {
             if (canSpare(node)) {
                 damage(node, seen);
             } else {
-                seen.accept(Evidence.against("files", node + "'s files stay as they are: without it the others take no write, so that they may lack what it has"));
+                seen.accept(Evidence.against("files", node + "'s files stay as they are: the others accept no write without it, so they may lack its entries"));
             }
             start(node, kill, seen);
         }
@@ -126,7 +126,7 @@ final class LostFiles implements Fault {
         if (changed.isEmpty()) {
             lost.remove(node);
         }
-        seen.accept(changed.map(what -> Evidence.proof("files", node + ": " + what)).orElseGet(() -> Evidence.against("files", node + " has no files that could be changed so")));
+        seen.accept(changed.map(what -> Evidence.proof("files", node + ": " + what)).orElseGet(() -> Evidence.against("files", node + " has no files that this fault could change")));
     }
 
     private void start(String node, Kill kill, Consumer<Evidence> seen) throws IOException {

@@ -98,7 +98,7 @@ public sealed interface Moment {
 
         @Override
         public Optional<Seen> in(ClusterState now) {
-            return now.leaseEnds().filter(left -> left.compareTo(within) < 0).map(left -> new Seen(Optional.empty(), "a lease runs out in " + left.toMillis() + " ms"));
+            return now.leaseEnds().filter(left -> left.compareTo(within) < 0).map(left -> new Seen(Optional.empty(), "a lease expires in " + left.toMillis() + " ms"));
         }
     }
 
@@ -187,7 +187,7 @@ public sealed interface Moment {
 
     private static void requirePositive(Duration within) {
         if (within.isNegative() || within.isZero()) {
-            throw new IllegalArgumentException("a moment must last for a while, not " + within);
+            throw new IllegalArgumentException("a trigger's window must be positive, not " + within);
         }
     }
 }

@@ -17,7 +17,7 @@ record NamedWays(List<List<String>> groups, List<Way> links) {
         groups = List.copyOf(groups);
         links = List.copyOf(links);
         if (!groups.isEmpty() && !links.isEmpty()) {
-            throw new IllegalArgumentException("groups and links exclude each other");
+            throw new IllegalArgumentException("groups and links are mutually exclusive");
         }
     }
 

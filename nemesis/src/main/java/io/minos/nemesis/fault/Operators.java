@@ -14,7 +14,7 @@ public interface Operators {
 
     /** The leader hands over to another node. */
     default String handOver(String leader, String next) throws IOException {
-        throw unknown("how to have its leader hand over");
+        throw unknown("how to transfer its leadership");
     }
 
     /** The store forgets its old revisions, but for the last {@code keep}. */
@@ -48,6 +48,6 @@ public interface Operators {
     }
 
     private static IOException unknown(String what) {
-        return new IOException("Minos does not know " + what + ": only etcd and stores with its API are asked");
+        return new IOException("Minos does not know " + what + ": that needs etcd's API");
     }
 }

@@ -47,7 +47,7 @@ public record Parameter<T>(String name, String otherwise, String form, String ex
 
     /** Not zero. */
     static Parameter<Duration> period(String name, String otherwise) {
-        return of(name, otherwise, "be more than nothing, such as 200ms or 2s", text -> duration(text).filter(period -> !period.isZero()));
+        return of(name, otherwise, "be positive, such as 200ms or 2s", text -> duration(text).filter(period -> !period.isZero()));
     }
 
     /** With a minus in front it is negative. */

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 /** SIGSTOP, and SIGCONT to heal. */
 final class Pause implements Fault {
     static final Particulars PARTICULARS = Particulars.breaking(Part.PROCESS, it -> new Pause(it.cluster(), it.targets(), it.spec().trigger().event().isPresent()))
-            .needs(Capability.PROCESSES).says("The targets stand still, by SIGSTOP, and go on.");
+            .needs(Capability.PROCESSES).says("The targets are paused by SIGSTOP, and resumed.");
 
     /** A thread that waits for a slow disk stops when that has answered. */
     private static final Duration STATE_WITHIN = Duration.ofSeconds(20);

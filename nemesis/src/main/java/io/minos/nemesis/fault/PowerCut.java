@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 final class PowerCut implements Fault {
     static final Particulars PARTICULARS = Particulars.breaking(Part.PROCESS, PowerCut::new).onDevices()
-            .needs(Capability.PROCESSES, Capability.DISKS).says("The targets lose power: they end, and what was not synced is gone.");
+            .needs(Capability.PROCESSES, Capability.DISKS).says("The targets lose power: they are killed, and unsynced data is lost.");
 
     private static final String WRITTEN = "power-cut-written";
 

@@ -70,7 +70,7 @@ final class QuotaFull implements Fault {
         Set<String> alarms = new TreeSet<>();
         boolean raised = Deadline.await(ALARM_WITHIN, () -> alarms.addAll(cluster.writes().noSpaceAlarms()));
         seen.accept(raised ? Evidence.proof("alarm", "NOSPACE is raised for " + String.join(", ", alarms))
-                : Evidence.against("alarm", "the store refuses a put for want of space, and lists no alarm NOSPACE"));
+                : Evidence.against("alarm", "the store refuses a put for lack of space, and lists no alarm NOSPACE"));
         return raised;
     }
 

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 /** Each target in turn is stopped gently, started again, and serves before the next. There is nothing to heal. */
 final class RollingRestart implements Fault {
     static final Particulars PARTICULARS = Particulars.straining(Part.PROCESS, it -> new RollingRestart(it.cluster(), it.targets()))
-            .needs(Capability.RESTARTS).says("Each target in turn is stopped gently, started again, and serves before the next.");
+            .needs(Capability.RESTARTS).says("Each target in turn is stopped gracefully, started again, and serves before the next.");
 
     private final Rollout rollout;
 

@@ -90,7 +90,7 @@ final class Rollout {
     /** Restarts no further node. Of those that are not through there is evidence against it. */
     void end(Consumer<Evidence> seen) throws IOException {
         if (!waiting.isEmpty() || !goOn(seen)) {
-            seen.accept(Evidence.against("restart", "its time was over: " + obstacle));
+            seen.accept(Evidence.against("restart", "it timed out: " + obstacle));
             waiting.clear();
             starting = Optional.empty();
         }

@@ -27,7 +27,7 @@ final class ThreadStall implements Fault {
             new Parameter<>("thread", "", "be the start of a thread's name", given -> given.getOrDefault("thread", ""));
     static final Particulars PARTICULARS = Particulars.breaking(Part.PROCESS, ThreadStall::new, THREAD)
             .needing(HostNeed.programs("strace").and(Debugging::missing)).needs(Capability.PROCESSES)
-            .says("One busy thread of each target stands still, while its other threads go on.");
+            .says("One busy thread of each target is stalled, while its other threads keep running.");
 
     private static final String WHAT = "thread-state";
     private static final long SAMPLE_MILLIS = 200;

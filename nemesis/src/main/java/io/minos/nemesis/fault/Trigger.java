@@ -73,7 +73,7 @@ public sealed interface Trigger {
     record When(Moment awaited, Trigger due) implements Trigger {
         public When {
             if (!(due instanceof After || due instanceof Every)) {
-                throw new IllegalArgumentException("a fault waits for a moment from some time on");
+                throw new IllegalArgumentException("a fault with a trigger needs a start time");
             }
         }
 

@@ -18,7 +18,7 @@ final class Upgrade implements Fault {
                     .orElseThrow(() -> new IllegalArgumentException("upgrade needs to, the program that takes over, such as etcd:/opt/etcd-3.6/etcd")));
     private static final Parameter<Boolean> BACK = Parameter.flag("back", "true");
     static final Particulars PARTICULARS = Particulars.straining(Part.PROCESS, it -> new Upgrade(it.cluster(), it.targets(), TO.in(it.spec().parameters()), BACK.in(it.spec().parameters())), TO, BACK)
-            .needs(Capability.RESTARTS).says("Each target in turn is restarted with another program on the same data; healing is the way back.");
+            .needs(Capability.RESTARTS).says("Each target in turn is restarted with another program on the same data; healing rolls it back.");
 
     /** Before data can go back, the store may have to write them in their old form. */
     private static final Duration BACK_WITHIN = Duration.ofSeconds(60);
@@ -72,7 +72,7 @@ final class Upgrade implements Fault {
         long endNanos = System.nanoTime() + BACK_WITHIN.toNanos();
         while (!back.goOn(one -> seen.accept(Evidence.note("way-back", one.detail())))) {
             if (System.nanoTime() - endNanos > 0 || !Deadline.pause(LOOK_MILLIS)) {
-                throw new IOException("the way back is not through: " + back.obstacle());
+                throw new IOException("the rollback is incomplete: " + back.obstacle());
             }
         }
     }

@@ -156,7 +156,7 @@ public final class Held {
                     + heartbeatTimeout.toSeconds() + " s");
         }
         if (answered && removed.group(2).equals(Heartbeat.GONE)) {
-            return Optional.of("ended early, because it had timed out on the host or somebody had removed it");
+            return Optional.of("ended early, because it had timed out on the host or had been removed there");
         }
         if (!answered || endedBeforeRelease) {
             return Optional.of("may have ended early, because the connection to the host was lost");

@@ -82,7 +82,7 @@ final class FalseClockTest {
             jump.inject(seen::add);
             jump.heal(seen::add);
             assertThat(seen.get(0).weight()).isEqualTo(Weight.AGAINST);
-            assertThat(seen.get(0).detail()).endsWith("as a right one does");
+            assertThat(seen.get(0).detail()).endsWith("as a correct clock does");
         }
     }
 }

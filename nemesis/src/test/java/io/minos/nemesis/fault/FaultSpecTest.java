@@ -47,7 +47,7 @@ final class FaultSpecTest {
         assertThatThrownBy(() -> spec(FaultKind.PARTITION).with("groups", "n1|n1,n2")).hasMessage("groups must look like n1,n2|n3, each node once, not: n1|n1,n2");
         assertThatThrownBy(() -> spec(FaultKind.PARTITION).with("links", "n1-n1")).hasMessage("links must look like n1-n2,n2-n3, not: n1-n1");
         assertThatThrownBy(() -> spec(FaultKind.PARTITION).with("links", "")).hasMessage("links must look like n1-n2,n2-n3, not: ");
-        assertThatThrownBy(() -> spec(FaultKind.PARTITION).with("links", "n1-n2").with("groups", "n1|n2")).hasMessage("groups and links exclude each other");
+        assertThatThrownBy(() -> spec(FaultKind.PARTITION).with("links", "n1-n2").with("groups", "n1|n2")).hasMessage("groups and links are mutually exclusive");
         assertThatThrownBy(() -> spec(FaultKind.LOSS).with("rate", "1.5")).hasMessage("rate must be more than 0 and at most 1, such as 0.2, not: 1.5");
         assertThatThrownBy(() -> spec(FaultKind.DUPLICATE).with("rate", "0")).hasMessage("rate must be more than 0 and at most 1, such as 0.2, not: 0");
         assertThatThrownBy(() -> spec(FaultKind.SLOW_DISK).with("factor", "1")).hasMessage("factor must be a whole number from 2 to 10000, not: 1");
@@ -110,7 +110,7 @@ final class FaultSpecTest {
         assertThatThrownBy(() -> new Trigger.Every(Duration.ZERO, Duration.ZERO)).hasMessage("a period must be positive");
         assertThatThrownBy(() -> spec(FaultKind.PARTITION).with("links", "n1-n1")).hasMessage("links must look like n1-n2,n2-n3, not: n1-n1");
         assertThatThrownBy(() -> spec(FaultKind.PARTITION).with("links", "")).hasMessage("links must look like n1-n2,n2-n3, not: ");
-        assertThatThrownBy(() -> spec(FaultKind.PARTITION).with("links", "n1-n2").with("groups", "n1|n2")).hasMessage("groups and links exclude each other");
+        assertThatThrownBy(() -> spec(FaultKind.PARTITION).with("links", "n1-n2").with("groups", "n1|n2")).hasMessage("groups and links are mutually exclusive");
         assertThatThrownBy(() -> spec(FaultKind.LOSS).with("rate", "1.5")).hasMessage("rate must be more than 0 and at most 1, such as 0.2, not: 1.5");
         assertThatThrownBy(() -> spec(FaultKind.DUPLICATE).with("rate", "0")).hasMessage("rate must be more than 0 and at most 1, such as 0.2, not: 0");
         assertThatThrownBy(() -> spec(FaultKind.SLOW_DISK).with("factor", "1")).hasMessage("factor must be a whole number from 2 to 10000, not: 1");

@@ -51,7 +51,7 @@ final class IoPointsTest {
     @ParameterizedTest
     @CsvSource({"kill, call, read, call must be any", "torn-write, call, fsync, for a torn write",
         "torn-write, position, after, inside the call", "kill, file, /etc/passwd, below the data directory",
-        "kill, count, 0, count must be", "delay, delay, 0s, more than nothing", "kill, down, 61s, at most 60s",
+        "kill, count, 0, count must be", "delay, delay, 0s, must be positive", "kill, down, 61s, at most 60s",
         "kill, during, lunch, during must be one of load"})
     void a_malformed_point_is_refused(String action, String parameter, String value, String message) {
         FaultSpec spec = FaultSpec.of(FaultKind.IO_POINT, new Target.Any()).with("action", action);

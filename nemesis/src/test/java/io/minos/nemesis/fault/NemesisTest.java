@@ -435,7 +435,7 @@ final class NemesisTest {
         nemesis.heal(fault);
         assertThat(cluster.node("n2").receive("stream", 20_000)).isEqualTo("line tick");
         assertThat(fault.effective()).as(fault.evidence().toString()).isTrue();
-        assertThat(details(fault, Weight.NOTE)).contains("what was sent meanwhile has arrived");
+        assertThat(details(fault, Weight.NOTE)).contains("the buffered traffic has arrived");
     }
 
     @Test
@@ -446,7 +446,7 @@ final class NemesisTest {
         nemesis.heal(first);
         nemesis.heal(second);
         assertThat(first.effective()).as(first.evidence().toString()).isTrue();
-        assertThat(details(first, Weight.NOTE)).contains("what was sent meanwhile is still held up by another fault");
+        assertThat(details(first, Weight.NOTE)).contains("the buffered traffic is still delayed by another fault");
     }
 
     @Test

@@ -71,7 +71,7 @@ final class OperationsTest {
         cluster.away.add("n2");
         restart.inject(seen::add);
         restart.heal(seen::add);
-        assertThat(details(Weight.AGAINST)).containsExactly("its time was over: n1 was not restarted: n2 does not serve");
+        assertThat(details(Weight.AGAINST)).containsExactly("it timed out: n1 was not restarted: n2 does not serve");
     }
 
     @Test
@@ -81,7 +81,7 @@ final class OperationsTest {
         restart.inject(seen::add);
         restart.heal(seen::add);
         assertThat(cluster.done).containsExactly("n1");
-        assertThat(details(Weight.AGAINST)).containsExactly("its time was over: n1 was restarted, and ended");
+        assertThat(details(Weight.AGAINST)).containsExactly("it timed out: n1 was restarted, and ended");
     }
 
     @Test

@@ -112,18 +112,18 @@ public record Comparison(Side a, Side b, List<Pair> pairs, List<Finding> finding
                         .toLowerCase(Locale.ROOT)).collect(Collectors.joining(", ")) + ": " + most.morePairs() + ".")
                 .orElse("");
         if (!real.isEmpty()) {
-            return ("More than noise differs: " + String.join(", ", real) + ". " + undecided).strip();
+            return ("These differ by more than noise: " + String.join(", ", real) + ". " + undecided).strip();
         } else if (!undecided.isEmpty()) {
             return undecided;
         }
         return differences.stream().anyMatch(difference -> difference.interval().isPresent()) ? "Speed and outages differ by no more than noise."
-                : "Too few runs are alike to compare speed and outages.";
+                : "Too few runs have the same configuration to compare speed and outages.";
     }
 
     /** What was not compared, or not wholly, and why: a sentence each. */
     public List<String> remarks() {
         Stream<String> unlike = pairs.stream().filter(pair -> !pair.unlike().isEmpty())
-                .map(pair -> pair.name() + " was not run alike, so its speed is not compared: " + pair.unlike().stream().collect(Collectors.joining("; ")) + ".");
+                .map(pair -> pair.name() + " was not run with the same configuration, so its speed is not compared: " + pair.unlike().stream().collect(Collectors.joining("; ")) + ".");
         Stream<String> undecided = pairs.stream().filter(pair -> !pair.isDecided())
                 .map(pair -> pair.name() + " is UNKNOWN on one side or both, so its speed is not compared.");
         return Stream.of(a.leftOut().stream(), b.leftOut().stream(), unlike, undecided).flatMap(each -> each).toList();

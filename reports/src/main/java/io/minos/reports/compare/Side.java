@@ -29,7 +29,7 @@ public record Side(String name, RecordedRuns recorded, List<RecordedRun> alone) 
         return Stream.of(
                 recorded.unusable().stream().map(each -> each.directory() + " in " + name + " is not compared. " + each.why()),
                 alone.stream().map(run -> run.directory() + " in " + name + " has no counterpart: " + Pair.name(run) + " was not run on the other side."),
-                Stream.of(recorded.copies()).filter(copies -> copies > 0).map(copies -> Units.count(copies, "run") + " in " + name + " lay there more than once, and counted once."))
+                Stream.of(recorded.copies()).filter(copies -> copies > 0).map(copies -> Units.count(copies, "run") + " in " + name + " occurred more than once, and counted once."))
                 .flatMap(each -> each).toList();
     }
 }

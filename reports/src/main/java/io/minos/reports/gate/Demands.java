@@ -99,7 +99,7 @@ final class Demands {
         long total = occurrences.stream().mapToLong(each -> each.violation().count()).sum();
         String says = (waived ? "Waived: " : "") + Units.count(total, "violation") + " in "
                 + Units.count(occurrences.size(), "run") + " of " + runs.own().size() + "."
-                + (expired ? " Its waiver ran out. " : " ") + occurrences.get(0).violation().summary();
+                + (expired ? " Its waiver has expired. " : " ") + occurrences.get(0).violation().summary();
         findings.add(new Finding(Finding.VIOLATIONS, fingerprint.toString(), waived ? Verdict.VALID : Verdict.INVALID,
                 says, occurrences.stream()
                         .map(each -> each.run().place(Units.count(each.violation().count(), "violation"))).toList()));
@@ -189,7 +189,7 @@ final class Demands {
 
     private String whySkipped(String check) {
         List<String> reasons = counted.stream().flatMap(run -> run.whySkipped(check).stream()).toList();
-        return reasons.isEmpty() ? "" : " It could not look in " + Units.count(reasons.size(), "run") + ": "
+        return reasons.isEmpty() ? "" : " It could not be applied in " + Units.count(reasons.size(), "run") + ": "
                 + reasons.get(0) + ". If it never can on this store, remove it from the policy's checks.";
     }
 

@@ -40,7 +40,7 @@ public record ListedRun(String directory, String build, String scenario, String 
             Optional<String> exclusion = owner.isPresent() ? owner.get().exclusion(run)
                     : Optional.of(foreign(run.provenance(), candidates));
             String still = owner.isPresent() && run.verdict() == Verdict.INVALID
-                    ? " Its violation counts all the same." : "";
+                    ? " Its violation still counts." : "";
             listed.add(of(run.run(), names, outcome(run), exclusion.isEmpty(),
                     exclusion.map(why -> why + still).orElseGet(() -> remarks(run.run(), names))));
         }

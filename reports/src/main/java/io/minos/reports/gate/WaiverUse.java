@@ -27,7 +27,7 @@ public record WaiverUse(Waiver waiver, State state, int runs) {
         return switch (state) {
             case IN_FORCE -> "It holds until " + waiver.until() + ".";
             case IDLE -> "It waives nothing: no run shows this. Is it still needed?";
-            case EXPIRED -> "It ran out on " + waiver.until() + " and waives nothing" + (runs == 0 ? "; no run shows this." : ".");
+            case EXPIRED -> "It expired on " + waiver.until() + " and waives nothing" + (runs == 0 ? "; no run shows this." : ".");
         };
     }
 }

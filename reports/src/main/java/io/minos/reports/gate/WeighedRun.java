@@ -32,7 +32,7 @@ record WeighedRun(RecordedRun run, Verdict verdict, List<Violation> violations, 
     private static Optional<String> doubt(RecordedRun run) {
         Judgement judgement = run.judgement();
         if (judgement.checks().isEmpty()) {
-            return Optional.of("no check judged it");
+            return Optional.of("no check gave a verdict on it");
         }
         Optional<CheckResult> unknown = judgement.checks().stream().filter(WeighedRun::isUnknown).findFirst();
         if (unknown.isPresent()) {

@@ -87,7 +87,7 @@ public record RecordedRuns(List<RecordedRun> runs, List<Unusable> unusable, int 
             }
             for (Path run : found) {
                 if (!Files.exists(run.resolve(Reports.RESULT))) {
-                    unusable.add(unusable(run, "It has no " + Reports.RESULT + ": the run was not judged. Judge it with " + RunFacts.launcher() + " recheck."));
+                    unusable.add(unusable(run, "It has no " + Reports.RESULT + ": the run was not checked. Check it with " + RunFacts.launcher() + " recheck."));
                     continue;
                 }
                 try {

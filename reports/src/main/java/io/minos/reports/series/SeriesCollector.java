@@ -61,7 +61,7 @@ public final class SeriesCollector {
     }
 
     private static String errorOf(Call call) {
-        return call.completion().map(done -> done.error() == null ? "unnamed" : done.error()).orElse("no answer before the end");
+        return call.completion().map(done -> done.error() == null ? "unnamed" : done.error()).orElse("no response before the end");
     }
 
     /** @param lastNanos time of the last event */

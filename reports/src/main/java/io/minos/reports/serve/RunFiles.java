@@ -37,7 +37,7 @@ record RunFiles(Path run, List<Listed> listed, List<String> leftOut) {
                 if (found.isRegularFile()) {
                     listed.add(new Listed(run.relativize(file).toString(), found.size()));
                 } else {
-                    leftOut.add(run.relativize(file) + ": it is no file but a link or the like");
+                    leftOut.add(run.relativize(file) + ": it is not a regular file");
                 }
                 return FileVisitResult.CONTINUE;
             }

@@ -91,7 +91,7 @@ final class Site {
         if (shelf.run(directory).orElse(null) instanceof JudgedRun run) {
             return new TwoRunsPage.One(run, new RecordedRun(directory, JudgementFile.read(directory.resolve(Reports.RESULT))));
         }
-        throw new HarnessFailure(path + " has no judgement that can be read, so it cannot be compared.");
+        throw new HarnessFailure(path + " has no readable result, so it cannot be compared.");
     }
 
     private Answer below(String path) throws IOException {

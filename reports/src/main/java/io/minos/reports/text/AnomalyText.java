@@ -110,7 +110,7 @@ public final class AnomalyText {
     private Optional<String> legend(List<Call> shown) {
         List<String> marks = new ArrayList<>();
         if (shown.stream().anyMatch(call -> call.outcome() == Call.Outcome.INFO)) marks.add("▶ not answered: may take effect at any later time, or never");
-        if (shown.stream().anyMatch(call -> call.outcome() == Call.Outcome.FAIL)) marks.add("✗ failed: certainly did not happen");
+        if (shown.stream().anyMatch(call -> call.outcome() == Call.Outcome.FAIL)) marks.add("✗ failed: definitely did not happen");
         if (shown.stream().anyMatch(this::answerPlaysNoPart)) marks.add("┄ contradicts itself even if this was never answered");
         return marks.isEmpty() ? Optional.empty() : Optional.of("(" + String.join("; ", marks) + ")");
     }
@@ -128,8 +128,8 @@ public final class AnomalyText {
 
     private static List<String> why(Impasse impasse) {
         List<String> lines = new ArrayList<>();
-        if (impasse.order().isEmpty()) lines.add("Nothing can come first.");
-        else lines.add("A longest order that works" + (impasse.order().size() > FEW ? " ends with " : ": ")
+        if (impasse.order().isEmpty()) lines.add("No operation can be linearized first.");
+        else lines.add("A longest linearizable prefix" + (impasse.order().size() > FEW ? " ends with " : ": ")
                 + impasse.order().stream().skip(Math.max(0, impasse.order().size() - FEW))
                         .map(operation -> (impasse.next().stream().anyMatch(next -> next.operation() == operation) ? "a part of " : "") + number(operation)).collect(Collectors.joining(", ")) + ".");
         if (!impasse.states().isEmpty()) lines.add("Then " + impasse.states().stream().map(AnomalyText::line).collect(Collectors.joining("; or ")) + ".");

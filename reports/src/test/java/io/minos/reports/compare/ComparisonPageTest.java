@@ -30,7 +30,7 @@ class ComparisonPageTest {
         old.add(run("etcd 3.5", 12));
         now.add(run("etcd 3.6", 12, MadeUp.WATCH));
         now.add(run("etcd 3.6", 13));
-        var half = new RecordedRuns.Unusable(Path.of("runs/old/half"), "It has no result.json: the run was not judged.");
+        var half = new RecordedRuns.Unusable(Path.of("runs/old/half"), "It has no result.json: the run was not checked.");
         return Comparison.of(new RecordedRuns(old, List.of(half), 0), MadeUp.runs(now.toArray(RecordedRun[]::new)));
     }
 

@@ -66,15 +66,15 @@ class ComparisonTest {
 
     @Test
     void what_is_not_compared_is_named() {
-        var broken = new RecordedRuns(List.of(run("old", 1), run("old", 2), run("old", 3)), List.of(new RecordedRuns.Unusable(Path.of("runs/half"), "It is no judgement.")), 2);
+        var broken = new RecordedRuns(List.of(run("old", 1), run("old", 2), run("old", 3)), List.of(new RecordedRuns.Unusable(Path.of("runs/half"), "It is not a result file.")), 2);
         Comparison comparison = Comparison.of(broken, runs(run("new", 1, Map.of("durationMillis", 30_000)), run("new", 2), run("new", 4)));
 
         assertThat(comparison.remarks()).containsExactly(
-                "runs/half in A is not compared. It is no judgement.",
+                "runs/half in A is not compared. It is not a result file.",
                 "runs/old/3 in A has no counterpart: smoke seed 3 was not run on the other side.",
-                "2 runs in A lay there more than once, and counted once.",
+                "2 runs in A occurred more than once, and counted once.",
                 "runs/new/4 in B has no counterpart: smoke seed 4 was not run on the other side.",
-                "smoke seed 1 was not run alike, so its speed is not compared: durationMillis 15000 and 30000.");
+                "smoke seed 1 was not run with the same configuration, so its speed is not compared: durationMillis 15000 and 30000.");
         assertThat(comparison.differences()).allSatisfy(difference -> assertThat(difference.each()).hasSize(1));
     }
 
@@ -84,7 +84,7 @@ class ComparisonTest {
         RecordedRun cold = run("old", 1, Map.of("driver", "cold"));
 
         assertThat(Comparison.of(runs(cold), runs(run("new", 1, Map.of("driver", "warm")))).remarks())
-                .containsExactly("smoke seed 1 was not run alike, so its speed is not compared: driver cold and warm.");
+                .containsExactly("smoke seed 1 was not run with the same configuration, so its speed is not compared: driver cold and warm.");
         assertThat(Comparison.of(runs(cold), runs(run("new", 1, Map.of("driver", "cold")))).remarks()).isEmpty();
         assertThat(Comparison.of(runs(cold), runs(run("older", 1))).remarks()).isEmpty();
     }

@@ -152,8 +152,8 @@ class GateTest {
         Decision decision = decide(allowing(0, until(TODAY.minusDays(1))), stale("a"));
 
         assertThat(decision.verdict()).isEqualTo(Verdict.INVALID);
-        assertThat(decision.findings().get(0).says()).contains("Its waiver ran out.");
-        assertThat(decision.waivers()).extracting(WaiverUse::says).containsExactly("It ran out on 2026-12-20 and waives nothing.");
+        assertThat(decision.findings().get(0).says()).contains("Its waiver has expired.");
+        assertThat(decision.waivers()).extracting(WaiverUse::says).containsExactly("It expired on 2026-12-20 and waives nothing.");
     }
 
     @Test

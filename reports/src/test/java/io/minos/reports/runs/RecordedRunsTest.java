@@ -47,7 +47,7 @@ class RecordedRunsTest {
         assertThat(runs.runs()).hasSize(1);
         assertThat(runs.unusable()).extracting(each -> each.directory().getFileName().toString()).containsExactly("broken-off", "half", "newer", "without-verdict");
         assertThat(runs.unusable()).extracting(RecordedRuns.Unusable::why).satisfiesExactly(
-                why -> assertThat(why).contains("was not judged"), why -> assertThat(why).contains("is no judgement"), why -> assertThat(why).contains("result format 99"),
+                why -> assertThat(why).contains("was not checked"), why -> assertThat(why).contains("is not a result file"), why -> assertThat(why).contains("result format 99"),
                 why -> assertThat(why).contains("lacks a verdict"));
     }
 

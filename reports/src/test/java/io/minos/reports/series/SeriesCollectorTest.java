@@ -51,7 +51,7 @@ class SeriesCollectorTest {
         event(320, "1", Type.OK, "write", "");
         Series series = finish();
         assertThat(series.kinds().get(0).perBucket().stream().mapToLong(Long::longValue).sum()).isEqualTo(1);
-        assertThat(series.errors()).singleElement().satisfies(e -> assertThat(e.error()).isEqualTo("no answer before the end"));
+        assertThat(series.errors()).singleElement().satisfies(e -> assertThat(e.error()).isEqualTo("no response before the end"));
         assertThat(series.buckets().get(3).info()).isEqualTo(1);
     }
 

@@ -87,7 +87,7 @@ class ReportServerTest {
     void runs_are_filtered_by_the_address() throws IOException {
         assertThat(get("/?verdict=invalid&scenario=smoke&store=etcd&from=2026-12-02&to=2026-12-02&q=BACK-in-time")).contains("/runs/new/").doesNotContain("/runs/old/");
         assertThat(get("/?to=2026-12-01")).contains("/runs/old/").doesNotContain("/runs/new/");
-        assertThat(get("/?from=yesterday")).startsWith("HTTP/1.1 400").contains("yesterday is no day");
+        assertThat(get("/?from=yesterday")).startsWith("HTTP/1.1 400").contains("yesterday is not a date");
         assertThat(get("/trends")).contains("smoke on etcd", "2 runs: 1 VALID, 1 INVALID");
     }
 

@@ -61,9 +61,9 @@ class ShelfTest {
         assertThat(contents.reports()).containsExactly("nightly/campaign.json");
         Map<String, String> why = contents.others().stream().collect(Collectors.toMap(NoRun::path, NoRun::why));
         assertThat(why).hasSize(7);
-        assertThat(why.get("half")).contains("is no judgement");
+        assertThat(why.get("half")).contains("is not a result file");
         assertThat(why.get("newer")).contains("result format 99");
-        assertThat(why.get("no-history")).contains("cannot be read on");
+        assertThat(why.get("no-history")).contains("cannot be read beyond");
         assertThat(why.get("never-began")).contains("ended before it did");
         assertThat(why.get("strange")).isEqualTo("There is no run in it.");
         assertThat(why.get("broken-off")).contains("./minos recheck");

@@ -37,7 +37,7 @@ class AnomalyTextTest {
                 #2 process 2 on n1: write x=2, outcome unknown, 0.002 s
                 #5 process 0 on n1: read x → x=1 (mod 4), ok at revision 6, 0.005 s to 0.006 s
 
-                A longest order that works: #1, #2.
+                A longest linearizable prefix: #1, #2.
                 Then x is 2; or x is 1.
                 Next would be
                   #5, but read x → 1 cannot be: x is 2
@@ -46,12 +46,12 @@ class AnomalyTextTest {
 
     @Test
     void without_an_impasse_the_steps_follow_and_a_failure_is_marked() {
-        assertThat(drawn(null, List.of("Because."), call(1, 2L, "0", "write x=1", Outcome.FAIL))).contains("├─ #1 write x=1 ─✗\n", "(✗ failed: certainly did not happen)", ", failed at revision 2,").endsWith("\n\nBecause.\n");
+        assertThat(drawn(null, List.of("Because."), call(1, 2L, "0", "write x=1", Outcome.FAIL))).contains("├─ #1 write x=1 ─✗\n", "(✗ failed: definitely did not happen)", ", failed at revision 2,").endsWith("\n\nBecause.\n");
     }
 
     @Test
     void nothing_that_works_is_said_to_be_nothing() {
-        assertThat(drawn(new Impasse(List.of(new Part(1, "read x → 1", false)), List.of(), List.of(), List.of()), List.of(), call(1, 2L, "0", "read", Outcome.OK))).endsWith("Nothing can come first.\n");
+        assertThat(drawn(new Impasse(List.of(new Part(1, "read x → 1", false)), List.of(), List.of(), List.of()), List.of(), call(1, 2L, "0", "read", Outcome.OK))).endsWith("No operation can be linearized first.\n");
     }
 
     @Test
@@ -72,7 +72,7 @@ class AnomalyTextTest {
                 #20 process 0 on n1: write x=0, ok at revision 21, 0.020 s to 0.021 s
                 #22 process 0 on n1: read x → 1, ok at revision 23, 0.022 s to 0.023 s
 
-                A longest order that works ends with #6, #8, #10, #12, #14, #16, #18, #20.
+                A longest linearizable prefix ends with #6, #8, #10, #12, #14, #16, #18, #20.
                 Then x is 0.
                 Next would be
                   #22, but read x → 1 cannot be: x is 0

@@ -50,7 +50,7 @@ final class Distribution {
         try (InputStream digest = resource(ARCHIVE + ".sha256")) {
             return new String(digest.readAllBytes(), StandardCharsets.US_ASCII).strip().substring(0, 16);
         } catch (IOException e) {
-            throw new MinosException("this library is not whole: " + e.getMessage(), e);
+            throw new MinosException("this library is incomplete: " + e.getMessage(), e);
         }
     }
 

@@ -182,7 +182,7 @@ public final class MinosCluster implements BeforeAllCallback, BeforeEachCallback
         } catch (RuntimeException e) {
             throw e;
         } catch (Exception e) {
-            throw new MinosException("the cluster could not be judged: " + e.getMessage(), e);
+            throw new MinosException("the cluster could not be checked: " + e.getMessage(), e);
         }
     }
 

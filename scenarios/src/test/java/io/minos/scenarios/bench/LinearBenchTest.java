@@ -34,7 +34,7 @@ class LinearBenchTest {
     @Test
     void a_verdict_other_than_the_known_one_is_told() throws Exception {
         assertThat(bench("invalid")).isFalse();
-        assertThat(lines).anyMatch(line -> line.contains("WRONG: a.log is INVALID and was judged VALID"));
+        assertThat(lines).anyMatch(line -> line.contains("WRONG: a.log is INVALID and was checked VALID"));
     }
 
     @Test

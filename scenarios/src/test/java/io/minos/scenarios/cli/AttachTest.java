@@ -155,7 +155,7 @@ class AttachTest {
         int exit = execute("run", scenario("refused", 2, "{kind: command, inject: 'false', heal: 'true', for: 1s}"), "--attach", urls(), "--out", run.toString());
 
         assertThat(exit).isEqualTo(Main.USAGE);
-        assertThat(err.toString().strip()).isEqualTo("minos: nothing was run: nobody has agreed to these faults; --yes does");
+        assertThat(err.toString().strip()).isEqualTo("minos: nothing was run: confirm these faults with --yes");
         assertThat(run).doesNotExist();
         assertThat(client().status().orElseThrow().getHeader().getRevision()).isEqualTo(revision);
     }

@@ -124,7 +124,7 @@ class CheckCommandTest {
         assertThat(Files.readString(report.resolve("junit.xml"))).contains("failures=\"1\"");
         assertThat(report.resolve("timeline.html")).content().contains("operations-columns-0");
         assertThat(Main.execute(new String[] {"recheck", report.toString()}, new PrintWriter(out, true), new PrintWriter(err, true))).isEqualTo(Main.USAGE);
-        assertThat(err.toString()).contains("has a history that others recorded: judge it again with " + again);
+        assertThat(err.toString()).contains("has a history that another tool recorded: check it again with " + again);
     }
 
     @Test
@@ -233,19 +233,19 @@ class CheckCommandTest {
                 Arguments.of("FILE --model towel", "there is no model towel; there are register,"),
                 Arguments.of("--model register", "which history? give one FILE or more"),
                 Arguments.of("FILE --model register --engine steam", "--engine cannot be \"steam\"; allowed are auto, wgl, justintime, zones, knossos, knossos-linear"),
-                Arguments.of("FILE --model list-append --engine wgl", "--engine and --cross-check are for objects; list-append is judged by what depends on what"),
+                Arguments.of("FILE --model list-append --engine wgl", "--engine and --cross-check are for objects; list-append is checked by its dependency graph"),
                 Arguments.of("FILE --model register --format xml", "There is no format xml; there are edn, json, jepsen-log, minos."),
                 Arguments.of("FILE --to xml", "--to cannot be \"xml\"; allowed are edn and json"),
                 Arguments.of("FILE FILE --to edn", "--to writes one history: give one FILE"),
                 Arguments.of("FILE --model mutex --initial 0", "--initial is not for mutex, which begins as it is"),
-                Arguments.of("FILE --model register --initial [0", "The initial value is to be one value, such as 0 or [1 2], not \"[0\"."),
+                Arguments.of("FILE --model register --initial [0", "The initial value must be one value, such as 0 or [1 2], not \"[0\"."),
                 Arguments.of("FILE --model register --consistency-model serializable", "--consistency-model is for list-append and rw-register, not for register"),
                 Arguments.of("FILE --model rw-register --consistency-model eventual", "--consistency-model: there is no consistency model eventual; there are read-uncommitted, "),
                 Arguments.of("FILE --model counter --total 5", "--total is for bank, not for counter"),
                 Arguments.of("FILE --model register --jobs 0", "--jobs must be positive, not 0"),
                 Arguments.of("FILE --model register --memory much", "--memory must be a size such as 512MiB, not \"much\""),
                 Arguments.of("FILE --model register --memory 4000GiB", "--memory 4000GiB is more than the heap of "),
-                Arguments.of("FILE --model register --time-limit soon", "\"soon\" is no duration; write 500ms, 10s or 2m"),
+                Arguments.of("FILE --model register --time-limit soon", "\"soon\" is not a duration; write 500ms, 10s or 2m"),
                 Arguments.of("FILE --model register --cross-check knossos --knossos-classpath /no/such.jar", "The class path of Knossos names /no/such.jar, which does not exist."));
     }
 

@@ -24,7 +24,7 @@ class ConclusionTest {
 
     @Test
     void a_run_from_before_the_driver_was_measured_says_how_much_of_its_load_was_reached() {
-        assertThat(of(95.4)).contains("200 operations a second were asked for, and 95 reached");
+        assertThat(of(95.4)).contains("200 operations a second were requested, and 95 reached");
         assertThat(of(190)).doesNotContain("reached");
     }
 }

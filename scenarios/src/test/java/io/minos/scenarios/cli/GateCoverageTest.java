@@ -86,7 +86,7 @@ class GateCoverageTest extends GateFixture {
             [{answered: Put, under: kil}]    | (did you mean kill?)
             [{answered: Put, under: []}]     | coverage[0].under is empty
             [{answered: Put, under: }]       | coverage[0].under is missing
-            [{answered: Put, times: 0}]      | coverage[0].times must be a whole number from 1 on
+            [{answered: Put, times: 0}]      | coverage[0].times must be a whole number of at least 1
             [{answered: Put, times: }]       | coverage[0].times has no value
             [{under: kill}]                  | coverage[0].answered is missing
             [null]                           | coverage[0] must be a plain value

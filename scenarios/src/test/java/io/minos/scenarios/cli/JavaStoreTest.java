@@ -74,7 +74,7 @@ class JavaStoreTest {
         assertThat(execute("run", "--classpath", directory.toString(), "--target", "com.example.MyStore:nowhere.py")).isEqualTo(Main.USAGE);
         assertThat(out.toString().lines()).satisfiesExactly(
                 line -> assertThat(line).startsWith("minos: there is no class com.example.MyStore; name the jar"),
-                line -> assertThat(line).startsWith("minos: java.lang.String is no store for --target"),
+                line -> assertThat(line).startsWith("minos: java.lang.String is not a store for --target"),
                 line -> assertThat(line).startsWith("minos: there is no file \"nowhere.py\""));
     }
 

@@ -47,7 +47,7 @@ class LauncherProcessTest {
         Process server = main(List.of("-Dminos.launcher=" + ProcessHandle.current().pid()), "serve", directory.toString(), "--port", "0").start();
         try (var said = server.inputReader()) {
             assertThat(said.readLine()).matches("http://127\\.0\\.0\\.1:\\d+/");
-            assertThat(said.readLine()).startsWith("0 judged runs in ");
+            assertThat(said.readLine()).startsWith("0 checked runs in ");
 
             server.destroy();
 

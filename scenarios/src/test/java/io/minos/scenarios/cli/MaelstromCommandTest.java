@@ -103,6 +103,6 @@ class MaelstromCommandTest {
 
     @Test
     void a_program_that_prints_its_log_is_told_so_in_one_line() throws Exception {
-        assertThat(told("print('starting', flush=True)\nimport time; time.sleep(60)")).containsPattern("minos: node n\\d printed \"starting\", which is no message").doesNotContain("\tat ");
+        assertThat(told("print('starting', flush=True)\nimport time; time.sleep(60)")).containsPattern("minos: node n\\d printed \"starting\", which is not a message").doesNotContain("\tat ");
     }
 }

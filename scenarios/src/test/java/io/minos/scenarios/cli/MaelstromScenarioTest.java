@@ -89,7 +89,7 @@ class MaelstromScenarioTest {
         "command: a, workload: echo, topology: line||topology does not apply to the workload echo",
         "command: a, workload: echo, availability: 90||availability must be a fraction",
         "command: a, workload: echo, loss: 2||loss must be 0 to 1",
-        "command: a, workload: echo|limits: {withoutSuccess: 1s}|leave out checks, limits and promises",
+        "command: a, workload: echo|limits: {withoutSuccess: 1s}|remove checks, limits and promises",
         "command: a, workload: echo|faults: [{kind: power-cut, at: 1s}]|none of its faults can be injected: power-cut",
         "command: a, workload: echo|faults: [{kind: kill, when: {leaderElected: 1s}}]|give the fault a time",
     })

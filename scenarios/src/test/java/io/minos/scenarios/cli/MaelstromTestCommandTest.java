@@ -114,7 +114,7 @@ class MaelstromTestCommandTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "test -w echo|Missing required option: '--bin=FILE'",
-        "test --bin /no/such/file|--bin /no/such/file is no file",
+        "test --bin /no/such/file|--bin /no/such/file is not a file",
         "test --bin /bin/sh -w brodcast|there is no workload brodcast",
         "test --bin /bin/sh --concurrency n2|--concurrency must be a number",
         "test --bin /bin/sh --availability 90|--availability must be total or a number from 0 to 1",

@@ -86,7 +86,7 @@ class MainTest {
                 {"index":4,"time":4000000,"process":"1","node":"n1","type":"ok","f":"read","value":{"key":"x","kv":null}}
                 """);
         assertThat(execute("recheck", directory.toString())).isEqualTo(1);
-        assertThat(out.toString()).contains("├─ #1 write x=1 ─┤", "├─ #3 read x → missing ─┤", "A longest order that works: #1.", "  #3, but read x → missing cannot be: x is 1");
+        assertThat(out.toString()).contains("├─ #1 write x=1 ─┤", "├─ #3 read x → missing ─┤", "A longest linearizable prefix: #1.", "  #3, but read x → missing cannot be: x is 1");
     }
 
     static Stream<Arguments> mistakes() {
@@ -95,7 +95,7 @@ class MainTest {
                 Arguments.of(new String[] {"chek"}, "minos: Unmatched argument at index 0: 'chek' (did you mean check?) (see minos --help)"),
                 Arguments.of(new String[] {"run", "--sead", "5"}, "minos: Unknown option: '--sead' (did you mean --seed?) (see minos run --help)"),
                 Arguments.of(new String[] {"run", "smok"}, "minos: there is no scenario smok; there are " + String.join(", ", Catalogue.names()) + ", or give a YAML file (did you mean smoke?)"),
-                Arguments.of(new String[] {"run", "--seeds", "1..2", "--seed", "3"}, "minos: --seed and --seeds exclude each other"),
+                Arguments.of(new String[] {"run", "--seeds", "1..2", "--seed", "3"}, "minos: --seed and --seeds are mutually exclusive"),
                 Arguments.of(new String[] {"run", "--seeds", "1..100000"}, "minos: --seeds 1..100000 are more than 10000 runs"),
                 Arguments.of(new String[] {"run", "nothing"}, "minos: there is no scenario nothing; there are "
                         + String.join(", ", Catalogue.names()) + ", or give a YAML file"),
@@ -103,20 +103,20 @@ class MainTest {
                 Arguments.of(new String[] {"run", "--nodes", "99"}, "minos: nodes must be 1 to 9, not 99"),
                 Arguments.of(new String[] {"run", "--target", "consul"}, "minos: --target cannot be \"consul\"; allowed are reference, reference:COMMAND, etcd, etcd:PATH, kine, kine:PATH, kine:postgres, kine:PATH+postgres, kubernetes, kubernetes:PATH, kubernetes:STORE, kubernetes:PATH+STORE, nats, nats:PATH, redis, redis:PATH, valkey, valkey:PATH, zookeeper, zookeeper:PATH, program:FILE"),
                 Arguments.of(new String[] {"run", "--target", "etcd:/no/such/etcd"}, "minos: /no/such/etcd is not an executable file"),
-                Arguments.of(new String[] {"run", "--attach", "etcd-1.invalid:2379", "--target", "etcd"}, "minos: --attach excludes --target and --nodes: the cluster is there, as it is"),
+                Arguments.of(new String[] {"run", "--attach", "etcd-1.invalid:2379", "--target", "etcd"}, "minos: --attach excludes --target and --nodes, since the cluster already exists"),
                 Arguments.of(new String[] {"run", "--attach", "ftp://etcd-1.invalid"},
                         "minos: --attach must be the URLs of the members, such as http://10.0.0.1:2379,http://10.0.0.2:2379, not \"ftp://etcd-1.invalid\""),
                 Arguments.of(new String[] {"run", "--attach", "https://etcd-1.invalid:2379", "--cert", "client.pem"}, "minos: --cert and --key belong together"),
                 Arguments.of(new String[] {"run", "--attach", "http://etcd-1.invalid:2379", "--user", "root"}, "minos: --user root has no password: write root:PASSWORD, or set ETCDCTL_PASSWORD"),
                 Arguments.of(new String[] {"run", "--attach", "http://etcd-1.invalid:2379", "--keep"},
                         "minos: --toxiproxy, --keep, --nodes and --upgrade-to are for nodes that Minos starts, and those of default run already"),
-                Arguments.of(new String[] {"run", "--time-limit", "soon"}, "minos: \"soon\" is no duration; write 500ms, 10s or 2m"),
+                Arguments.of(new String[] {"run", "--time-limit", "soon"}, "minos: \"soon\" is not a duration; write 500ms, 10s or 2m"),
                 Arguments.of(new String[] {"run", "--workload", "set,queue"}, "minos: --workload: kind cannot be \"queue\"; allowed are api, auth, bank, counter, election, kubernetes, lease, list-append, lock, lock-service, long-fork, maintenance, readers, register, sessions, set, txn, watch"),
                 Arguments.of(new String[] {"run", "--workload", "watch"}, "minos: --workload: workloads must name at least one that writes, such as register or api"),
                 Arguments.of(new String[] {"recheck", "no/such/run"}, "minos: there is no run in no/such/run: it has no history.jsonl"),
                 Arguments.of(new String[] {"recheck"}, "minos: Missing required parameter: 'RUN' (see minos recheck --help)"),
                 Arguments.of(new String[] {"serve", "no/such/runs"}, "minos: there is no directory no/such/runs; ./minos run makes the first run in runs"),
-                Arguments.of(new String[] {"serve", "--port", "70000"}, "minos: --port 70000 is no port; it is a number from 0 to 65535"),
+                Arguments.of(new String[] {"serve", "--port", "70000"}, "minos: --port 70000 is not a port; give a number from 0 to 65535"),
                 Arguments.of(new String[] {"bench", "zookeeper"}, "minos: there is no store \"zookeeper\"; there are node, etcd, etcd:PATH"),
                 Arguments.of(new String[] {"bench", "node", "--rounds", "0"}, "minos: --rounds, --nodes and --clients must be positive"),
                 Arguments.of(new String[] {"bench", "grpc", "zookeeper"}, "minos: there is no store \"zookeeper\"; there are node, etcd, etcd:PATH"),

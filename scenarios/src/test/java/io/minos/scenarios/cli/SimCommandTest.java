@@ -130,7 +130,7 @@ class SimCommandTest {
                 Arguments.of(new String[] {"sim", "--seeds", "many"}, "minos: --seeds must look like 1..1000, not \"many\""),
                 Arguments.of(new String[] {"sim", "--seeds", "1..2", "--jobs", "0"}, "minos: --jobs must be positive, not 0"),
                 Arguments.of(new String[] {"sim", "--seeds", "1..2", "--keep"}, "minos: --log and --keep are for one seed"),
-                Arguments.of(new String[] {"sim", "--seed", "1", "--seeds", "1..2"}, "minos: --seed and --seeds exclude each other"),
+                Arguments.of(new String[] {"sim", "--seed", "1", "--seeds", "1..2"}, "minos: --seed and --seeds are mutually exclusive"),
                 Arguments.of(new String[] {"sim", "--seed", "1", "--time-limit", "2s"}, "minos: --time-limit and --jobs are for many seeds: --seeds or --until-failure"),
                 Arguments.of(new String[] {"sim", "--seed", "1", "--nodes", "0"}, "minos: --nodes must be 1 to 9"),
                 Arguments.of(new String[] {"sim", "--seed", "1", "--seconds-simulated", "0"}, "minos: --seconds-simulated must be 0.1 or more"),

@@ -72,7 +72,7 @@ class TrueReportsTest {
 
             store(HISTORY, "{\"index\":9,}");
             assertThat(execute(command)).isEqualTo(Main.USAGE);
-            assertThat(out.toString().strip()).contains("line 10 is no event of a history").hasLineCount(1);
+            assertThat(out.toString().strip()).contains("line 10 is not an event of a history").hasLineCount(1);
         }
     }
 

@@ -111,14 +111,14 @@ class HuntTest {
         assertThat(runner.performed).containsExactly(41L, 42L, 43L, 44L, 45L, 46L);
         assertThat(json().path("runsPerHour").asInt()).isEqualTo(180);
         assertThat(run(41).resolve("scenario.yaml")).hasContent(FakeHuntRunner.DRAWN.text());
-        assertThat(printed()).contains("seed 41  VALID    20 s", "VALID: No violation was found in 6 judged runs.");
+        assertThat(printed()).contains("seed 41  VALID    20 s", "VALID: No violation was found in 6 checked runs.");
     }
 
     @Test
     void a_directory_refuses_another_seed_another_build_and_a_second_process() throws Exception {
         hunt(runs(1));
         try (Hunt first = open(runs(1))) {
-            assertThatThrownBy(() -> open(runs(1))).hasMessageContaining("is at work");
+            assertThatThrownBy(() -> open(runs(1))).hasMessageContaining("is running");
         }
         firstSeed = OptionalLong.of(7);
         assertThatThrownBy(() -> open(runs(1))).isInstanceOf(ScenarioException.class)

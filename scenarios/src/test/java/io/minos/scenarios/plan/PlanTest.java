@@ -140,7 +140,7 @@ class PlanTest {
 
         assertThat(Plan.of(mixed, withoutRevisions).skippedWorkloads()).containsOnlyKeys("bank", "long-fork", "watch");
         assertThatThrownBy(() -> Plan.of(ScenarioFile.parse("f.yaml", head + "[{kind: bank}]"), withoutRevisions))
-                .hasMessageContaining("none of its workloads can run: bank (nothing would judge it: the store does not"
+                .hasMessageContaining("none of its workloads can run: bank (no check would apply to it: the store does not"
                         + " guarantee an isolation level that forbids lost updates)");
     }
 
@@ -202,7 +202,7 @@ class PlanTest {
         assertThat(Plan.of(ScenarioFile.parse("f.yaml", yaml), REDIS).limitsOfVerdict())
                 .singleElement().asString().startsWith("Skipped checks: convergence (");
         assertThatThrownBy(() -> Plan.of(ScenarioFile.parse("f.yaml", yaml + "checks: [convergence]"), REDIS))
-                .hasMessageStartingWith("s: none of its checks can judge this cluster: convergence (");
+                .hasMessageStartingWith("s: none of its checks applies to this cluster: convergence (");
     }
 
     @Test

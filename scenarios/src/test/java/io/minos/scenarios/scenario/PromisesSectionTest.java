@@ -37,7 +37,7 @@ class PromisesSectionTest {
             {reads: sequental}                | promises.reads cannot be "sequental"
             {isolation: snapshot}             | promises.isolation cannot be "snapshot"
             {except: [kill, powercut]}        | promises.except[1] cannot be "powercut"
-            {faults: [kill], except: [pause]} | exclude each other
+            {faults: [kill], except: [pause]} | are mutually exclusive
             {settle: 2h}                      | promises.settle must be at most 1h
             eventual                          | promises must be a mapping
             """)

@@ -103,7 +103,7 @@ class ScenarioFileTest {
                 Arguments.of(SMALL + "cluster: {attach: 10.0.0.1}\n",
                         "f.yaml: cluster.attach must be the URLs of the members, such as http://10.0.0.1:2379,http://10.0.0.2:2379, not \"10.0.0.1\""),
                 Arguments.of(SMALL + "cluster: {attach: [a:1, 'http://a:1']}\n", "f.yaml: cluster.attach names a member twice"),
-                Arguments.of(SMALL + "cluster: {attach: 'a:1', nodes: 3}\n", "f.yaml: cluster.nodes is for a cluster that Minos starts, and attach names one that runs"),
+                Arguments.of(SMALL + "cluster: {attach: 'a:1', nodes: 3}\n", "f.yaml: cluster.nodes is for a cluster that Minos starts, and attach names an existing one"),
                 commands("start: ./kv", ".adapter is missing"),
                 commands("start: ./kv {prot}, adapter: a", ".start cannot have {prot}; there are {name}, {id}, {host}, {port}, {peer-port}, {peers}, {cluster}, {nodes}, {data} (did you mean port?)"),
                 commands("start: ./kv, adapter: a {data}", ".adapter cannot have {data}; there are {name}, {id}, {host}, {port}"),
@@ -115,13 +115,13 @@ class ScenarioFileTest {
                 Arguments.of(SMALL + "faults: [{kind: flood}]\n",
                         "f.yaml: faults[0].kind cannot be \"flood\"; allowed are " + Stream.of(FaultKind.values()).map(FaultKind::text).sorted().collect(Collectors.joining(", "))),
                 Arguments.of(SMALL + "faults: [{target: leader}]\n", "f.yaml: faults[0].kind is missing"),
-                Arguments.of(SMALL + "faults: [{kind: kill, at: 1s, afterOperations: 5}]\n", "f.yaml: faults[0].at and afterOperations exclude each other"),
-                fault("{kind: kill, when: {leaderElected: 1s}, afterOperations: 5}", ".when and afterOperations exclude each other"),
+                Arguments.of(SMALL + "faults: [{kind: kill, at: 1s, afterOperations: 5}]\n", "f.yaml: faults[0].at and afterOperations are mutually exclusive"),
+                fault("{kind: kill, when: {leaderElected: 1s}, afterOperations: 5}", ".when and afterOperations are mutually exclusive"),
                 fault("{kind: kill, when: {leaderElected: 1s, leaseEnds: 1s}}", ".when must name one of leaderElected, followerLags, leaseEnds, snapshotOnItsWay, during, after, logLine"),
                 fault("{kind: kill, when: {snapshotOnItsWay: false}}", ".when.snapshotOnItsWay can only be true; a fault without when does not wait"),
                 fault("{kind: kill, when: {followerLags: 0}}", ".when a follower that lags is at least 1 entry behind, not 0"),
                 fault("{kind: kill, overlaps: true}", ".overlaps is for faults with every; those that come once overlap as their times say"),
-                fault("{kind: kill, every: 2s, afterOperations: 5, for: 1s}", ".every and afterOperations exclude each other"),
+                fault("{kind: kill, every: 2s, afterOperations: 5, for: 1s}", ".every and afterOperations are mutually exclusive"),
                 fault("{kind: kill, every: 2s}", ".every needs a for, since each must end before the next"),
                 fault("{kind: kill, every: 2s, for: 0s}", " kill: one that repeats must end, so it needs a duration"),
                 fault("{kind: kill, every: 0s, for: 1s}", " a period must be positive"),
@@ -135,7 +135,7 @@ class ScenarioFileTest {
                 Arguments.of(SMALL + "limits: {newLeader: 0s}\n", "f.yaml: limits.newLeader must be whole milliseconds, at least 1ms"),
                 Arguments.of(SMALL + "limits: {elsewhere: 1.5ms}\n", "f.yaml: limits.elsewhere must be whole milliseconds, at least 1ms"),
                 Arguments.of(SMALL + "limits: 10s\n", "f.yaml: limits must be a mapping with withoutSuccess, newLeader, writesAgain, elsewhere, everywhereAfterHeal"),
-                Arguments.of(SMALL + "checks: [set]\nlimits: {newLeader: 5s}\n", "f.yaml: limits are judged by the check availability, which checks does not name"),
+                Arguments.of(SMALL + "checks: [set]\nlimits: {newLeader: 5s}\n", "f.yaml: limits need the check availability, which checks does not name"),
                 Arguments.of(SMALL + "checks: [{a: b}]\n", "f.yaml: checks[0] must be a plain value"),
                 Arguments.of(SMALL + "faults: {kind: kill}\n", "f.yaml: faults must be a list"),
                 Arguments.of("name: x\nworkloads: [{kind: queue}]\n", "f.yaml: workloads[0].kind cannot be \"queue\"; allowed are api, auth, bank, counter, election, kubernetes, lease, list-append, lock, lock-service, long-fork, maintenance, readers, register, sessions, set, txn, watch"),
@@ -288,6 +288,6 @@ class ScenarioFileTest {
         assertThatThrownBy(() -> new Overrides(Optional.empty(), Optional.of(20), Optional.empty(), Optional.empty(), Optional.empty()).apply(scenario))
                 .isInstanceOf(ScenarioException.class).hasMessage("nodes must be 1 to 9, not 20");
         assertThatThrownBy(() -> Overrides.duration("soon")).isInstanceOf(ScenarioException.class)
-                .hasMessage("\"soon\" is no duration; write 500ms, 10s or 2m");
+                .hasMessage("\"soon\" is not a duration; write 500ms, 10s or 2m");
     }
 }

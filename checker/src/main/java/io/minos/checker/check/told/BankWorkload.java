@@ -58,7 +58,7 @@ final class BankWorkload extends WorkloadCheck {
         ruling.fact("reads", reads);
         return ruling.result(Quantity.of(reads, "read") + " of " + Quantity.of(banks.size(), "bank") + " with "
                 + Quantity.of(transfers, "transfer")
-                + (guarantees.hasSnapshots() ? ", each with the right total" : "; only the final reads are judged")
+                + (guarantees.hasSnapshots() ? ", each with the right total" : "; only the final reads are checked")
                 + (strict ? "" : ", and the final balances show every acknowledged transfer"));
     }
 

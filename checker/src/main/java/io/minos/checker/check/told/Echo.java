@@ -22,13 +22,13 @@ final class Echo implements Promise {
     public String judge(Ruling ruling) {
         for (Recorded one : answered) {
             if (one.asked().equals(Datum.NIL)) {
-                ruling.doubt("the history does not say what was asked");
+                ruling.doubt("the history does not record the request");
             } else if (!echoes(one)) {
                 ruling.anomaly("other", "#" + one.index() + " said " + one.asked() + " and was answered " + one.answered() + ".", null, List.of(one.index()), List.of());
             }
         }
         if (answered.isEmpty()) ruling.doubt("nothing was answered");
-        return Quantity.of(answered.size(), "answer") + ", each what was said";
+        return Quantity.of(answered.size(), "answer") + ", each equal to its request";
     }
 
     /** Maelstrom records the whole body of the response. */

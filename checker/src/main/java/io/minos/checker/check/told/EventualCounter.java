@@ -35,7 +35,7 @@ final class EventualCounter implements Promise {
         List<Reading> last = readings.stream().filter(read -> indices.contains(read.operation())).toList();
         TreeSet<Long> possible = possibleSums(additions);
         finals.missing().forEach(ruling::doubt);
-        if (possible.size() > SUMS_MAX) ruling.doubt("the outcome of too many additions is unknown");
+        if (possible.size() > SUMS_MAX) ruling.doubt("too many additions are indeterminate");
         else for (Reading read : last) judge(read, possible, ruling);
         last.stream().filter(read -> read.value() != last.get(0).value()).findFirst().ifPresent(other -> ruling.doubt(
                 "the final reads disagree: #" + last.get(0).operation() + " saw " + last.get(0).value() + " and #"

@@ -31,7 +31,7 @@ final class FinalBalances {
         for (String account : opened.keys()) {
             TreeSet<Long> changes = EventualCounter.possibleSums(additions(bank, account));
             if (changes.size() > EventualCounter.SUMS_MAX) {
-                ruling.doubt("the outcome of too many transfers is unknown");
+                ruling.doubt("too many transfers are indeterminate");
                 continue;
             }
             for (Performed read : due) {

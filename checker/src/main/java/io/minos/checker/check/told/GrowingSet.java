@@ -128,7 +128,7 @@ final class GrowingSet implements Promise {
             if (!once.add(name)) {
                 ruling.anomaly("duplicate", "#" + read.index() + " read " + name + " twice.", name.toString(), List.of(read.index()), List.of());
             } else if (element == null) {
-                ruling.anomaly("phantom", "#" + read.index() + " read " + name + ", which nobody added.", name.toString(), List.of(read.index()), List.of());
+                ruling.anomaly("phantom", "#" + read.index() + " read " + name + ", which no operation added.", name.toString(), List.of(read.index()), List.of());
             } else if (element.add.invoked() > read.returned()) {
                 ruling.anomaly("future-read", "#" + read.index() + " read " + name + " before #" + element.add.index() + " asked to add it.", name.toString(),
                         List.of(read.index(), element.add.index()), List.of());

@@ -28,7 +28,7 @@ import java.util.Set;
  */
 final class ListAppendWorkload extends WorkloadCheck {
     ListAppendWorkload() {
-        super("list-append", "Transactions on lists keep the guaranteed isolation level, and no append is lost.");
+        super("list-append", "Transactions on lists have the guaranteed isolation level, and no append is lost.");
     }
 
     @Override

@@ -72,7 +72,7 @@ record LogOperation(Recorded recorded, List<Entry> sent, List<Entry> polled, boo
                 if (operation.ok() && part.size() > 1) addPolled(part.get(1), polled);
             } else {
                 throw new IllegalArgumentException(part
-                        + " is no part of an operation on logs: it is [send key value] or [poll]");
+                        + " is not part of an operation on logs: it is [send key value] or [poll]");
             }
         }
         List<List<Datum>> request = Accesses.micros(operation.asked());

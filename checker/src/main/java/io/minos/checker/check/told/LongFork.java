@@ -66,7 +66,7 @@ final class LongFork implements Promise {
         for (Read read : reads) for (String value : read.values()) {
             Recorded write = values.get(value);
             if (write == null) {
-                ruling.anomaly("phantom", "#" + read.operation() + " read " + value + ", which nobody wrote.", value, List.of(read.operation()), List.of());
+                ruling.anomaly("phantom", "#" + read.operation() + " read " + value + ", which no operation wrote.", value, List.of(read.operation()), List.of());
             } else if (write.invoked() > read.returned()) {
                 ruling.anomaly("future-read", "#" + read.operation() + " read " + value + " before #" + write.index()
                         + " asked to write it.", value, List.of(read.operation(), write.index()), List.of());

@@ -85,7 +85,7 @@ final class MessageLog {
             Sent send = sent.get(message);
             String polls = "#" + reader.index() + " polled " + message + " from " + key;
             if (send == null) {
-                tell(ruling, "phantom", polls + ", which nobody sent.", reader.index(), reader.index());
+                tell(ruling, "phantom", polls + ", which no operation sent.", reader.index(), reader.index());
             } else if (send.operation().failed()) {
                 tell(ruling, "aborted-read", polls + ", though #" + send.operation().index() + " failed to send it.", send.operation().index(), reader.index());
             } else if (send.operation().invoked() > reader.returned()) {
@@ -94,7 +94,7 @@ final class MessageLog {
         });
         for (Sent send : committed()) {
             if (polled.containsKey(send.message()) || !passedOver(send)) continue;
-            tell(ruling, "lost", describe(send) + ", and nobody polled it, though #" + polledToBy + " got as far as " + polledTo + ".", send.operation().index(), polledToBy);
+            tell(ruling, "lost", describe(send) + ", and no poll returned it, though #" + polledToBy + " got as far as " + polledTo + ".", send.operation().index(), polledToBy);
         }
     }
 

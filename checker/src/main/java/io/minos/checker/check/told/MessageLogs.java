@@ -30,7 +30,7 @@ final class MessageLogs implements Promise {
         new FinalPolls(operations, logs, ruling).judge(nodes);
         long messages = logs.values().stream().mapToLong(MessageLog::messages).sum();
         if (operations.stream().allMatch(operation -> operation.polled().isEmpty())) ruling.doubt("nothing was polled");
-        return Quantity.of(messages, "message") + " in " + Quantity.of(logs.size(), "log") + ", none lost, doubled or out of order";
+        return Quantity.of(messages, "message") + " in " + Quantity.of(logs.size(), "log") + ", none lost, duplicated or out of order";
     }
 
     private Map<String, MessageLog> logs(Ruling ruling) {

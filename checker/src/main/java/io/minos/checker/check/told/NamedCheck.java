@@ -48,7 +48,7 @@ public record NamedCheck(String name, String description, String promise, List<S
         public CheckResult check(History history, Budget budget) {
             Ruling ruling = new Ruling(name, promise, history);
             List<String> judged = objects.stream().map(object -> object.judge(ruling)).toList();
-            if (judged.isEmpty()) ruling.doubt("no operation that says something");
+            if (judged.isEmpty()) ruling.doubt("no operation constrains the state");
             return ruling.result(judged.size() == 1 ? judged.get(0) : Quantity.of(judged.size(), "object") + ", each without a violation");
         }
     }

@@ -80,22 +80,22 @@ final class TotalQueue implements Promise {
             }
             if (value != null) value.out++;
             else if (phantoms.putIfAbsent(datum.toString(), each.operation()) == null) {
-                ruling.anomaly("phantom", "#" + each.operation() + " took " + datum + ", which nobody put in.", datum.toString(), List.of(each.operation()), List.of());
+                ruling.anomaly("phantom", "#" + each.operation() + " took " + datum + ", which no operation enqueued.", datum.toString(), List.of(each.operation()), List.of());
             }
         }
         values.forEach((name, value) -> {
             if (value.out >= value.in || drainIsIndeterminate || value.lastAcknowledged > lastEmptied) return;
             String times = value.in == 1 ? "" : " " + value.in + " times, and it came out " + value.out;
-            ruling.anomaly("lost", "#" + value.operation + " put in " + name + (times.isEmpty() ? ", which never came out." : times + "."), name, List.of(value.operation), List.of());
+            ruling.anomaly("lost", "#" + value.operation + " put in " + name + (times.isEmpty() ? ", which was never dequeued." : times + "."), name, List.of(value.operation), List.of());
         });
         long in = values.values().stream().mapToLong(value -> value.in).sum();
         ruling.fact("acknowledged", in);
         ruling.fact("doubled", values.values().stream().filter(value -> value.out > value.asked).count());
         if (drainIsIndeterminate) ruling.doubt("a drain is indeterminate, so what it took is not known");
-        if (taken.isEmpty()) ruling.doubt("nothing was taken out");
+        if (taken.isEmpty()) ruling.doubt("nothing was dequeued");
         else if (values.values().stream().anyMatch(value -> value.out < value.in)) {
             ruling.doubt("the queue was not drained after the last enqueue, so values may still be in it");
         }
-        return Quantity.of(in, "value") + " went in and came out";
+        return Quantity.of(in, "value") + " were enqueued and dequeued";
     }
 }

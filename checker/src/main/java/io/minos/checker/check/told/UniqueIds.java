@@ -22,7 +22,7 @@ final class UniqueIds implements Promise {
 
     private static @Nullable Given given(Recorded operation) {
         Words.only(operation, "generate");
-        if (operation.ok() && operation.answered().equals(Datum.NIL)) throw new IllegalArgumentException("nil is no id");
+        if (operation.ok() && operation.answered().equals(Datum.NIL)) throw new IllegalArgumentException("nil is not an id");
         return operation.ok() ? new Given(operation.index(), operation.answered()) : null;
     }
 
@@ -33,7 +33,7 @@ final class UniqueIds implements Promise {
             Long before = first.putIfAbsent(one.id(), one.operation());
             if (before != null) ruling.anomaly("duplicate", "#" + before + " and #" + one.operation() + " were both given " + one.id() + ".", null, List.of(before, one.operation()), List.of());
         }
-        if (given.isEmpty()) ruling.doubt("no id was given");
-        return Quantity.of(given.size(), "id") + ", each given once";
+        if (given.isEmpty()) ruling.doubt("no id was generated");
+        return Quantity.of(given.size(), "id") + ", each unique";
     }
 }

@@ -14,6 +14,6 @@ public record Shape(int operations, int clients, double indefinite, int keys, in
 
     public Shape {
         if (operations < 1 || clients < 1 || keys < 1 || values < 0) throw new IllegalArgumentException("A history needs operations, clients and keys");
-        if (!(indefinite >= 0 && indefinite < 1)) throw new IllegalArgumentException("The indefinite are a fraction below 1, not " + indefinite);
+        if (!(indefinite >= 0 && indefinite < 1)) throw new IllegalArgumentException("The share of indeterminate operations must be below 1, not " + indefinite);
     }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Contradictions as data, with words for a person. Operations are named by their places in the history. */
 record Stories(Columns columns, Slots slots, Unknowns unknowns) {
     Contradicted doubled(int one, int other) {
-        String summary = "Revision " + columns.revision[one] + " was returned for two changes, " + name(one) + " and " + name(other) + "; each change makes a revision of its own.";
+        String summary = "Revision " + columns.revision[one] + " was returned for two changes, " + name(one) + " and " + name(other) + "; each change must have its own revision.";
         return new Contradicted("doubled-revision", summary, null, List.of(place(one), place(other)), List.of());
     }
 
@@ -19,7 +19,7 @@ record Stories(Columns columns, Slots slots, Unknowns unknowns) {
     }
 
     Contradicted gap(int revision, int gaps, int able) {
-        String summary = "Revision " + revision + " was made by nobody: up to it " + gaps + " revisions have no known maker, and only " + able + " changes of unknown outcome were asked for in time.";
+        String summary = "Revision " + revision + " has no known write: up to it " + gaps + " revisions are unexplained, and only " + able + " indeterminate changes were invoked in time.";
         return new Contradicted(Contradicted.GAP, summary, null, List.of(), List.of());
     }
 
@@ -27,10 +27,10 @@ record Stories(Columns columns, Slots slots, Unknowns unknowns) {
         String saw = name(reader) + " shows " + shown(part) + ", but ";
         if (tooLate != Slots.NOBODY) {
             int before = firstToReturn(columns.mod[part]);
-            String summary = saw + name(tooLate) + ", which could have written it, was asked for only after " + name(before) + " had returned, which received revision " + columns.revision[before] + ".";
+            String summary = saw + name(tooLate) + ", which could have written it, was invoked only after " + name(before) + " had returned, which received revision " + columns.revision[before] + ".";
             return new Contradicted("real-time", summary, key(part), List.of(place(reader), place(tooLate), place(before)), List.of());
         }
-        return new Contradicted("from-nowhere", saw + "nobody wrote that value at revision " + columns.mod[part] + ".", key(part), List.of(place(reader)), List.of());
+        return new Contradicted("from-nowhere", saw + "no operation wrote that value at revision " + columns.mod[part] + ".", key(part), List.of(place(reader)), List.of());
     }
 
     /** Of those who were told the revision or a later one. */
@@ -43,7 +43,7 @@ record Stories(Columns columns, Slots slots, Unknowns unknowns) {
     }
 
     Contradicted twice(int writer, int oneReader, int otherReader, int one, int other) {
-        String summary = name(writer) + ", whose outcome is unknown, took effect twice: " + name(oneReader) + " shows what it wrote at revision " + one + ", and " + name(otherReader) + " at revision " + other + ".";
+        String summary = name(writer) + ", which is indeterminate, took effect twice: " + name(oneReader) + " shows what it wrote at revision " + one + ", and " + name(otherReader) + " at revision " + other + ".";
         return new Contradicted("took-effect-twice", summary, null, List.of(place(writer), place(oneReader), place(otherReader)), List.of());
     }
 
@@ -52,8 +52,8 @@ record Stories(Columns columns, Slots slots, Unknowns unknowns) {
         int told = columns.revision[earlierPlace];
         int known = columns.revision[laterPlace];
         String summary = told > 0 && told < known
-                ? name(earlierPlace) + " was answered at revision " + told + ", but " + name(laterPlace) + " had been answered at revision " + known + " before that was asked."
-                : name(laterPlace) + " had returned before " + name(earlierPlace) + " was asked for, but comes after it in the order of revisions, at revision " + revision + ".";
+                ? name(earlierPlace) + " was answered at revision " + told + ", but " + name(laterPlace) + " had been answered at revision " + known + " before that was invoked."
+                : name(laterPlace) + " had returned before " + name(earlierPlace) + " was invoked, but comes after it in the order of revisions, at revision " + revision + ".";
         Impossible impossible = new Impossible(place(earlierPlace), null, "revision " + known + " or later");
         return new Contradicted("real-time", summary, null, List.of(place(earlierPlace), place(laterPlace)), List.of(), impossible);
     }
@@ -141,7 +141,7 @@ record Stories(Columns columns, Slots slots, Unknowns unknowns) {
         int proof = unknowns.proofOf(op);
         if (proof == Slots.NOBODY) return;
         about.add(proof);
-        steps.add("That " + name(op) + ", whose outcome is unknown, took effect there is shown by " + name(proof) + ".");
+        steps.add("That " + name(op) + ", which is indeterminate, took effect there is shown by " + name(proof) + ".");
     }
 
     private static List<Integer> about(int one, int other) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Witness {
     /** How the reason begins if no guess fitted and no contradiction is certain. */
-    public static final String TOO_MANY_CHOICES = "indeterminate operations leave too much to choose";
+    public static final String TOO_MANY_CHOICES = "indeterminate operations allow too many orders";
     private static final int TRIES_MAX = 64;
 
     private final Columns columns;
@@ -49,7 +49,7 @@ public final class Witness {
             first = Math.min(first, columns.revision[op]);
         }
         if (first == Integer.MAX_VALUE) return new Undecided("nothing was answered");
-        if (first < 1) return new Undecided("not every answer tells a revision");
+        if (first < 1) return new Undecided("not every response has a revision");
         // Most of the revisions would belong to others, and the places would not fit into memory.
         if (last > 2L * columns.size + 1_000) return new Undecided("revisions go up to " + last + ", and there are only " + columns.size + " operations");
         return judge(new Slots(columns, last));
@@ -120,6 +120,6 @@ public final class Witness {
     }
 
     private Undecided undecided(String why) {
-        return new Undecided(budget.exhausted() ? "the budget ran out while choosing among the operations of unknown outcome" : why);
+        return new Undecided(budget.exhausted() ? "the budget ran out while choosing among the indeterminate operations" : why);
     }
 }

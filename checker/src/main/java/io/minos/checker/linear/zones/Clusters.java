@@ -84,7 +84,7 @@ final class Clusters<A> {
         for (Span<A> span : spans) {
             Footprint footprint = model.footprint(span.action());
             for (Fact fact : footprint.observes()) {
-                if (fact.value() != null && !writers.containsKey(fact)) clash(new Finding.Blocked(span.id(), model.describeAction(span.action()) + " cannot be: nobody wrote that"));
+                if (fact.value() != null && !writers.containsKey(fact)) clash(new Finding.Blocked(span.id(), model.describeAction(span.action()) + " cannot be: no operation wrote that"));
                 if (footprint.pure()) {
                     readers.computeIfAbsent(fact, absent -> new ArrayList<>(2)).add(span);
                 } else {

@@ -28,7 +28,7 @@ final class EtcdWords {
                     "delete-range {key, range_end, prev_kv} → {header, deleted, prev_kvs}",
                     "txn {compare [{key, range_end, target, result, version …}], success [{request_put {…}} …], failure […]} → {header, succeeded, responses [{response_put {…}} …]}",
                     "compact {revision} → {header}", "lease-grant {ID, TTL} → {header, ID, TTL}", "lease-revoke {ID} → {header}",
-                    "(refused: the answer is the text of the error)"),
+                    "(refused: the response is the text of the error)"),
             EtcdWords::action, (name, actions) -> new EtcdModel());
 
     private EtcdWords() {}
@@ -58,7 +58,7 @@ final class EtcdWords {
 
     private static EtcdError error(String text) {
         return Stream.of(EtcdError.values()).filter(error -> error.text().equals(text)).findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("\"" + text + "\" is no error that this model knows"));
+                .orElseThrow(() -> new IllegalArgumentException("\"" + text + "\" is not an error of this model"));
     }
 
     private static Request request(String f, Datum asked) {
@@ -70,7 +70,7 @@ final class EtcdWords {
             case "compact" -> new Request.Compaction(asked.field("revision").number(0));
             case "lease-grant" -> new Request.LeaseGrant(asked.field("ID").number(0), asked.field("TTL").number(0));
             case "lease-revoke" -> new Request.LeaseRevoke(asked.field("ID").number(0));
-            default -> throw new IllegalArgumentException(f + " is no operation of this model");
+            default -> throw new IllegalArgumentException(f + " is not an operation of this model");
         };
     }
 
@@ -162,7 +162,7 @@ final class EtcdWords {
         try {
             return Enum.valueOf(byDefault.getDeclaringClass(), name.toUpperCase(Locale.ROOT));
         } catch (IllegalArgumentException unknown) {
-            throw new IllegalArgumentException(field + " is none that etcd knows: " + name);
+            throw new IllegalArgumentException(field + " is not known to etcd: " + name);
         }
     }
 }

@@ -11,7 +11,7 @@ final class Locks {
     static final NamedModel<?, ?> FENCED_MUTEX = fenced("fenced-mutex", "a lock with fences: each is greater than those before", false);
     static final NamedModel<?, ?> REENTRANT_FENCED_MUTEX = fenced("reentrant-fenced-mutex", "a reentrant lock with fences: each hold has one, greater than those before", true);
 
-    static final NamedModel<?, ?> OWNERLESS_MUTEX = new NamedModel<>("ownerless-mutex", "a lock that anybody can release; it is free at first",
+    static final NamedModel<?, ?> OWNERLESS_MUTEX = new NamedModel<>("ownerless-mutex", "a lock that any process can release; it is free at first",
             List.of("acquire (refused: it was taken)", "release (refused: it was free)"), Locks::ownerless, (object, actions) -> new OwnerlessMutex(object));
 
     private Locks() {}

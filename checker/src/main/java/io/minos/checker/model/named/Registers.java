@@ -87,7 +87,7 @@ final class Registers {
             case "read", "r" -> ok ? new Action.Read(new Cell(answered.text(), 0)) : null;
             case "write", "w" -> written(part.get(2));
             case "delete", "d" -> new Action.Delete(null, null);
-            default -> throw new IllegalArgumentException(part.get(0) + " is no part of a transaction: it reads, writes or deletes");
+            default -> throw new IllegalArgumentException(part.get(0) + " is not part of a transaction: it reads, writes or deletes");
         };
     }
 

@@ -14,6 +14,6 @@ public interface Vocabulary<A> {
 
     /** What every vocabulary says to an f that is not in it. */
     static IllegalArgumentException unknown(Told told) {
-        return new IllegalArgumentException(told.f() + (told.refused() ? " that was refused" : "") + " is no operation of this model");
+        return new IllegalArgumentException(told.f() + (told.refused() ? " that was refused" : "") + " is not an operation of this model");
     }
 }

@@ -105,7 +105,7 @@ class NamedChecksTest {
     @CsvSource(delimiter = ';', value = {
         "counter; add x; x is not a whole number",
         "unique-ids; read -> 5; read is not an operation of this model",
-        "kafka; poll [[:jump]]; [jump] is no part of an operation on logs: it is [send key value] or [poll]",
+        "kafka; poll [[:jump]]; [jump] is not part of an operation on logs: it is [send key value] or [poll]",
     })
     void what_a_promise_does_not_know_is_refused_with_its_line(String name, String operations, String message) {
         assertThatThrownBy(() -> judged(name, operations, NamedCheck.Terms.NONE)).isInstanceOf(HarnessFailure.class).hasMessage(directory.resolve("history.edn") + " line 1: " + message + ".");

@@ -48,7 +48,7 @@ class HintsTest {
     void a_creation_proves_that_the_only_one_who_can_have_put_something_there_did() {
         assertThat(testimony("(2 r x - @2 | 0? w x 1 | 1 w x 3 @3 | 1 r x 3~3.2.2 @3 | 2")).isInstanceOfSatisfying(Contradicted.class, told -> {
             assertThat(told.kind()).isEqualTo("lost-write");
-            assertThat(told.steps()).contains("That #1, whose outcome is unknown, took effect there is shown by #5.");
+            assertThat(told.steps()).contains("That #1, which is indeterminate, took effect there is shown by #5.");
         });
     }
 

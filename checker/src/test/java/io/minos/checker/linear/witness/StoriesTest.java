@@ -46,12 +46,12 @@ class StoriesTest {
     void who_shows_that_an_unknown_change_took_effect_is_told() {
         Contradicted told = told("0? w x 1 | 1 r x 1~2 @2 | 1 r x - @2");
         assertThat(told.operations()).containsExactly(0L, 2L, 4L);
-        assertThat(told.steps()).containsExactly("#0 made revision 2: x is 1.", "That #0, whose outcome is unknown, took effect there is shown by #2.");
+        assertThat(told.steps()).containsExactly("#0 made revision 2: x is 1.", "That #0, which is indeterminate, took effect there is shown by #2.");
     }
 
     @Test
     void of_several_unknown_changes_the_one_that_is_there_is_told_with_who_shows_it() {
-        assertThat(told("9? w q 7 | 0? w x 1 | 1 r x 1~2 @2 | 1 r x - @2").steps()).containsExactly("#2 made revision 2: x is 1.", "That #2, whose outcome is unknown, took effect there is shown by #4.");
+        assertThat(told("9? w q 7 | 0? w x 1 | 1 r x 1~2 @2 | 1 r x - @2").steps()).containsExactly("#2 made revision 2: x is 1.", "That #2, which is indeterminate, took effect there is shown by #4.");
     }
 
     /** Its own answer is not there to contradict it: what somebody saw is. */
@@ -59,7 +59,7 @@ class StoriesTest {
     void an_unknown_change_that_cannot_have_been_is_told_with_who_saw_it() {
         Contradicted told = told("0 w x 1 @2 | 1? cas x 3 4 | 0 r x 4~3 @3");
         assertThat(told.operations()).containsExactly(0L, 2L, 4L);
-        assertThat(told.steps()).containsExactly("#0 made revision 2: x is 1.", "That #2, whose outcome is unknown, took effect there is shown by #4.");
+        assertThat(told.steps()).containsExactly("#0 made revision 2: x is 1.", "That #2, which is indeterminate, took effect there is shown by #4.");
     }
 
     @Test
@@ -79,7 +79,7 @@ class StoriesTest {
     void a_writer_who_was_asked_for_too_late_is_told_with_who_returned_before() {
         Contradicted told = told("(3 w z 1 @3 | 1 w y 1 @5 | 1 w q 1 @6 | 3 | 0? w x 2 | 0b r x 2~4 @6");
         assertThat(told.kind()).isEqualTo("real-time");
-        assertThat(told.summary()).isEqualTo("#8 shows x=2 (mod 4), but #6, which could have written it, was asked for only after #1 had returned, which received revision 5.");
+        assertThat(told.summary()).isEqualTo("#8 shows x=2 (mod 4), but #6, which could have written it, was invoked only after #1 had returned, which received revision 5.");
         assertThat(told.operations()).containsExactly(1L, 6L, 8L);
         assertThat(told.key()).isEqualTo("x");
     }

@@ -20,9 +20,9 @@ class WitnessTest {
             stale-read;         0 w x 1 @2 | 0 del x 1 @3 | 1 r x - @3 | 1 r x 1~2 @3;                  #6 at revision 3 shows x=1 (mod 2), but it was deleted at revision 3 since #2.
             lost-write;         0 w x 1 @2 | 0 w x 2 @3 | 1 r x 1~2 @3;                                 #4 at revision 3 shows x=1 (mod 2), but it is 2 (mod 3, create 2, version 2) since #2.
             lost-write;         0 w x 1 @2 | 1 r x - @2;                                                #2 at revision 2 shows no x, but it is 1 (mod 2, create 2, version 1) since #0.
-            doubled-revision;   (0 w x 1 @2 | (1 w y 2 @2 | 0) | 1);                                    Revision 2 was returned for two changes, #0 and #1; each change makes a revision of its own.
+            doubled-revision;   (0 w x 1 @2 | (1 w y 2 @2 | 0) | 1);                                    Revision 2 was returned for two changes, #0 and #1; each change must have its own revision.
             not-new;            0 w x 1 @1;                                                             #0 received revision 1 for its change, which an empty store already has.
-            real-time;          0 w x 1 @3 | 0 w y 2 @2;                                                #2 was answered at revision 2, but #0 had been answered at revision 3 before that was asked.
+            real-time;          0 w x 1 @3 | 0 w y 2 @2;                                                #2 was answered at revision 2, but #0 had been answered at revision 3 before that was invoked.
             doubled-revision;   0 w z 1 @2 | (0 w x 1 @3 | (1 w y 2 @3 | 0) | 1);                               Revision 3 was returned for two changes, #2 and #3;
             real-time;          0 w x 1 @2 | 1 w y 1 @3 | 1 r x 1~2 @2;                                 but
             wrong-prev;         0 w x 1 @2 | 0 w x 2 @3 | 0 w x 3 1~2 @4;                               #4 at revision 4 says that before it there was x=1 (mod 2), but it is 2 (mod 3, create 2, version 2) since #2.
@@ -37,15 +37,15 @@ class WitnessTest {
             wrong-deleted;      0 w x 1 @2 | 0 del x 0 @2;                                              #2 at revision 2 found no x to delete, but it is 1
             wrong-count;        0 w x 1 @2 | 0 w xy 1 @3 | 1 range x x=1~2 @3;                          #4 at revision 3 shows 1 keys under "x" and counts 1, but there are 2.
             wrong-count;        0 w x 1 @2 | 0 w xy 1 @3 | 1 range x x=1~2 x=1~2 @3;                    but there are 2.
-            from-nowhere;       0 w x 1 @2 | 0? w x 3 | 1 r x 2~3 @3;                                   #4 shows x=2 (mod 3), but nobody wrote that value at revision 3.
-            took-effect-twice;  0? w x 1 | 1 r x 1~2 @2 | 1 w x 2 @3 | 1 r x 1~4 @4;                    #0, whose outcome is unknown, took effect twice: #2 shows what it wrote at revision 2, and #6 at revision 4.
+            from-nowhere;       0 w x 1 @2 | 0? w x 3 | 1 r x 2~3 @3;                                   #4 shows x=2 (mod 3), but no operation wrote that value at revision 3.
+            took-effect-twice;  0? w x 1 | 1 r x 1~2 @2 | 1 w x 2 @3 | 1 r x 1~4 @4;                    #0, which is indeterminate, took effect twice: #2 shows what it wrote at revision 2, and #6 at revision 4.
             stale-read;         0 w x 1 @2 | (2 w x 2 | 1 w x 3 @4 | 1 r x 3~4 @4 | 1 r x 2~3 @4 | 2?;   #7 at revision 4 shows x=2 (mod 3), but it is 3 (mod 4, create 2, version 3) since #3.
-            real-time;          1 w y 1 @4 | 0? w x 2 | 0b r x 2~3 @4;                                  #4 shows x=2 (mod 3), but #2, which could have written it, was asked for only after #0 had returned, which received revision 4.
-            gap;                0 w x 1 @2 | 1? w y 1 | 0 w x 2 @5;                                     Revision 4 was made by nobody: up to it 2 revisions have no known maker, and only 1 changes of unknown outcome were asked for in time.
+            real-time;          1 w y 1 @4 | 0? w x 2 | 0b r x 2~3 @4;                                  #4 shows x=2 (mod 3), but #2, which could have written it, was invoked only after #0 had returned, which received revision 4.
+            gap;                0 w x 1 @2 | 1? w y 1 | 0 w x 2 @5;                                     Revision 4 has no known write: up to it 2 revisions are unexplained, and only 1 indeterminate changes were invoked in time.
             gap;                0 w x 1 @2 | 0 w x 2 @4 | 1? w y 1;                                     Revision 3 was made by nobody
             gap;                0 w x 1 @2 | 1 r x 1~2 @3;                                                          Revision 3 was made by nobody
             gap;                0 w x 1 @2 | 1 r x 1~2 @3 | 0 w x 2 @4;                                             Revision 3 was made by nobody
-            from-nowhere;       0 w x 1 @2 | 0? w y 3 | 1 w x 3 7~3 @4;                                             shows x=7 (mod 3), but nobody wrote that value at revision 3.
+            from-nowhere;       0 w x 1 @2 | 0? w y 3 | 1 w x 3 7~3 @4;                                             shows x=7 (mod 3), but no operation wrote that value at revision 3.
             lost-write;         0 w x 1 @2 | 9? w y 2 | 0 w z 1 @4 | 1 r x - @4;                                    shows no x, but it is 1
             wrong-outcome;      0 w x 1 @2 | 1? cas x 3 4 | 0 r x 4~3 @3;                               #2 at revision 3 found x to be 3, but it is 1
             """)
@@ -95,7 +95,7 @@ class WitnessTest {
     /** What a guess may be to blame for is not told. */
     @ParameterizedTest(name = "{1}: {0}")
     @CsvSource(delimiter = ';', textBlock = """
-            0 w x 1;                                                                            not every answer tells a revision
+            0 w x 1;                                                                            not every response has a revision
             0? w x 1;                                                                           nothing was answered
             0 w x 1 @900000;                                                                    revisions go up to 900000
             fault f1 disk-full n1 | 0 w x 1 @2 | 1? del x | 0 w x 3 @4 | 0 r x 3~4.2.9 @4;      too much to choose

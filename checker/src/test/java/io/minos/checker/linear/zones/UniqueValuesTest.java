@@ -98,7 +98,7 @@ final class UniqueValuesTest {
 
     @Test
     void a_value_that_nobody_wrote_is_told_by_who_found_it() {
-        assertThat(blocked(write(1, 0, 1, "a"), read(2, 2, 3, "b"))).containsExactly(new Finding.Blocked(2, "read x → b cannot be: nobody wrote that"));
+        assertThat(blocked(write(1, 0, 1, "a"), read(2, 2, 3, "b"))).containsExactly(new Finding.Blocked(2, "read x → b cannot be: no operation wrote that"));
     }
 
     @Test
@@ -125,7 +125,7 @@ final class UniqueValuesTest {
     @Test
     void what_was_there_at_first_does_not_come_back() {
         assertThat(blocked(new Span<>(1, 0, 1, new Action.Read(Cell.MISSING)), write(2, 2, 3, "a"), new Span<>(3, 4, 5, new Action.Read(Cell.MISSING)))).containsExactly(
-                new Finding.Blocked(2, "write x=a comes too late: what was there at first was there before all, and its value was gone by then"),
+                new Finding.Blocked(2, "write x=a comes too late: the initial value precedes all writes, and its value was gone by then"),
                 new Finding.Blocked(2, "write x=a returned before #3 (read x → missing) was called, so its value was there before; others show the opposite"),
                 new Finding.Blocked(3, "read x → missing comes too late: #2 (write x=a) had returned before it was called, and its value was gone by then"));
     }

@@ -51,7 +51,7 @@ public record Filter(String verdict, String scenario, String store, String from,
         try {
             return text.isEmpty() ? Optional.empty() : Optional.of(LocalDate.parse(text));
         } catch (DateTimeParseException e) {
-            throw new IllegalArgumentException(text + " is no day: write it as 2026-01-31.", e);
+            throw new IllegalArgumentException(text + " is not a date: write it as 2026-01-31.", e);
         }
     }
 

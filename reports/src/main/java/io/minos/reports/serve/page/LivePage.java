@@ -20,7 +20,7 @@ public record LivePage(UnderWay run) {
         page.open("h1").leaf("span", "▶", "class", "glyph", "aria-hidden", "true").text("Under way").close();
         page.leaf("p", Frame.seeded(progress.subject().scenario(), progress.subject().seed()) + " on " + progress.subject().store(), "class", "lead");
         part(page, "p", "phase", inside -> inside.text(capital(ProgressWords.phase(progress)) + "."));
-        page.leaf("p", "Minos does not answer any more. Start it again, and this page goes on.", "id", "silence", "class", "flaw", "role", "alert", "hidden", "hidden");
+        page.leaf("p", "Minos no longer responds. Start it again, and this page will resume.", "id", "silence", "class", "flaw", "role", "alert", "hidden", "hidden");
         page.open("noscript").open("p").leaf("a", "Show newer figures", "href", "").close().close().close();
         Frame.main(page);
         part(page, "div", "figures", inside -> figures(inside, progress));

@@ -18,7 +18,7 @@ final class ProgressWords {
             case "recovery" -> "the cluster recovers";
             case "resumed" -> "under load again, after the heal";
             case "final" -> "final reads";
-            case "done" -> "all is recorded, and Minos judges it";
+            case "done" -> "the history is complete, and Minos is checking it";
             default -> progress.phase();
         };
     }

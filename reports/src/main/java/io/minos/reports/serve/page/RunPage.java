@@ -36,7 +36,7 @@ public record RunPage(Shelved run, List<Listed> files, Optional<JudgedRun> befor
     }
 
     public String html() {
-        return Frame.page(run instanceof JudgedRun judged ? judged.verdict() + ": " + judged.subject().kind() : "Not judged: " + run.path(), Place.ELSEWHERE, Filter.ALL, this::write);
+        return Frame.page(run instanceof JudgedRun judged ? judged.verdict() + ": " + judged.subject().kind() : "Not checked: " + run.path(), Place.ELSEWHERE, Filter.ALL, this::write);
     }
 
     private void write(Markup page) {
@@ -46,7 +46,7 @@ public record RunPage(Shelved run, List<Listed> files, Optional<JudgedRun> befor
             page.leaf("p", Frame.seeded(judged.subject().scenario(), judged.subject().seed()) + " on " + judged.subject().store(), "class", "lead");
             page.leaf("p", judged.sentence(), "class", "seen").close();
         } else {
-            page.open("header", "class", "plain").leaf("p", run.path(), "class", "eyebrow").leaf("h1", "Not judged").leaf("p", run instanceof NoRun other ? other.why() : "", "class", "seen").close();
+            page.open("header", "class", "plain").leaf("p", run.path(), "class", "eyebrow").leaf("h1", "Not checked").leaf("p", run instanceof NoRun other ? other.why() : "", "class", "seen").close();
         }
         Frame.main(page);
         actions(page);

@@ -33,11 +33,11 @@ public record RunsPage(Contents contents, Filter filter, String served) {
         underWay(page);
         List<JudgedRun> wanted = contents.runs().stream().filter(filter::accepts).toList();
         if (contents.runs().isEmpty()) {
-            page.open("p", "class", "lead").text("There is no judged run in " + served + " yet. ").leaf("code", RunFacts.launcher() + " run").text(" makes one.").close();
+            page.open("p", "class", "lead").text("There is no checked run in " + served + " yet. ").leaf("code", RunFacts.launcher() + " run").text(" makes one.").close();
         } else {
             new FilterForm(page, filter, "/", contents.runs()).write();
             if (wanted.isEmpty()) {
-                page.open("p", "class", "lead").text("No run is like that. ").leaf("a", "Show all runs", "href", "/").close();
+                page.open("p", "class", "lead").text("No run matches. ").leaf("a", "Show all runs", "href", "/").close();
             } else {
                 runs(page, wanted);
             }

@@ -96,7 +96,7 @@ final class LiveHistory {
                 faults.remove(value.path("id").asText());
                 say(nanos, "Fault " + value.path("id").asText() + " ends" + (value.path("effective").asBoolean() ? "" : "; no evidence that it took effect"));
             }
-            case F.FAIL_FAST -> say(nanos, value.has("reason") ? "A violation was seen: " + value.path("reason").asText() : "No violation is looked for any more: " + value.path("gaveUp").asText());
+            case F.FAIL_FAST -> say(nanos, value.has("reason") ? "A violation was seen: " + value.path("reason").asText() : "Checking during the run has stopped: " + value.path("gaveUp").asText());
             default -> {
                 // the judge's
             }

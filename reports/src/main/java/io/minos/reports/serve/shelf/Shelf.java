@@ -133,7 +133,7 @@ public final class Shelf {
         } catch (HarnessFailure unreadable) {
             return new NoRun(name(run), String.valueOf(unreadable.getMessage()), false);
         } catch (RuntimeException odd) { // one file that nobody expected must not hide all others
-            return new NoRun(name(run), "Its " + Reports.RESULT + " says what cannot be: " + odd, false);
+            return new NoRun(name(run), "Its " + Reports.RESULT + " has an impossible value: " + odd, false);
         }
     }
 
@@ -154,7 +154,7 @@ public final class Shelf {
                 return new NoRun(name(run), String.valueOf(unreadable.getMessage()), false);
             }
         }
-        return new NoRun(name(run), "It was not judged: the run was broken off, or Minos failed. Judge what was recorded with " + RunFacts.launcher() + " recheck "
+        return new NoRun(name(run), "It was not checked: the run was interrupted, or Minos failed. Check what was recorded with " + RunFacts.launcher() + " recheck "
                 + RunFacts.quoted(run.toString()), true);
     }
 
@@ -212,7 +212,7 @@ public final class Shelf {
                 Path real = link.toRealPath();
                 return real.startsWith(root) || !Files.isDirectory(real) ? Files.isDirectory(real) : other(link, "It leads out of the directory that is served: serve its target by itself.");
             } catch (IOException e) {
-                return other(link, "It is a link that leads nowhere.");
+                return other(link, "It is a broken link.");
             }
         }
     }

@@ -41,7 +41,7 @@ record HistoryText(String name, String kind, List<? extends Group<?, ?>> groups)
         if (action instanceof AppendRegister.Action.Get get) return line("get", "", "", value(get.seen()), "?");
         if (action instanceof AppendRegister.Action.Put put) return line("put", value(put.value()), "", "", "?");
         if (action instanceof AppendRegister.Action.Append append) return line("append", value(append.value()), "", "", "?");
-        throw new IllegalArgumentException("Nothing to measure is like " + action);
+        throw new IllegalArgumentException("No benchmark matches " + action);
     }
 
     private static String line(String... fields) {

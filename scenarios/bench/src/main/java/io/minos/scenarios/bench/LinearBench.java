@@ -149,7 +149,7 @@ public final class LinearBench {
     private void compare(String which, Verdict expected, Verdict given) {
         if (expected == given || expected == Verdict.UNKNOWN || given == Verdict.UNKNOWN) return;
         right = false;
-        out.accept("  WRONG: " + which + " is " + expected + " and was judged " + given);
+        out.accept("  WRONG: " + which + " is " + expected + " and was checked " + given);
     }
 
     private static String verdicts(List<Verdict> verdicts) {

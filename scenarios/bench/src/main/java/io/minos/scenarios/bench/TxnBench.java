@@ -45,7 +45,7 @@ public final class TxnBench {
 
     /** @return whether all that was planted was found, and nothing where nothing was */
     public boolean run() {
-        out.accept("transactions  planted   made s  judged s  of it on the core  heap MiB   dependencies");
+        out.accept("transactions  planted   made s checked s  of it on the core  heap MiB   dependencies");
         boolean right = true;
         for (int size : sizes) {
             right &= clean(size);

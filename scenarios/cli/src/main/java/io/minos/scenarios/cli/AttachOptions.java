@@ -105,7 +105,7 @@ final class AttachOptions {
         }
         terminal.flush();
         if (!yes && !agrees()) {
-            throw new ScenarioException("nothing was run: nobody has agreed to these faults; --yes does");
+            throw new ScenarioException("nothing was run: confirm these faults with --yes");
         }
     }
 

@@ -117,7 +117,7 @@ final class BenchDetectionCommand extends Subcommand {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        return "the same command goes on from here";
+        return "the same command resumes from here";
     }
 
     private DetectionPlan plan() throws IOException {

@@ -91,7 +91,7 @@ final class CampaignCommand extends Subcommand {
             Set<String> names = campaign.left();
             List<Recorded> left = suite.runs().stream().filter(run -> names.contains(run.name())).map(run -> new Recorded(run.name(), planned.apply(run), campaign)).toList();
             terminal.println(campaign.campaign().sentence());
-            try (var interruption = new Interruption(terminal, () -> "the same command goes on where it stopped: " + campaign.campaign().sentence())) {
+            try (var interruption = new Interruption(terminal, () -> "the same command resumes where it stopped: " + campaign.campaign().sentence())) {
                 new RunSeries(left, campaign::begin, timeLimit, terminal).perform();
             }
             return concluded(campaign.campaign(), directory, terminal);

@@ -78,7 +78,7 @@ final class Conclusion {
     /** Older runs say how much was reached, and not what was the bound. */
     private static Optional<String> rate(Map<String, Object> run) {
         return run.get("rate") instanceof Number asked && run.get(Judge.RATE_REACHED) instanceof Number reached && reached.doubleValue() < asked.doubleValue() * MUCH
-                ? Optional.of(String.format(Locale.ROOT, "  %-8s %-22s %,.0f operations a second were asked for, and %,.0f reached", "note", "rate", asked.doubleValue(), reached.doubleValue()))
+                ? Optional.of(String.format(Locale.ROOT, "  %-8s %-22s %,.0f operations a second were requested, and %,.0f reached", "note", "rate", asked.doubleValue(), reached.doubleValue()))
                 : Optional.empty();
     }
 

@@ -56,7 +56,7 @@ final class DoctorCommand extends Subcommand {
                     Overrides.none().on(Optional.ofNullable(hosts).map(text -> Hosts.parse("--hosts", text))));
             if (scenario.cluster().isMaelstrom()) {
                 throw new ScenarioException(file + " describes a Maelstrom program, which has no adapter, ports or"
-                        + " proxies to try; judge it with 'minos run'");
+                        + " proxies to try; test it with 'minos run'");
             }
             StoreProgram program = RunCommand.program(scenario.cluster().target());
             Plan.of(scenario, program, true); // refuses what a run would refuse

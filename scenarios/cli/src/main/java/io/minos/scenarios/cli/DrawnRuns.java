@@ -47,8 +47,8 @@ import java.util.stream.Stream;
 
 /** Draws the runs of a hunt and performs them on real processes, exactly as their replay commands would. */
 final class DrawnRuns implements HuntRunner {
-    static final String NO_EXISTING_CLUSTER = "a hunt cannot attach to an existing cluster, since it draws the nodes "
-            + "and their settings; give --target, or judge the cluster with run --attach";
+    static final String NO_EXISTING_CLUSTER = "a hunt cannot attach to an existing cluster, since it chooses the nodes "
+            + "and their settings; give --target, or test the cluster with run --attach";
 
     /** The file in a run's directory that takes what the run would print. */
     static final String TRANSCRIPT = "console.log";

@@ -135,7 +135,7 @@ final class HuntCommand extends Subcommand {
         PrintWriter terminal = terminal();
         Path given = out != null ? out : RunSeries.directory("hunt", null);
         String goingOn = (out != null ? "" : "with --out " + RunFacts.quoted(given.toString()) + ", ")
-                + "the same command goes on where it stopped";
+                + "the same command resumes where it stopped";
         Optional<HuntResult> result;
         try (var hunt = Hunt.open(CampaignCommand.directory(given, part), drawn.described(), part,
                         seed == null ? OptionalLong.empty() : OptionalLong.of(seed), RunCommand::freshSeed, drawn,

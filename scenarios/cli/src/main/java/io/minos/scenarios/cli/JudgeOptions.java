@@ -64,7 +64,7 @@ final class JudgeOptions {
     /** Transactions have an analysis of their own. */
     void refuseEngines(String model) {
         if (namesEngine()) {
-            throw new ScenarioException("--engine and --cross-check are for objects; " + model + " is judged by what depends on what");
+            throw new ScenarioException("--engine and --cross-check are for objects; " + model + " is checked by its dependency graph");
         }
     }
 

@@ -198,7 +198,7 @@ final class MaelstromTestCommand extends Subcommand {
 
     private List<String> command() {
         if (!Files.isRegularFile(bin)) {
-            throw new ScenarioException("--bin " + bin + " is no file; give the path of the program that runs a node");
+            throw new ScenarioException("--bin " + bin + " is not a file; give the path of the program that runs a node");
         } else if (!Files.isExecutable(bin)) {
             throw new ScenarioException("--bin " + bin + " is not executable; run chmod +x on it");
         }

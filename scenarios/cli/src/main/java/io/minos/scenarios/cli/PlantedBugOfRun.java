@@ -21,7 +21,7 @@ final class PlantedBugOfRun implements AutoCloseable {
             return new PlantedBugOfRun(false);
         } else if (Launcher.mutant().isPresent()) {
             throw new ScenarioException("the run had " + bug.map("the planted bug "::concat).orElse("no planted bug")
-                    + "; leave out --mutant");
+                    + "; remove --mutant");
         } else if (!bug.orElseThrow().matches("[a-z-]+")) {
             throw new ScenarioException("the run names a planted bug that cannot exist: " + bug.get());
         }

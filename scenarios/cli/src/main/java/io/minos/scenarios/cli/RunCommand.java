@@ -201,7 +201,7 @@ final class RunCommand extends Subcommand {
     /** Everything that can be wrong is found out here, before anything starts. */
     private List<RunSeries.Part> planned() {
         if (seed != null && seeds != null) {
-            throw new ScenarioException("--seed and --seeds exclude each other");
+            throw new ScenarioException("--seed and --seeds are mutually exclusive");
         }
         List<RunSeries.Part> runs = new ArrayList<>();
         for (String name : scenarios) {
@@ -314,7 +314,7 @@ final class RunCommand extends Subcommand {
     private Overrides overrides() {
         Optional<Endpoints> there = attach.endpoints();
         if (there.isPresent() && (target != null || nodes != null)) {
-            throw new ScenarioException("--attach excludes --target and --nodes: the cluster is there, as it is");
+            throw new ScenarioException("--attach excludes --target and --nodes, since the cluster already exists");
         }
         if (target != null) {
             requireTarget(target);

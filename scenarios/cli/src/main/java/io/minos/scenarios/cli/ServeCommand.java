@@ -39,7 +39,7 @@ final class ServeCommand extends Subcommand {
     @Override
     public Integer call() throws Exception {
         if (port < 0 || port > PORT_MAX) {
-            throw new ScenarioException("--port " + port + " is no port; it is a number from 0 to " + PORT_MAX);
+            throw new ScenarioException("--port " + port + " is not a port; give a number from 0 to " + PORT_MAX);
         }
         if (!Files.isDirectory(directory)) {
             throw new ScenarioException("there is no directory " + directory + "; " + RunFacts.launcher() + " run makes the first run in runs");
@@ -50,7 +50,7 @@ final class ServeCommand extends Subcommand {
             PrintWriter out = terminal();
             out.println(server.uri());
             Contents contents = server.contents();
-            out.println(Units.count(contents.runs().size(), "judged run") + " in " + directory + "; Ctrl-C ends this");
+            out.println(Units.count(contents.runs().size(), "checked run") + " in " + directory + "; Ctrl-C ends this");
             server.join();
             return 0;
         } finally {

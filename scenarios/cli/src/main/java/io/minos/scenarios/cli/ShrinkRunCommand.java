@@ -155,7 +155,7 @@ final class ShrinkRunCommand extends Subcommand {
         terminal.println(result.sentence());
         if (result.repeated() && !result.finished() && result.failure().isEmpty()) {
             terminal.println("The time ended before all was tried; 'minos shrink " + RunFacts.quoted(
-                    result.failingRun().toString()) + "' goes on from here.");
+                    result.failingRun().toString()) + "' resumes from here.");
         }
         result.knownBug().ifPresent(bug -> terminal.println(bug.sentence()));
         terminal.println("scenario  " + result.scenario());

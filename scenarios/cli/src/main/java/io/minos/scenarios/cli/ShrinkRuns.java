@@ -39,7 +39,7 @@ final class ShrinkRuns implements ScenarioRunner {
         String judged = new Provenance(judgement.run()).fact("targetVersion");
         // The reference node has the version of Minos, so an older run could never be shrunk.
         if (!(program instanceof ReferenceNode) && !judged.isEmpty() && !judged.equals(program.version())) {
-            throw new ScenarioException("the run judged " + program.name() + " " + judged + ", and "
+            throw new ScenarioException("the run checked " + program.name() + " " + judged + ", and "
                     + scenario.cluster().target() + " is " + program.version()
                     + " now; install that version, or repeat the run with this one");
         }

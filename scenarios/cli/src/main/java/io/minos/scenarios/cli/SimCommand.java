@@ -158,7 +158,7 @@ final class SimCommand extends Subcommand {
             throw new ScenarioException("--log and --keep are for one seed");
         }
         if (seeds != null && seed != null) {
-            throw new ScenarioException("--seed and --seeds exclude each other");
+            throw new ScenarioException("--seed and --seeds are mutually exclusive");
         }
         if (seeds != null) {
             return SeedRange.parse(seeds);

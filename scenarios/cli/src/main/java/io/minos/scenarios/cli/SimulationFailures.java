@@ -59,7 +59,7 @@ final class SimulationFailures {
             violation(played, played.violation().get(), judgement != null && judgement.verdict() == Verdict.INVALID);
         }
         if (judgement == null) {
-            out.println("  its run directory is not whole: " + PlainText.line(trouble));
+            out.println("  its run directory is incomplete: " + PlainText.line(trouble));
         } else {
             Conclusion.print(out, judgement, directory);
         }
@@ -96,12 +96,12 @@ final class SimulationFailures {
         tally.firstFailure().ifPresent(failure -> out.println("HARNESS FAILED at " + Quantity.of(tally.failed(), "seed") + ", first " + failure.seed() + ": "
                 + harnessFailure(failure.cause(), failure.seed()).getMessage()));
         if (tally.undecided() > 0) {
-            out.println("UNKNOWN  " + Quantity.of(tally.undecided(), "seed") + " of " + tally.seeds() + " showed a check too little to decide");
+            out.println("UNKNOWN  " + Quantity.of(tally.undecided(), "seed") + " of " + tally.seeds() + " gave a check too little evidence");
             tally.doubts().forEach((check, doubt) -> out.printf(Locale.ROOT, "  %-24s %s, first %d: %s%n", check,
                     Quantity.of(doubt.seeds(), "seed"), doubt.seed(), doubt.reason()));
         }
         if (tally.violations().isEmpty()) {
-            out.println(tally.seeds() == tally.failed() ? "no seed was played to its end, so nothing was checked" : "no guarantee was violated");
+            out.println(tally.seeds() == tally.failed() ? "no seed ran to its end, so nothing was checked" : "no guarantee was violated");
             return;
         }
         out.println("INVALID  " + Quantity.of(tally.invalid(), "seed") + " of " + tally.seeds() + " had a violation, grouped by the first guarantee violated:");

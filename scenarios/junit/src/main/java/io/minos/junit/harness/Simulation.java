@@ -36,7 +36,7 @@ final class Simulation {
         this.wishes = new Wishes(plan);
         for (String real : List.of("target", "workloads", "hosts")) {
             if (plan.of(real).isPresent()) {
-                throw new ScenarioException(real + " is for real runs; a simulation takes it from the scenario, and plays the reference node");
+                throw new ScenarioException(real + " is for real runs; a simulation takes it from the scenario, and runs the reference node");
             }
         }
     }
@@ -73,12 +73,12 @@ final class Simulation {
 
     private static Judged summary(SearchResult tally, long first, long last) {
         tally.firstFailure().ifPresent(failure -> {
-            throw new IllegalStateException("seed " + failure.seed() + " could not be played: " + failure.cause().getMessage(), failure.cause());
+            throw new IllegalStateException("seed " + failure.seed() + " could not be simulated: " + failure.cause().getMessage(), failure.cause());
         });
         String seeds = first == last ? "seed " + first : "seeds " + first + " to " + last;
         String text = switch (tally.verdict()) {
             case VALID -> "VALID: Every checked guarantee held in " + Quantity.of(tally.seeds(), "simulation") + ", ";
-            default -> "UNKNOWN: Nothing was found broken, and " + tally.undecided() + " of " + Quantity.of(tally.seeds(), "simulation") + " showed a check too little to decide, ";
+            default -> "UNKNOWN: No violation was found, and " + tally.undecided() + " of " + Quantity.of(tally.seeds(), "simulation") + " gave a check too little evidence, ";
         };
         return new Judged(Judged.Outcome.valueOf(tally.verdict().name()), text + seeds + ".", first, Optional.empty());
     }

@@ -242,7 +242,7 @@ public class ExistingCluster implements SystemUnderTest {
             while (problem.isPresent() && System.nanoTime() - endNanos < 0 && rested()) {
                 problem = delete();
             }
-            remains = problem.map(error -> "the run's keys could not be deleted: " + error + ". They go by themselves within " + kept.toMinutes()
+            remains = problem.map(error -> "the run's keys could not be deleted: " + error + ". They expire within " + kept.toMinutes()
                     + " minutes, or now with: etcdctl del --prefix " + prefix).orElse("");
         }
         return remains.isEmpty() ? Optional.empty() : Optional.of(remains);

@@ -34,7 +34,7 @@ final class Dialers implements NodePids {
     String suspicion() throws IOException {
         String others = described(strangers.stream()); // one of a node that has ended is no reason
         if (!others.isEmpty()) {
-            return "; who dials its peers did not come of the command that was started, as a node has to, and is left running: " + others;
+            return "; a process that connects to its peers does not descend from the started command, as a node must, and is left running: " + others;
         }
         ProcessTable table = ProcessTable.now();
         String hidden = described(running().values().stream().flatMap(pid -> table.tree(pid).stream()).filter(pid -> !ProcFs.isOpen(pid)));

@@ -118,10 +118,10 @@ final class InNamespaces extends LocalNodes {
                 .filter(wanted -> listeners.stream().noneMatch(socket -> socket.isBoundTo(wanted)))
                 .flatMap(wanted -> listeners.stream().map(InetSocket::local)
                         .filter(bound -> bound.getPort() == wanted.getPort() && bound.getAddress().isLoopbackAddress()))
-                .findFirst().map(bound -> "listens at " + InetSocket.text(bound) + ", which nobody can reach from"
+                .findFirst().map(bound -> "listens at " + InetSocket.text(bound) + ", which is unreachable from"
                         + " outside its network namespace: let it listen at {host}, which is " + address(node.name()));
         return listens.isPresent() || !network.seeksPeersAtLoopback(node.name()) ? listens
-                : Optional.of("dials the port of another node at 127.0.0.1, and in its network namespace nobody else is"
+                : Optional.of("dials the port of another node at 127.0.0.1, and in its network namespace no other node is"
                         + " there: give it the other nodes' hosts as well as their ports");
     }
 

@@ -60,7 +60,7 @@ final class HuntDirectory implements AutoCloseable {
                     : seed.orElseGet(freshSeed);
             if (seed.orElse(first) != first) {
                 throw new ScenarioException("--out " + directory + " has a hunt that began with seed " + first
-                        + "; leave out --seed to go on with it, or give another --out");
+                        + "; remove --seed to resume it, or give another --out");
             }
             var opened = new HuntDirectory(directory, campaign, subject, first);
             opened.load();

@@ -41,7 +41,7 @@ final class HuntJson {
         try {
             return BoundedJson.read(JSON, file, type);
         } catch (IOException e) {
-            throw new HarnessFailure(FileProblem.in(e).orElse(file + " is damaged; delete it to go on without it"), e);
+            throw new HarnessFailure(FileProblem.in(e).orElse(file + " is damaged; delete it to continue without it"), e);
         }
     }
 

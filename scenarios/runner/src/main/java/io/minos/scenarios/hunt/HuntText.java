@@ -32,7 +32,7 @@ final class HuntText {
         Shard shard = hunt.campaign().shard();
         return "Hunting on " + hunt.subject().title() + " from seed " + hunt.firstSeed()
                 + (shard.equals(Shard.WHOLE) ? "" : ", shard " + shard) + ", in " + directory
-                + (hunt.runs().isEmpty() ? "" : "; going on after " + Units.count(hunt.runs().size(), "run") + " and "
+                + (hunt.runs().isEmpty() ? "" : "; resuming after " + Units.count(hunt.runs().size(), "run") + " and "
                         + time(hunt.spent()));
     }
 
@@ -153,7 +153,7 @@ final class HuntText {
         int valid = hunt.runs(Ending.VALID).size();
         return switch (hunt.campaign().ending()) {
             case INVALID -> violations(hunt) + " in " + Units.count(hunt.runs(Ending.INVALID).size()) + " of " + runs
-                    + (hunt.findings().isEmpty() ? ", and nothing new. --avoid-known-bugs leaves out the requests that"
+                    + (hunt.findings().isEmpty() ? ", and nothing new. --avoid-known-bugs skips the requests that"
                             + " are known to trigger them." : ".");
             case FAILED -> "Minos itself failed in " + hunt.runs(Ending.FAILED).size() + " of " + runs
                     + ". No run showed a violation.";
@@ -161,8 +161,8 @@ final class HuntText {
                     + hunt.runs(Ending.MISSING).size() + " of its " + runs + ".";
             case UNKNOWN, ELSEWHERE -> valid == 0 ? "No run came to a verdict, so nothing was shown."
                     : "No run showed a violation, but " + hunt.runs(Ending.UNKNOWN).size() + " of " + runs
-                            + " could not be judged, which is more than a fifth.";
-            case VALID -> "No violation was found in " + Units.count(valid, "judged run")
+                            + " had no verdict, which is more than a fifth.";
+            case VALID -> "No violation was found in " + Units.count(valid, "checked run")
                     + ". A rarer bug, or one in what was never reached, may still be there.";
         };
     }

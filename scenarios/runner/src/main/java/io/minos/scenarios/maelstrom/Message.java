@@ -47,7 +47,7 @@ public record Message(String src, String dest, ObjectNode body, long id) {
         } catch (JsonProcessingException e) {
             // the complaint below serves both
         }
-        throw new IllegalArgumentException("is no message with src, dest and body");
+        throw new IllegalArgumentException("is not a message with src, dest and body");
     }
 
     /** The same as a request, which an answer names. */

@@ -29,7 +29,7 @@ public enum Place implements Offer {
     HOSTS {
         @Override
         public Optional<Lack> lacks(Capability capability) {
-            String remedy = ": leave out hosts, or use --hosts namespaces";
+            String remedy = ": remove hosts, or use --hosts namespaces";
             return switch (capability) {
                 case PROXIES -> Lack.withRemedy("needs Minos's proxies between the nodes, and other hosts reach each"
                         + " other directly" + remedy);

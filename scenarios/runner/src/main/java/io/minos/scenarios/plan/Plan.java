@@ -235,7 +235,7 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
                 skipped.put(workload.kind(), "needs " + String.join(", ", lacking) + ", which the store does not support");
             }
             CheckSelection.whyUnjudged(workload.kind(), asked.promises(), offer.notJudged())
-                    .ifPresent(reason -> skipped.putIfAbsent(workload.kind(), "nothing would judge it: " + reason));
+                    .ifPresent(reason -> skipped.putIfAbsent(workload.kind(), "no check would apply to it: " + reason));
         }
         if (asked.workloads(Workload.Register.class).anyMatch(register -> skipped.containsKey(register.kind()))) {
             asked.workloads(Workload.Readers.class)
@@ -285,8 +285,8 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
                 scenario.promises(), offer.notJudged(), hasLogs, scenario.cluster().nodes()))
                 .forEach(check -> skipped.put(check.check(), check.reason()));
         if (!scenario.checks().isEmpty() && skipped.keySet().containsAll(scenario.checks())) {
-            throw new ScenarioException(scenario.name() + ": none of its checks can judge this cluster: "
-                    + grouped(skipped) + "; name others, or leave out checks");
+            throw new ScenarioException(scenario.name() + ": none of its checks applies to this cluster: "
+                    + grouped(skipped) + "; name others, or remove checks");
         }
         return skipped;
     }

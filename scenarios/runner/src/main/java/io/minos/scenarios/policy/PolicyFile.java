@@ -52,7 +52,7 @@ public final class PolicyFile {
     private static final List<String> HUNT = List.of("runs", "load", "unknown");
     private static final List<String> WAIVER = List.of("fingerprint", "reason", "owner", "until");
 
-    static final String COUNT = "a whole number from 1 on";
+    static final String COUNT = "a whole number of at least 1";
     private static final String PERCENT = "a percentage such as 20%";
     /** Runs list spans without success from this length on. */
     private static final Duration SHORTEST = Duration.ofSeconds(1);

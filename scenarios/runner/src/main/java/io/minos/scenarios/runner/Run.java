@@ -166,7 +166,7 @@ public final class Run {
             return MaelstromJudge.judge(HistoryReader.read(file).events(), judge);
         }
         HistoryReader.run(file).filter(run -> run.has(Recording.RECORDED_AS)).ifPresent(run -> {
-            throw new HarnessFailure(directory + " has a history that others recorded: judge it again with " + run.path("command").asText());
+            throw new HarnessFailure(directory + " has a history that another tool recorded: check it again with " + run.path("command").asText());
         });
         History history = HistoryReader.read(file);
         boolean expectsLogs = !logs.isEmpty() || Files.isDirectory(directory.resolve(RunLogs.NODES));

@@ -89,9 +89,9 @@ final class Vigil implements AutoCloseable {
     Optional<String> gaveUp() {
         RuntimeException e = failure;
         if (e != null) {
-            return Optional.of("judging while the run went on failed: " + e);
+            return Optional.of("checking during the run failed: " + e);
         }
-        return overrun ? Optional.of("the run was faster than it could be judged meanwhile") : Optional.empty();
+        return overrun ? Optional.of("the run was too fast to be checked while it ran") : Optional.empty();
     }
 
     /** Watches no more. What was found stays known. */

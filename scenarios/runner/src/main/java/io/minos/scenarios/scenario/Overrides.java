@@ -71,6 +71,6 @@ public record Overrides(Optional<String> target, Optional<Integer> nodes, Option
         } catch (IllegalArgumentException e) {
             // the complaint below serves both
         }
-        throw new ScenarioException("\"" + text + "\" is no duration; write 500ms, 10s or 2m");
+        throw new ScenarioException("\"" + text + "\" is not a duration; write 500ms, 10s or 2m");
     }
 }

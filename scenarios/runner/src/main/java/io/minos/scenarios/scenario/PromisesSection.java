@@ -69,7 +69,7 @@ final class PromisesSection {
 
     private static Coverage coverage(Fields fields) {
         if (fields.has(FAULTS) && fields.has(EXCEPT)) {
-            throw fields.complaint(fields.pathOf(EXCEPT), "and faults exclude each other; keep one of them");
+            throw fields.complaint(fields.pathOf(EXCEPT), "and faults are mutually exclusive; keep one of them");
         }
         String name = fields.has(FAULTS) ? FAULTS : EXCEPT;
         List<String> known = Stream.of(FaultKind.values()).map(FaultKind::text).toList();

@@ -126,7 +126,7 @@ public record Scenario(
         require(!timeout.isNegative() && !timeout.isZero(), "timeout must be positive");
         require(!compactEvery.isNegative(), "compactEvery must not be negative");
         limits.forEach((measure, limit) -> require(limit.toMillis() > 0 && limit.equals(Duration.ofMillis(limit.toMillis())), "limits." + measure.text() + " must be whole milliseconds, at least 1ms"));
-        require(limits.isEmpty() || checks.isEmpty() || checks.contains(AvailabilityCheck.NAME), "limits are judged by the check " + AvailabilityCheck.NAME + ", which checks does not name");
+        require(limits.isEmpty() || checks.isEmpty() || checks.contains(AvailabilityCheck.NAME), "limits need the check " + AvailabilityCheck.NAME + ", which checks does not name");
     }
 
     /** The store states no promises. */

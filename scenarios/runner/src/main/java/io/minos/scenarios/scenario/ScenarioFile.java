@@ -158,7 +158,7 @@ public final class ScenarioFile {
     }
 
     private static Scenario.Cluster attached(Fields cluster) {
-        refuseOthers(cluster, List.of(ATTACH, Hosts.FIELD, Connections.GATEWAY), "is for a cluster that Minos starts, and " + ATTACH + " names one that runs");
+        refuseOthers(cluster, List.of(ATTACH, Hosts.FIELD, Connections.GATEWAY), "is for a cluster that Minos starts, and " + ATTACH + " names an existing one");
         Optional<Hosts> hosts = hosts(cluster);
         Connections connections = Connections.read(cluster);
         try {
@@ -213,7 +213,7 @@ public final class ScenarioFile {
             throw fields.unknown("kind", kind, kinds);
         }
         Stream.of("at", "every", "when").filter(name -> fields.has(name) && fields.has("afterOperations")).findFirst().ifPresent(name -> {
-            throw fields.complaint(fields.pathOf(name), "and afterOperations exclude each other");
+            throw fields.complaint(fields.pathOf(name), "and afterOperations are mutually exclusive");
         });
         if (fields.has("every") && !fields.has("for")) {
             throw fields.complaint(fields.pathOf("every"), "needs a for, since each must end before the next");

@@ -74,7 +74,7 @@ public final class Shrinking {
     public static Judgement judgement(Path run) {
         if (!Files.isRegularFile(run.resolve(Reports.RESULT))) {
             throw new ScenarioException(run + " has no " + Reports.RESULT + "; give the directory of one run"
-                    + (Files.exists(run.resolve(Reports.HISTORY)) ? ", after 'minos recheck' has judged it" : ""));
+                    + (Files.exists(run.resolve(Reports.HISTORY)) ? ", after 'minos recheck' has checked it" : ""));
         }
         Judgement judgement;
         try {

@@ -109,7 +109,7 @@ public final class CampaignDirectory implements AutoCloseable {
             // this process has it
         }
         channel.close();
-        throw new ScenarioException("another campaign is at work in " + directory + "; let it end, or give another --out");
+        throw new ScenarioException("another campaign is running in " + directory + "; let it end, or give another --out");
     }
 
     private void takeUp() throws IOException {

@@ -118,11 +118,11 @@ public record CampaignState(int formatVersion, String suite, String suiteSha256,
                         + FORMAT_VERSION + " and " + HUNT_FORMAT_VERSION + ".");
             }
             if (!campaign.isWhole()) {
-                throw new HarnessFailure(file + " is no record of a campaign: it lacks its suite or its runs.");
+                throw new HarnessFailure(file + " is not a campaign record: it lacks its suite or its runs.");
             }
             return campaign;
         } catch (JsonProcessingException e) {
-            throw new HarnessFailure(file + " is no record of a campaign: " + e.getOriginalMessage().lines().findFirst().orElse(""), e);
+            throw new HarnessFailure(file + " is not a campaign record: " + e.getOriginalMessage().lines().findFirst().orElse(""), e);
         } catch (IOException e) {
             throw new HarnessFailure(FileProblem.in(e).orElseGet(() -> file + " cannot be read: " + e.getMessage()), e);
         }

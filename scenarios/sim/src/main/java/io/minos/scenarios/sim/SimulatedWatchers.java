@@ -91,7 +91,7 @@ final class SimulatedWatchers {
     /** The watcher that has not been told of everything up to this revision, in words; empty if there is none. */
     Optional<String> behind(long toRevision) {
         return watchers.stream().filter(watcher -> !watcher.hasTold(toRevision)).findFirst()
-                .map(watcher -> "the watch of " + watcher.course.prefix() + "* at " + SimulatedSystem.name(watcher.member) + " has told up to revision "
+                .map(watcher -> "the watch of " + watcher.course.prefix() + "* at " + SimulatedSystem.name(watcher.member) + " has delivered up to revision "
                         + watcher.course.seen() + ", and not all up to " + toRevision);
     }
 

@@ -136,7 +136,7 @@ class DetectionBenchTest {
     void a_directory_that_is_in_use_foreign_or_damaged_is_refused() throws Exception {
         try (DetectionDirectory directory = DetectionDirectory.open(out())) {
             directory.enter(HUNT, BUG);
-            assertThatThrownBy(() -> DetectionDirectory.open(out())).isInstanceOf(ScenarioException.class).hasMessageContaining("at work");
+            assertThatThrownBy(() -> DetectionDirectory.open(out())).isInstanceOf(ScenarioException.class).hasMessageContaining("is running");
         }
         assertThatThrownBy(() -> DetectionDirectory.open(home)).isInstanceOf(ScenarioException.class).hasMessageContaining("other files");
         for (String damaged : List.of("", "{", "{}", "null")) {

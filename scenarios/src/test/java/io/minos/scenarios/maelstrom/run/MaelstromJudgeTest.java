@@ -257,7 +257,7 @@ class MaelstromJudgeTest {
 
         assertThat(MaelstromJudge.judge(whole, JUDGE).verdict()).isEqualTo(Verdict.VALID);
         assertThat(judgement.verdict()).isEqualTo(Verdict.UNKNOWN);
-        assertThat(judgement.reason()).contains("the run broke off in the phase final");
+        assertThat(judgement.reason()).contains("the run was interrupted in the phase final");
     }
 
     @Test

@@ -121,7 +121,7 @@ class AdapterTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
-        "echo listening; body='\"type\":\"read_ok\"'| printed \"listening\", which is no message with src, dest and body",
+        "echo listening; body='\"type\":\"read_ok\"'| printed \"listening\", which is not a message with src, dest and body",
         "id=99; body='\"type\":\"read_ok\"'| and did not answer that, but said {\"src\":\"n1\",\"dest\":\"c1\",\"body\":{\"type\":\"read_ok\",\"in_reply_to\":99}}",
         "body='\"type\":\"write_ok\"'| answered read with write_ok, not with read_ok or error",
         "body='\"type\":\"read_ok\"'| without a value",

@@ -42,7 +42,7 @@ class InstallationTest {
     void what_is_missing_is_said_with_what_to_do() {
         assertThatThrownBy(() -> Installation.ofDebian(directory)).hasMessage(
                 "there is no " + directory + "/zookeeper.jar; install ZooKeeper (Debian, Ubuntu: zookeeper) or give --target zookeeper:PATH of an unpacked release");
-        assertThatThrownBy(() -> new ZooKeeperKind().program("no/such")).hasMessage("no/such is no unpacked release of ZooKeeper: it has no lib/zookeeper-VERSION.jar");
+        assertThatThrownBy(() -> new ZooKeeperKind().program("no/such")).hasMessage("no/such is not an unpacked release of ZooKeeper: it has no lib/zookeeper-VERSION.jar");
     }
 
     @Test

@@ -70,7 +70,7 @@ public final class Stores {
         } catch (ClassNotFoundException e) {
             throw new IOException("there is no class " + name + "; name the jar or the directory that has it with --classpath", e);
         } catch (ReflectiveOperationException | ClassCastException e) {
-            throw new IOException(name + " is no store for --target: that is a public class that implements StoreKind and has a public constructor without arguments", e);
+            throw new IOException(name + " is not a store for --target: it must be a public class that implements StoreKind and has a public constructor without arguments", e);
         }
     }
 }

@@ -72,7 +72,7 @@ final class DetectionDirectory implements AutoCloseable {
             // This process holds the lock.
         }
         channel.close();
-        throw new ScenarioException("another benchmark is at work in " + root + "; let it end, or give another --out");
+        throw new ScenarioException("another benchmark is running in " + root + "; let it end, or give another --out");
     }
 
     /** Returns the subdirectories, sorted; none if the directory does not exist. */

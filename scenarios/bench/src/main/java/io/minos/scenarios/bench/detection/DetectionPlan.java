@@ -40,7 +40,7 @@ public final class DetectionPlan {
         }
         for (DetectionSubject subject : new LinkedHashSet<>(given)) {
             if (subjects.stream().anyMatch(other -> other.title().equals(subject.title()))) {
-                throw new ScenarioException(subject.title() + " is given twice; leave out " + subject.target());
+                throw new ScenarioException(subject.title() + " is given twice; remove " + subject.target());
             }
             subjects.add(subject);
             if (subject.hasPlantedBug()) {

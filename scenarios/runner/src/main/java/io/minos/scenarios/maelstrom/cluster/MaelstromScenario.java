@@ -59,11 +59,11 @@ public record MaelstromScenario(Plan plan, MaelstromProgram program, Optional<Ra
             Optional<RandomPartitions> partitions) {
         if (asked.cluster().hosts().isPresent()) {
             throw new ScenarioException(asked.name()
-                    + ": a Maelstrom program has its network in memory; leave out hosts");
+                    + ": a Maelstrom program has its network in memory; remove hosts");
         }
         if (!asked.checks().isEmpty() || !asked.limits().isEmpty() || !asked.promises().equals(Guarantees.UNSTATED)) {
-            throw new ScenarioException(asked.name() + ": a Maelstrom program is judged by the checks of its workload;"
-                    + " leave out checks, limits and promises");
+            throw new ScenarioException(asked.name() + ": a Maelstrom program gets the checks of its workload;"
+                    + " remove checks, limits and promises");
         }
         Plan faults = Plan.of(asked.with(List.of()), new MaelstromOffer());
         Map<String, String> replaced = new LinkedHashMap<>();

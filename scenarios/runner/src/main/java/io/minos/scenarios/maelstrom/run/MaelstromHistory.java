@@ -56,7 +56,7 @@ public record MaelstromHistory(Recording recording, History history) {
     public static MaelstromHistory of(String file, List<Event> events) {
         String name = events.isEmpty() ? "" : value(events.get(0)).path(WORKLOAD).asText();
         Workload workload = Workloads.named(name).orElseThrow(
-                () -> new HarnessFailure(file + " is no history of a Maelstrom run: there is no workload \"" + name
+                () -> new HarnessFailure(file + " is not a history of a Maelstrom run: there is no workload \"" + name
                         + "\"."));
         return of(file, events, workload);
     }
@@ -88,7 +88,7 @@ public record MaelstromHistory(Recording recording, History history) {
         List<String> nodes = new ArrayList<>();
         history.run().path("nodes").forEach(node -> nodes.add(node.asText()));
         boolean cutOff = history.run().has(HistoryReader.CUT_OFF_LINE);
-        List<String> remarks = cutOff ? List.of("its last line is cut off and left out") : List.of();
+        List<String> remarks = cutOff ? List.of("its last line is truncated and was skipped") : List.of();
         // As in Jepsen's logs, a failed cas is an answer if its error says that the compare failed.
         return new MaelstromHistory(new Recording(file, Format.JEPSEN_LOG, operations, remarks, nodes), history);
     }

@@ -26,7 +26,7 @@ public interface Workload {
      * @throws IllegalArgumentException if the workload sends no such request
      */
     default Request request(ObjectNode body) {
-        throw new IllegalArgumentException(body + " is no request of this workload");
+        throw new IllegalArgumentException(body + " is not a request of this workload");
     }
 
     /** What reads one node in the end, once the load is over; empty: the workload has no final reads. */

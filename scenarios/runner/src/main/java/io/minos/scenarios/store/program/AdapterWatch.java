@@ -55,7 +55,7 @@ final class AdapterWatch implements WatchedStream {
     /** @throws IllegalArgumentException if it is no event */
     void received(ObjectNode body) {
         if (!body.path("type").asText().equals("event") || !body.path("key").isTextual() || !body.has("value")) {
-            throw new IllegalArgumentException("printed " + body + ", which is no event with a key and a value");
+            throw new IllegalArgumentException("printed " + body + ", which is not an event with a key and a value");
         }
         String key = body.get("key").asText();
         boolean deleted = body.get("value").isNull();

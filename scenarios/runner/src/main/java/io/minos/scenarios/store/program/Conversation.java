@@ -62,7 +62,7 @@ interface Conversation {
         JsonNode value = value(body);
         if (!value.isObject()) {
             throw complaint("answered " + body + " with the value " + value
-                    + ", which is no object of keys and values");
+                    + ", which is not an object of keys and values");
         }
         return value;
     }

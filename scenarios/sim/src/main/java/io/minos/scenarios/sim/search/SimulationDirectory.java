@@ -65,7 +65,7 @@ public final class SimulationDirectory {
         Played again = replayed(directory.resolve(EVENTS), played, replayer);
         HistoryWriter.write(directory.resolve(Reports.HISTORY), events(again, origin));
         if (again.eventHash() != played.eventHash()) {
-            throw new IllegalStateException("seed " + played.seed() + " went differently when it was played again: hash "
+            throw new IllegalStateException("seed " + played.seed() + " diverged when it was replayed: hash "
                     + Long.toHexString(again.eventHash()) + " after " + Long.toHexString(played.eventHash()));
         }
         return Run.judge(directory, Map.of(), origin.timePerCheck());

@@ -85,7 +85,7 @@ final class EtcdOperators implements Operators, CompactionProof.Members {
         long after = status(node).getDbSize();
         long free = before.getDbSizeInUse() == 0 ? 0 : before.getDbSize() - before.getDbSizeInUse();
         if (free > Math.max(FREE_BYTES_MIN, before.getDbSize() / 2) && after >= before.getDbSize()) {
-            throw new IOException(node + " answered that it is defragmented, and gave back none of its " + free + " free bytes");
+            throw new IOException(node + " answered that it is defragmented, and freed none of its " + free + " free bytes");
         }
         return String.format(Locale.ROOT, "%d bytes → %d bytes, in %d ms", before.getDbSize(), after, millis);
     }

@@ -83,7 +83,7 @@ final class MemberChanges implements Membership {
             }
             Pause.millis(REST_MILLIS);
         }
-        throw new IOException(change.asked().says() + " did not come about within " + WITHIN.toSeconds() + " s: " + problem);
+        throw new IOException(change.asked().says() + " did not complete within " + WITHIN.toSeconds() + " s: " + problem);
     }
 
     private Outcome<Answer> ask(Member member, Operation operation) {

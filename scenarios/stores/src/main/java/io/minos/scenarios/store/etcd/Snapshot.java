@@ -75,7 +75,7 @@ final class Snapshot {
             next = received.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
         }
         if (!(next instanceof WatchEnd.Finished)) {
-            throw new IOException("the snapshot broke off: " + (next instanceof WatchEnd.Broken broken ? broken.error()
+            throw new IOException("the snapshot failed: " + (next instanceof WatchEnd.Broken broken ? broken.error()
                     : "it took more than " + TIMEOUT.toSeconds() + " s"));
         }
         if (!MessageDigest.isEqual(digest.digest(), last.toByteArray())) {

@@ -37,7 +37,7 @@ final class Takeover {
         Optional<JsonNode> versions = versions();
         int cluster = versions.map(said -> minor(said.path("etcdcluster").asText())).orElse(0);
         if (next == 0 || cluster == 0) {
-            return next == 0 ? Optional.empty() : Optional.of("the cluster does not say as which version it works");
+            return next == 0 ? Optional.empty() : Optional.of("the cluster does not report its cluster version");
         } else if (next > cluster + 1) {
             return Optional.of("the cluster works as etcd 3." + cluster + ", and 3." + next + " takes over from 3." + (next - 1));
         } else if (next < cluster) {

@@ -38,7 +38,7 @@ public final class KubernetesKind implements StoreKind {
                         + " or give --target kubernetes:PATH");
         Matcher version = VERSION.matcher(Question.answer(List.of(server.toString()), "--version"));
         if (!version.find()) {
-            throw new IOException(server + " is no kube-apiserver: its --version does not say so");
+            throw new IOException(server + " is not a kube-apiserver: its --version does not say so");
         }
         StoreProgram backend = Stores.program(namesBackend ? named.group(2) : "etcd");
         if (backend.backends(1) > 0) {

@@ -36,10 +36,10 @@ public final class NatsKind implements StoreKind {
                 "there is no nats-server on the PATH; install it with " + INSTALL);
         Matcher version = VERSION.matcher(Question.answer(List.of(server.toString()), "--version"));
         if (!version.find()) {
-            throw new IOException(server + " is no nats-server: its --version does not say so");
+            throw new IOException(server + " is not a nats-server: its --version does not say so");
         } else if (version.group(2).equals("2") && Integer.parseInt(version.group(3)) < OLDEST_MINOR) {
             throw new IOException("NATS " + version.group(1) + " in " + server + " is too old: 2." + OLDEST_MINOR
-                    + " and newer can be tested; install it anew with " + INSTALL);
+                    + " and newer can be tested; reinstall it with " + INSTALL);
         }
         return new NatsProgram(server, version.group(1));
     }

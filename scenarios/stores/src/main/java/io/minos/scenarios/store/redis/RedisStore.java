@@ -35,7 +35,7 @@ record RedisStore(RedisNodes nodes, String node, Map<String, InetSocketAddress> 
         boolean own = action instanceof Action.Read read && read.serializable() || action instanceof Action.Range range && range.serializable();
         try (Wire wire = new Wire(entrances.get(own ? node : master.get()), timeout)) {
             if (operation instanceof Operation.FinalRead && !hasAll(master.get())) {
-                return problem("behind", true, node + " has not yet all that the cluster has");
+                return problem("behind", true, node + " has not caught up with the cluster");
             }
             return told(action, wire, own).map(answer -> answer.from(own ? node : master.get()));
         } catch (JedisConnectionException e) {

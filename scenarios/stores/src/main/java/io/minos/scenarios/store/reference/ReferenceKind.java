@@ -33,7 +33,7 @@ public final class ReferenceKind implements StoreKind {
         if (!told.isEmpty()) {
             return new ReferenceNode(List.of(told.split("\\s+")));
         }
-        return new ReferenceNode(ownCommand().orElseThrow(() -> new IOException("where the reference node is, is not known: start Minos with ./minos, or set " + COMMAND_VARIABLE)));
+        return new ReferenceNode(ownCommand().orElseThrow(() -> new IOException("cannot find the reference node: start Minos with ./minos, or set " + COMMAND_VARIABLE)));
     }
 
     /** Empty: no launcher has started this JVM. */

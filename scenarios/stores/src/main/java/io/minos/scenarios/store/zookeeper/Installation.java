@@ -49,7 +49,7 @@ record Installation(Path server, String classPath, Version version) {
                 }
             }
         }
-        throw new IOException(directory + " is no unpacked release of ZooKeeper: it has no lib/zookeeper-VERSION.jar");
+        throw new IOException(directory + " is not an unpacked release of ZooKeeper: it has no lib/zookeeper-VERSION.jar");
     }
 
     private static Installation of(Path server, String classPath) throws IOException {
@@ -64,7 +64,7 @@ record Installation(Path server, String classPath, Version version) {
         try (ZipFile jar = new ZipFile(server.toFile())) {
             ZipEntry entry = jar.getEntry(PROPERTIES);
             if (entry == null) {
-                throw new IOException(server + " does not tell its version: it has no " + PROPERTIES);
+                throw new IOException(server + " does not report its version: it has no " + PROPERTIES);
             }
             try (InputStream in = jar.getInputStream(entry)) {
                 var properties = new Properties();
