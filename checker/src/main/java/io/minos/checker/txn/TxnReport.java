@@ -44,7 +44,7 @@ public record TxnReport(List<TxnAnomaly> anomalies, Map<Phenomenon, Long> counts
         if (ruledOut.isEmpty()) return "No consistency model is ruled out.";
         String trusting = ruledOut.equals(ruledOut(false)) ? "" : ", if its revisions are right";
         Set<ConsistencyModel> left = ConsistencyModel.mayHold(counts.keySet());
-        return "The store violated " + join(ruledOut, " nor ") + trusting + "; this does not rule out " + (left.isEmpty() ? "anything weaker" : join(left, ", ")) + ".";
+        return "The store violated " + join(ruledOut, " and ") + trusting + "; this does not rule out " + (left.isEmpty() ? "anything weaker" : join(left, ", ")) + ".";
     }
 
     private static String join(Collection<ConsistencyModel> models, String word) {
