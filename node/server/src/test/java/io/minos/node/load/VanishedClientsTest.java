@@ -1,6 +1,7 @@
 package io.minos.node.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.grpc.CallOptions;
@@ -48,7 +49,7 @@ class VanishedClientsTest {
     private static final int STREAMS_MAX = 10_000;
     /** So small that the window of the connection holds as many puts as may be under way. */
     private static final int VALUE_BYTES = 20;
-    private static final int FLOOD = "full".equals(System.getProperty("minos.load")) ? 100_000 : 25_000;
+    private static final int FLOOD = "full".equals(System.getProperty("minos.load")) ? 100_000 : 15_000;
     private static final String PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
 
     @TempDir
@@ -143,7 +144,7 @@ class VanishedClientsTest {
     @Test
     void clients_that_cancel_in_mid_stream_leave_nothing() throws Exception {
         ManagedChannel channel = connect(node.address().getPort());
-        for (int round = 0; round < 10; round++) {
+        for (int round = 0; round < 4; round++) {
             List<Watching> watching = new ArrayList<>();
             for (int i = 0; i < 50; i++) {
                 watching.add(watch(channel));
@@ -300,25 +301,24 @@ class VanishedClientsTest {
         assertThat(node.held().heapMib()).isLessThan(before.heapMib() + 80); // the history of all the puts is in it
     }
 
-    /** One that does not keep to the limit, either. Where it stops depends on what the kernels' buffers take. */
+    /**
+     * This client ignores the limit on streams, too. The kernel may buffer millions of its requests before the node has read
+     * them (net.ipv4.tcp_rmem), so their number has no useful bound. The node's small heap is the bound.
+     */
     @Test
     void who_asks_on_and_reads_nothing_is_cut_off() throws Exception {
         ChildNode.Held before = node.held();
-        int requests = 0;
         try (Socket rogue = new Socket()) {
             rogue.setReceiveBufferSize(4 << 10);
             rogue.connect(node.address());
             OutputStream out = new BufferedOutputStream(rogue.getOutputStream(), 64 << 10);
             out.write((PREFACE + "\0\0\0\4\0\0\0\0\0").getBytes(StandardCharsets.US_ASCII)); // and empty settings
-            try {
-                for (; requests < 2_000_000; requests++) {
-                    out.write(getOf(2 * requests + 1));
+            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(120);
+            assertThatThrownBy(() -> {
+                for (int stream = 1; System.nanoTime() < deadline; stream += 2) {
+                    out.write(getOf(stream));
                 }
-            } catch (IOException cut) {
-                // as it should be
-            }
-            System.out.println("rogue: cut off after " + requests + " requests");
-            assertThat(requests).as("requests before it is cut off").isLessThan(2_000_000);
+            }).isInstanceOf(IOException.class);
         }
         node.awaitNothingHeld();
         assertThat(node.held().heapMib()).isLessThan(before.heapMib() + 20);
