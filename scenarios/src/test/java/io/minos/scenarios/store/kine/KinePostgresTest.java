@@ -1,6 +1,7 @@
 package io.minos.scenarios.store.kine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.checker.check.Guarantees;
@@ -9,6 +10,7 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.cli.StoreRuns;
 import io.minos.scenarios.store.ApiSupport;
 import io.minos.scenarios.store.StoreProgram;
+import io.minos.scenarios.store.kubernetes.KubernetesKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +33,8 @@ class KinePostgresTest {
         assertThat(POSTGRES.documentedPromises(Map.of())).isEqualTo(Guarantees.UNSTATED);
         assertThat(POSTGRES.documentedPromises(Map.of("backend.synchronous_commit", "off"))).isNotEqualTo(Guarantees.UNSTATED);
         assertThat(POSTGRES.refusal(Map.of("sqlite.synchronous", "full"))).isPresent();
+        assertThat(SQLITE.refusal(Map.of("backend.fsync", "off"))).isPresent();
+        assertThat(POSTGRES.refusal(Map.of("backend.fsync", "off"))).isEmpty();
     }
 
     @Test
@@ -47,5 +51,11 @@ class KinePostgresTest {
                 """);
 
         assertThat(StoreRuns.checks(judgement, Verdict.VALID)).contains("set", "durability", "faults");
+    }
+
+    @Test
+    void an_unknown_database_is_not_taken_for_a_path() {
+        assertThatThrownBy(() -> new KineKind().program("mysql")).hasMessageContaining("SQLite or PostgreSQL");
+        assertThatThrownBy(() -> new KubernetesKind().program("nats")).hasMessageContaining("etcd, reference or kine");
     }
 }

@@ -22,6 +22,11 @@ public final class Executables {
         return find(given.isEmpty() ? usual : given).orElseThrow(() -> new IOException(given.isEmpty() ? missing : given + " is not an executable file"));
     }
 
+    /** Returns whether a word is neither a path nor the name of a program, so that its user meant something else. */
+    public static boolean isUnknownName(String word) {
+        return word.matches("\\w+") && find(word).isEmpty();
+    }
+
     /**
      * Returns the executable of a command and every file that its arguments name, such as an interpreter's script.
      *

@@ -40,6 +40,10 @@ public final class KineKind implements StoreKind {
     public StoreProgram program(String detail) throws IOException {
         Matcher overPostgres = OVER_POSTGRES.matcher(detail);
         boolean hasServer = overPostgres.matches();
+        if (!hasServer && Executables.isUnknownName(detail)) {
+            throw new IOException(detail + " is not a program on the PATH, and Minos runs kine only on SQLite or PostgreSQL;"
+                    + " use kine or kine:postgres");
+        }
         Path executable = Executables.find("kine", hasServer ? Objects.requireNonNullElse(overPostgres.group(1), "") : detail,
                 "there is no kine on the PATH; install it from a release of k3s-io/kine, or give --target kine:PATH");
         Optional<Postgres> server = hasServer

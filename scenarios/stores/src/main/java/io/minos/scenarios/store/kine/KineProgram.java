@@ -100,6 +100,9 @@ record KineProgram(Path executable, ApiSupport support, Optional<Postgres> postg
         if (!flags.getOrDefault(PLAIN_PUTS, "true").matches("true|false")) {
             return Optional.of(PLAIN_PUTS + " must be true or false");
         }
+        if (postgres.isEmpty() && !Backends.flags(flags).isEmpty()) {
+            return Optional.of("flags that begin with backend. are for PostgreSQL; remove them, or use kine:postgres");
+        }
         return Optional.ofNullable(flags.get(SYNCHRONOUS))
                 .filter(value -> postgres.isPresent() || !value.matches("(?i)off|normal|full|extra"))
                 .map(value -> SYNCHRONOUS + " is for kine on SQLite, and must be off, normal, full or extra");

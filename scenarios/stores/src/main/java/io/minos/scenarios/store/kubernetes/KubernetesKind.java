@@ -33,6 +33,10 @@ public final class KubernetesKind implements StoreKind {
     public StoreProgram program(String detail) throws IOException {
         Matcher named = WITH_BACKEND.matcher(detail);
         boolean namesBackend = named.matches();
+        if (!namesBackend && Executables.isUnknownName(detail)) {
+            throw new IOException(detail + " is not a program on the PATH, and the store behind kubernetes must be"
+                    + " etcd, reference or kine");
+        }
         Path server = Executables.find("kube-apiserver", namesBackend ? Objects.requireNonNullElse(named.group(1), "") : detail,
                 "there is no kube-apiserver on the PATH; install it (conda-forge: kubernetes-server)"
                         + " or give --target kubernetes:PATH");
