@@ -43,13 +43,13 @@ final class IoPointLearningTest {
 
     @Test
     void only_the_activities_that_a_store_has_are_recorded() {
-        assertThat(IoPointLearning.scenario(ETCD, Map.of(), WITHOUT_OPERATORS).faults())
+        assertThat(IoPointLearning.scenario(ETCD, "n1", Map.of(), WITHOUT_OPERATORS).faults())
                 .extracting(fault -> fault.parameters().get("during")).containsExactly("load", "start");
     }
 
     @Test
     void a_point_in_an_activity_that_the_store_lacks_is_refused() {
-        Scenario scenario = ETCD.withFaults(IoPointLearning.scenario(ETCD, Map.of(), WITHOUT_OPERATORS).faults().stream()
+        Scenario scenario = ETCD.withFaults(IoPointLearning.scenario(ETCD, "n1", Map.of(), WITHOUT_OPERATORS).faults().stream()
                 .map(fault -> fault.with("during", "compaction")).toList());
 
         assertThatThrownBy(() -> Plan.of(scenario, WITHOUT_OPERATORS)).isInstanceOf(ScenarioException.class)

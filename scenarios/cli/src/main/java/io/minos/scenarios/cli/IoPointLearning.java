@@ -17,6 +17,7 @@ import io.minos.scenarios.scenario.Experiment;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioText;
+import io.minos.scenarios.store.Backends;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -66,7 +67,7 @@ final class IoPointLearning {
         Scenario placed = program.isSingleNode() ? subject.onFirstNode() : subject;
         Offer offer = Plan.offer(subject.name(), placed.cluster(), program, false);
         Plan.require(FaultKind.IO_POINT, offer);
-        Scenario scenario = scenario(placed, eagerFlags(placed), offer);
+        Scenario scenario = scenario(placed, nodeWithData(program, placed), eagerFlags(placed), offer);
         FileTrees.delete(run); // of an attempt that was interrupted
         Path file = Files.writeString(Destination.empty(run).resolve("scenario.yaml"), ScenarioText.of(scenario).toString());
         String again = new RunLine("run", file.toString()).toString();
@@ -77,6 +78,11 @@ final class IoPointLearning {
             throw new ScenarioException("the store changed no file in the data directory that Minos gave it; see " + run);
         }
         return points;
+    }
+
+    /** A store with backends keeps its files there, and the nodes that clients reach may write none. */
+    static String nodeWithData(StoreProgram program, Scenario subject) {
+        return Backends.names(program.backends(subject.cluster().nodes())).stream().findFirst().orElse("n1");
     }
 
     /** Adds the first value of each of the store's ranges, with which it takes and sends snapshots soonest. */
@@ -96,12 +102,12 @@ final class IoPointLearning {
     }
 
     /** Returns the subject's store and workloads under a light load, with each activity that the store has. */
-    static Scenario scenario(Scenario subject, Map<String, String> flags, Offer offer) {
+    static Scenario scenario(Scenario subject, String node, Map<String, String> flags, Offer offer) {
         List<FaultSpec> faults = new ArrayList<>();
         Duration at = WARM_UP;
         for (IoActivity activity : IoActivity.values()) {
             Duration length = activity == IoActivity.LOAD ? LOAD : STEP;
-            var fault = new FaultSpec(FaultKind.IO_POINT, new Target.Named(List.of("n1")),
+            var fault = new FaultSpec(FaultKind.IO_POINT, new Target.Named(List.of(node)),
                     Map.of("action", IoAction.RECORD.text(), "during", activity.text()), new Trigger.After(at), length);
             if (fault.includedKinds().stream().allMatch(kind -> offer.lacks(kind).isEmpty())) {
                 faults.add(activity == IoActivity.START ? fault.with("down", "2s") : fault);
