@@ -12,6 +12,7 @@ import io.minos.scenarios.scenario.ScenarioFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.stream.Stream;
@@ -77,11 +78,14 @@ class HuntCommandTest {
         Path out = directory.resolve("hunt");
         Path scenario = out.resolve("runs/hunt-2/scenario.yaml");
 
-        int exit = minos("hunt", "--runs", 1, "--seed", 2, "--shrink", "0s", "--out", out);
+        Path oneNode = Files.writeString(directory.resolve("one.yaml"),
+                "name: one\ncluster: {nodes: 1}\nworkloads: [{kind: register}]\nduration: 1s\n");
+
+        int exit = minos("hunt", oneNode, "--runs", 1, "--seed", 2, "--shrink", "0s", "--out", out);
 
         assertThat(exit).as(printed).isIn(Verdict.VALID.exitCode(), Verdict.UNKNOWN.exitCode());
-        assertThat(printed).contains("seed 2  ", "never reached").doesNotContain("convergence  ");
-        assertThat(scenario.resolveSibling(DrawnRuns.TRANSCRIPT)).content().contains("convergence  ");
+        assertThat(printed).contains("seed 2  ", "never reached").doesNotContain("node-logs  ");
+        assertThat(scenario.resolveSibling(DrawnRuns.TRANSCRIPT)).content().contains("node-logs  ");
         if (FaultKind.IO_POINT.missing().isEmpty()) {
             assertThat(IoPoints.read(out.resolve(IoPointLearning.FILE)).points()).extracting(IoPoints.Point::activity)
                     .contains(IoActivity.LOAD, IoActivity.START);

@@ -6,35 +6,23 @@ import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.sim.Played;
 import io.minos.scenarios.sim.SimulatedRun;
 import io.minos.scenarios.sim.Swarm;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
-/** What every build plays: seeds that are always the same, and a few that nobody has seen. */
+/** Every build simulates the same seeds. {@code ./minos sim --until-failure} tries new ones. */
 class SeedsTest {
     private static final int FIXED = 40;
-    private static final int FRESH = 20;
     private static final Overrides LOAD = new Overrides(Optional.empty(), Optional.empty(), Optional.of(Duration.ofSeconds(60)), Optional.empty(), Optional.empty());
     private static final int JOBS = 2;
-    /** Seeds are short enough to be typed. */
-    private static final int SEED_BOUND = 1_000_000_000;
 
     private final List<String> violations = new CopyOnWriteArrayList<>();
 
     @Test
     void fixed_seeds_break_no_promise() throws Exception {
         assertAllValid(1, FIXED, FIXED * 2 / 5);
-    }
-
-    @Test
-    void fresh_seeds_break_no_promise() throws Exception {
-        long first = new SecureRandom().nextInt(SEED_BOUND);
-        System.out.println("fresh seeds: ./minos sim --seconds-simulated " + LOAD.duration().orElseThrow().toSeconds() + " --seeds " + first + ".." + (first + FRESH - 1));
-        // At the usual rate, more than this are undecided in two builds of a million.
-        assertAllValid(first, FRESH, FRESH * 3 / 5);
     }
 
     private void assertAllValid(long first, int count, int undecidedMax) throws Exception {
