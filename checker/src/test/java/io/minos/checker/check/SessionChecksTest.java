@@ -79,7 +79,7 @@ class SessionChecksTest {
     @CsvSource(delimiter = ';', textBlock = """
             no lease was granted;                    0! grant 7 2 | 0! put 7 l/a
             no key was read;                         0 grant 7 2 | 0 put 7 l/a @5 | +9000 | 0 range l/ @9
-            no key was seen to have gone;            0 grant 7 2 | 0 put 7 l/a @5 | 0 range l/ l/a=1~5^7 @5
+            no key was seen to be deleted; 0 grant 7 2 | 0 put 7 l/a @5 | 0 range l/ l/a=1~5^7 @5
             """)
     void without_evidence_nothing_is_said_of_leases(String reason, String line) {
         CheckResult result = new LeaseCheck().check(Notation.history(line), Budget.unlimited());

@@ -42,9 +42,9 @@ class WitnessTest {
             stale-read;         0 w x 1 @2 | (2 w x 2 | 1 w x 3 @4 | 1 r x 3~4 @4 | 1 r x 2~3 @4 | 2?;   #7 at revision 4 shows x=2 (mod 3), but it is 3 (mod 4, create 2, version 3) since #3.
             real-time;          1 w y 1 @4 | 0? w x 2 | 0b r x 2~3 @4;                                  #4 shows x=2 (mod 3), but #2, which could have written it, was invoked only after #0 had returned, which received revision 4.
             gap;                0 w x 1 @2 | 1? w y 1 | 0 w x 2 @5;                                     Revision 4 has no known write: up to it 2 revisions are unexplained, and only 1 indeterminate changes were invoked in time.
-            gap;                0 w x 1 @2 | 0 w x 2 @4 | 1? w y 1;                                     Revision 3 was made by nobody
-            gap;                0 w x 1 @2 | 1 r x 1~2 @3;                                                          Revision 3 was made by nobody
-            gap;                0 w x 1 @2 | 1 r x 1~2 @3 | 0 w x 2 @4;                                             Revision 3 was made by nobody
+            gap;                0 w x 1 @2 | 0 w x 2 @4 | 1? w y 1;                                     Revision 3 has no known write
+            gap;                0 w x 1 @2 | 1 r x 1~2 @3;                                                          Revision 3 has no known write
+            gap;                0 w x 1 @2 | 1 r x 1~2 @3 | 0 w x 2 @4;                                             Revision 3 has no known write
             from-nowhere;       0 w x 1 @2 | 0? w y 3 | 1 w x 3 7~3 @4;                                             shows x=7 (mod 3), but no operation wrote that value at revision 3.
             lost-write;         0 w x 1 @2 | 9? w y 2 | 0 w z 1 @4 | 1 r x - @4;                                    shows no x, but it is 1
             wrong-outcome;      0 w x 1 @2 | 1? cas x 3 4 | 0 r x 4~3 @3;                               #2 at revision 3 found x to be 3, but it is 1
@@ -98,7 +98,7 @@ class WitnessTest {
             0 w x 1;                                                                            not every response has a revision
             0? w x 1;                                                                           nothing was answered
             0 w x 1 @900000;                                                                    revisions go up to 900000
-            fault f1 disk-full n1 | 0 w x 1 @2 | 1? del x | 0 w x 3 @4 | 0 r x 3~4.2.9 @4;      too much to choose
+            fault f1 disk-full n1 | 0 w x 1 @2 | 1? del x | 0 w x 3 @4 | 0 r x 3~4.2.9 @4;      too many orders
             """)
     void where_revisions_do_not_tell_nothing_is_told(String line, String why) {
         Testimony testimony = testify(line);
