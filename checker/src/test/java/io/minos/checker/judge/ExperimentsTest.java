@@ -86,7 +86,8 @@ class ExperimentsTest {
     @ParameterizedTest
     @CsvSource({
         "190, 0.9, 0, 1.9, 1, NONE, the driver took 1.9 of 2 processors", "95, 0.97, 0, 0.4, 0.6, STORE, The store was the bottleneck: the clients waited for responses 97% of the time",
-        "95, 0.5, 0.4, 0.4, 0.6, STORE, waited for responses 50% of the time and backed off after errors 40%", "95, 0.97, 0, 0.4, 0.95, MACHINE, This machine was the bottleneck: its processors were busy 95%",
+        "95, 0.5, 0.4, 0.4, 0.6, STORE, waited for responses 50% of the time and backed off after errors 40%",
+        "95, 0.97, 0, 0.4, 0.95, MACHINE, This machine was the bottleneck: its processors were busy 95%",
         "95, 0.97, 0, 1.9, 1, DRIVER, The driver was the bottleneck: it took 1.9 of 2 processors", "95, 0.2, 0, 1, 0.5, DRIVER, its clients waited for responses 20% of the time",
         "95, 0.6, 0, 0.4, 0.5, STORE, the clients waited for responses 60% of the time"
     })
