@@ -67,6 +67,9 @@ public final class NodeLogs implements Check {
     private static final Pattern ENTRY = Pattern.compile("^(\\{|\\d{4}-\\d\\d-\\d\\d[ T]|\\+ )");
     /** Of an entry of etcd's, after which it panics with these words alone. */
     private static final Pattern PANIC_MESSAGE = Pattern.compile("^\\{\"level\":\"panic\".*?\"msg\":\"([^\"]+)\"");
+    /** PostgreSQL's server process logs its panic, and the postmaster then logs that this process has aborted. */
+    private static final Pattern POSTGRES_PANIC = Pattern.compile("\\[(\\d+)\\] PANIC:  ");
+    private static final Pattern POSTGRES_ABORT = Pattern.compile("\\(PID (\\d+)\\) was terminated by signal 6\\b");
     /** How many lines may stand between a crash and the first line of its stack trace. */
     private static final int TRACE_BEGINS_WITHIN = 10;
     private static final int LINE_SHOWN_MAX = 300;
@@ -123,6 +126,7 @@ public final class NodeLogs implements Check {
         private final List<String> excused;
         private final Ruling ruling;
         private OptionalLong previous = OptionalLong.empty();
+        private final Set<String> panickedPids = new HashSet<>();
         private boolean foundCrash;
         /** The crash whose output goes on; null if there is none, or if it is an anomaly. */
         private @Nullable Crash crash;
@@ -141,7 +145,7 @@ public final class NodeLogs implements Check {
             OptionalLong stamp = clock.nanos(line);
             Sign sign = sign(line);
             if (crash != null && (stamp.isPresent() || !crash.goesOnWith(line, sign))) crash = null;
-            if (sign != null && !belongsToLastCrash(line, sign)) judge(line, sign, stamp);
+            if (sign != null && !reportsEarlierPanic(line) && !belongsToLastCrash(line, sign)) judge(line, sign, stamp);
             if (line.startsWith(GO_PANIC)) lastWords = Optional.empty();
             if (stamp.isPresent()) previous = stamp;
         }
@@ -149,6 +153,12 @@ public final class NodeLogs implements Check {
         private static @Nullable Sign sign(String line) {
             for (Sign sign : SIGNS) if (sign.isIn(line)) return sign;
             return null;
+        }
+
+        /** The panic itself is excused or reported, so its abort is no second crash. */
+        private boolean reportsEarlierPanic(String line) {
+            POSTGRES_PANIC.matcher(line).results().forEach(panic -> panickedPids.add(panic.group(1)));
+            return POSTGRES_ABORT.matcher(line).results().anyMatch(abort -> panickedPids.remove(abort.group(1)));
         }
 
         private boolean belongsToLastCrash(String line, Sign sign) {

@@ -65,6 +65,19 @@ class NodeLogsTest {
         assertThat(verdict(run, ("serving\n" + NO_SPACE).repeat(crashes))).isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({"VALID, disk-error, 9, 6", "INVALID, disk-error, 8, 6", "INVALID, disk-error, 9, 11", "INVALID, kill, 9, 6"})
+    void the_abort_after_a_panic_of_postgres_is_the_same_crash(Verdict expected, String fault, int pid, int signal) {
+        String log = """
+                2026-01-01 10:00:00.500 UTC [7] LOG:  starting
+                2026-01-01 10:00:25.000 UTC [9] PANIC:  could not fdatasync file "0007": Input/output error
+                2026-01-01 10:00:25.006 UTC [7] LOG:  server process (PID %d) was terminated by signal %d
+                """.formatted(pid, signal);
+
+        assertThat(new NodeLogs(Map.of("n1", log::lines)).check(history("20 " + fault + " n1"), Budget.unlimited()).verdict())
+                .isEqualTo(expected);
+    }
+
     @ParameterizedTest(name = "{0}: {1}, {2}")
     @CsvSource(delimiter = ';', textBlock = """
             VALID;   n1: fsync on db failed with EIO (call 1);    input/output error
