@@ -30,6 +30,7 @@ public final class EnoughEvidence implements Check {
     public static final String WORKLOADS = "workloadPrefixes";
     /** A few requests of a rare kind may all meet a fault by chance. */
     private static final int UNANSWERED_MAX = 9;
+    private static final Set<String> CONDITIONAL = Set.of(F.CAS, F.GUARDED_TXN);
 
     @Override
     public String name() {
@@ -90,10 +91,20 @@ public final class EnoughEvidence implements Check {
             byKind.computeIfAbsent(request.action().serializable() ? "serializable " + request.f() : request.f(), absent -> new ArrayList<>()).add(request);
         }
         byKind.forEach((kind, sent) -> {
+            conditionalWrites(kind + " requests" + whose, sent, ruling);
             if (sent.size() <= UNANSWERED_MAX || sent.stream().anyMatch(EnoughEvidence::isAnswered)) return;
             String error = sent.get(sent.size() - 1).error();
             ruling.doubt("none of " + sent.size() + " " + kind + " requests" + whose + " was answered" + (error == null ? "" : " (last error: " + error + ")"));
         });
+    }
+
+    /** Failed comparisons are responses, and must not hide that every request whose comparison held ended in an error. */
+    private static void conditionalWrites(String what, List<Operation> sent, Ruling ruling) {
+        if (!CONDITIONAL.contains(sent.get(0).f()) || sent.stream().anyMatch(LoadRequests::wrote)) return;
+        List<Operation> errors = sent.stream().filter(request -> !request.ok()).toList();
+        if (errors.size() > UNANSWERED_MAX && errors.size() < sent.size()) {
+            ruling.doubt("none of " + sent.size() + " " + what + " wrote, and " + errors.size() + " ended in an error");
+        }
     }
 
     /** The users of the workload auth lack rights on purpose, so to them a denial is an answer, which its check judges. */

@@ -154,4 +154,14 @@ class NoPassWithoutEvidenceTest {
     private static CheckResult evidence(String line) {
         return new EnoughEvidence().check(Notation.history(line), Budget.unlimited());
     }
+
+    @Test
+    void failed_comparisons_do_not_hide_that_no_cas_swapped() {
+        String refused = LOAD + "0 cas r/1 7 !8 1~5 | ";
+
+        assertThat(evidence(refused + "0! cas r/1 1 2 | ".repeat(9)).verdict()).isEqualTo(Verdict.VALID);
+        assertThat(evidence(refused + "0! cas r/1 1 2 | ".repeat(10)).reason())
+                .isEqualTo("none of 11 cas requests wrote, and 10 ended in an error");
+        assertThat(evidence(refused + "0! cas r/1 1 2 | ".repeat(10) + "0 cas r/1 1 2").verdict()).isEqualTo(Verdict.VALID);
+    }
 }
