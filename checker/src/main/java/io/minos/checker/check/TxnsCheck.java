@@ -20,9 +20,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Transactions that were not recorded by us, held against the consistency model that their store promises. */
 public final class TxnsCheck implements Check {
-    /** Models that order each key by itself, the weaker first, and for each what remains without that order. */
-    private static final List<Map.Entry<ConsistencyModel, ConsistencyModel>> WITH_ORDER = List.of(
-            Map.entry(ConsistencyModel.STRONG_SESSION_SERIALIZABLE, ConsistencyModel.SERIALIZABLE), Map.entry(ConsistencyModel.STRICT_SERIALIZABLE, ConsistencyModel.STRONG_SESSION_SERIALIZABLE));
+    /**
+     * Models that order each key by itself: first by process, then by real time. Each is paired with what remains without that
+     * order. Of one list, the first model that is guaranteed includes the other.
+     */
+    private static final List<List<Map.Entry<ConsistencyModel, ConsistencyModel>>> WITH_ORDER = List.of(
+            List.of(Map.entry(ConsistencyModel.STRONG_SESSION_SERIALIZABLE, ConsistencyModel.SERIALIZABLE),
+                    Map.entry(ConsistencyModel.STRONG_SESSION_SNAPSHOT_ISOLATION, ConsistencyModel.SNAPSHOT_ISOLATION)),
+            List.of(Map.entry(ConsistencyModel.STRICT_SERIALIZABLE, ConsistencyModel.STRONG_SESSION_SERIALIZABLE),
+                    Map.entry(ConsistencyModel.STRONG_SNAPSHOT_ISOLATION, ConsistencyModel.STRONG_SESSION_SNAPSHOT_ISOLATION)));
 
     private final String name;
     private final Txns txns;
@@ -66,7 +72,7 @@ public final class TxnsCheck implements Check {
         if (breaches.isEmpty() && !byOrder(ruling, budget) && recording != null) new ImpossibleReads(recording, forbidden(Phenomenon.G1A), ruling).judge();
         String allowed = report.anomalies().stream().map(TxnAnomaly::kind).filter(kind -> !forbidden(kind)).map(Object::toString).distinct().collect(Collectors.joining(", "));
         String dependencies = Quantity.of(report.transactions(), "transaction") + ", " + models;
-        return ruling.result(dependencies + (allowed.isEmpty() ? "" : ", which allows what they show: " + allowed));
+        return ruling.result(dependencies + (allowed.isEmpty() ? "" : ", which allows the observed " + allowed));
     }
 
     private boolean forbidden(Phenomenon phenomenon) {
@@ -80,8 +86,9 @@ public final class TxnsCheck implements Check {
      * @return whether it found a violation
      */
     private boolean byOrder(Ruling ruling, Budget budget) {
-        for (Map.Entry<ConsistencyModel, ConsistencyModel> model : WITH_ORDER) {
-            if (promised.stream().noneMatch(one -> one.contains(model.getKey()))) continue;
+        List<Map.Entry<ConsistencyModel, ConsistencyModel>> guaranteed = WITH_ORDER.stream().flatMap(models -> models.stream()
+                .filter(model -> promised.stream().anyMatch(one -> one.contains(model.getKey()))).limit(1)).toList();
+        for (Map.Entry<ConsistencyModel, ConsistencyModel> model : guaranteed) {
             List<TxnAnomaly> found = breaches(TxnAnalysis.of(txns, model.getKey().grants(), budget), model.getKey());
             found.forEach(breach -> SerializableTxn.tell(breach, ruling));
             if (found.isEmpty()) continue;

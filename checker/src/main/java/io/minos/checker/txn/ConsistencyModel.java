@@ -88,7 +88,7 @@ public enum ConsistencyModel {
 
     /** What may be taken for granted of each key by itself, to look for a contradiction to this model. */
     public Options grants() {
-        return new Options(contains(STRONG_SESSION_SERIALIZABLE), contains(STRICT_SERIALIZABLE));
+        return new Options(contains(STRONG_SESSION_SNAPSHOT_ISOLATION), contains(STRONG_SNAPSHOT_ISOLATION));
     }
 
     /** Whether whatever keeps this model keeps the other. */

@@ -23,6 +23,11 @@ class TxnsCheckTest {
         "0 x=1 | 0 x=2 | 0 x?1; strict-serializable; INVALID",
         "0 x=1 | 0 x=2 | 0 x?1; sequential; INVALID",
         "0 x=1 | 0 x=2 | 0 x?1; serializable; VALID",
+        "0 x=1 | 0 x=2 | 0 x?1; strong-session-snapshot-isolation; INVALID",
+        "0 x=1 | 0 x=2 | 0 x?1; snapshot-isolation; VALID",
+        "0 x=1 | 0 x=2 | 1 x?1; strong-snapshot-isolation; INVALID",
+        "0 x=1 | 0 x=2 | 1 x?1; strong-session-snapshot-isolation; VALID",
+        "(0 x?- y=1 | 1 y?- x=1 | 0) | 0 x?1 y?1; strong-snapshot-isolation; VALID",
         "0 x=1 | 0 x=2 | 1 x?1; strong-serializable; INVALID",
         "0 x=1 | 0 x=2 | 1 x?1; strong-session-serializable; VALID",
         "(0 x?[] y?[2] | 1 x+1 | 2 y+2 | 0); strict-serializable; INVALID",
@@ -40,6 +45,6 @@ class TxnsCheckTest {
         assertThat(judged("0 x=1 | 0 x=2 | 0 x?1", "strict-serializable").facts()).containsEntry("models", "The store violated strong-session-serializable; this does not rule out serializable.");
         assertThat(judged("0 x=1 | 0 x=2 | 1 x?1", "strict-serializable").facts())
                 .containsEntry("models", "The store violated strict-serializable; this does not rule out strong-session-serializable.");
-        assertThat(judged("(0 x+1 y?[] | 1 y+1 x?[] | 0)", "snapshot-isolation").reason()).isEqualTo("2 transactions, snapshot-isolation, which allows what they show: G2-item");
+        assertThat(judged("(0 x+1 y?[] | 1 y+1 x?[] | 0)", "snapshot-isolation").reason()).isEqualTo("2 transactions, snapshot-isolation, which allows the observed G2-item");
     }
 }

@@ -132,7 +132,7 @@ class CheckCommandTest {
         String stale = VALID.replace(":f :write, :value 1", ":f :txn, :value [[:w :x 1]]").replace(":read, :value nil", ":txn, :value [[:r :x nil]]").replace(":read, :value 1", ":txn, :value [[:r :x nil]]");
         assertThat(check(file("stale.edn", stale), "--model", "rw-register")).isEqualTo(1);
         assertThat(check(file("stale.edn", stale), "--model", "rw-register", "--consistency-model", "serializable")).isZero();
-        assertThat(out.toString()).contains("VALID ", "2 transactions, serializable, which allows what they show");
+        assertThat(out.toString()).contains("VALID ", "2 transactions, serializable, which allows the observed");
     }
 
     @Test
