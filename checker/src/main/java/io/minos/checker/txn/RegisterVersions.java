@@ -55,7 +55,7 @@ record RegisterVersions(Txns txns, Writes writes, BitSet happened, Findings find
         for (int[] component : Components.withCycles(graph, Dependency.WW.bit())) {
             int key = versions.key(component[0]);
             cyclic.add(key);
-            findings.add(Phenomenon.CYCLIC_VERSIONS, key, story -> "The values of " + txns.names().key(key) + " came each before the other: " + cycle(versions, graph, component, story) + ".");
+            findings.add(Phenomenon.CYCLIC_VERSIONS, key, story -> "The values of " + txns.names().key(key) + " have a cyclic order: " + cycle(versions, graph, component, story) + ".");
         }
         if (cyclic.isEmpty()) return versions;
         Versions sound = new Versions(txns);

@@ -118,7 +118,7 @@ class ModelsTest {
         "register; 0! write 1; write that was refused is not an operation of this model",
         "cas-register; 0 cas 1; 1 is not a sequence of values",
         "cas-register; 0 cas [1 2 3]; [1 2 3] are not 2 values",
-        "cas-register; 0 write [1]; [1] is not one value",
+        "cas-register; 0 write [1]; [1] is not a scalar value",
         "cas-register; 0 cas [1 nil]; nil where a value is needed",
         "multi-register; 0 txn [[x x 1]]; x is not part of a transaction: it reads, writes or deletes",
         "versioned-register; 0 read -> [x 1]; x is not a whole number",

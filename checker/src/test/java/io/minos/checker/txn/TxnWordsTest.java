@@ -36,8 +36,8 @@ class TxnWordsTest {
             0 x+1 | 0 x+3 | 0 x+2 | 0 x+4 | 0 x?[1] | 0 x?[1 3] | 0 x?[1 2 3 4];        T1 read x as [1 3], but T2 read x as [1 2 3 4]: neither is a prefix of the other.
             0 x+3 | 0 x+1 x+2 | 0 x?[3] | 0 x?[3 2];        T1 appended 1 to x and only then 2, but T2 read x as [3 2].
             (0 x?[] x+1 | 1 x?[] x+2 | 0) | 2 x?[1 2];      T1 read x as [], T2 read x as [], and both replaced it: neither saw the other.
-            (0 x?1 x=2 | 1 x?2 x=1 | 0);                    The values of x came each before the other: 2 before 1 (T1), 1 before 2 (T2).
-            (0 x?1 x=3 | (1 x?1 x=2 | 2 x?2 x=1 | 1) | 0);  The values of x came each before the other: 2 before 1 (T1), 1 before 2 (T2).
+            (0 x?1 x=2 | 1 x?2 x=1 | 0);                    The values of x have a cyclic order: 2 before 1 (T1), 1 before 2 (T2).
+            (0 x?1 x=3 | (1 x?1 x=2 | 2 x?2 x=1 | 1) | 0);  The values of x have a cyclic order: 2 before 1 (T1), 1 before 2 (T2).
 
             0 x+1 @5 | 1 x+2 @4 | 2 x?[1 2] @6;             T1 appended 1 to x at revision 5, and T2 appended 2 to x at revision 4: the values show them in this order, the revisions do not.
             0 x=1 @5 | 0 x?1 x=2 @4;                        T1 wrote x=1 at revision 5, and T2 wrote x=2 at revision 4: the values show them in this order, the revisions do not.
@@ -75,7 +75,7 @@ class TxnWordsTest {
     @CsvSource(delimiter = '%', textBlock = """
             sequential%   0 x=1 | (1 x=2 y=1 | 3 y?1 x?1 | 1) | 0 x?2%      T1 wrote y=1 before T2 read y as 1; T2 read x as 1 before T1 wrote x=2 (process 0 knew 1 before T3): a contradiction.
             linearizable% 0 x=1 | (1 x=2 y=1 | 3 y?1 x?1 | 1)%              T1 wrote y=1 before T2 read y as 1; T2 read x as 1 before T1 wrote x=2 (1 was known before T1 was asked for): a contradiction.
-            sequential%   0 x=1 | 1 x?1 | 1 x?-%                            The values of x came each before the other: 1 before missing (T1), missing before 1 (T1).
+            sequential%   0 x=1 | 1 x?1 | 1 x?-%                            The values of x have a cyclic order: 1 before missing (T1), missing before 1 (T1).
             """)
     void so_does_one_that_rests_on_what_keys_are_trusted_with(String trusted, String line, String words) {
         assertThat(told(line, new Options(trusted.equals("sequential"), trusted.equals("linearizable")))).contains(words);

@@ -111,7 +111,7 @@ public final class AnomalyText {
         List<String> marks = new ArrayList<>();
         if (shown.stream().anyMatch(call -> call.outcome() == Call.Outcome.INFO)) marks.add("▶ not answered: may take effect at any later time, or never");
         if (shown.stream().anyMatch(call -> call.outcome() == Call.Outcome.FAIL)) marks.add("✗ failed: definitely did not happen");
-        if (shown.stream().anyMatch(this::answerPlaysNoPart)) marks.add("┄ contradicts itself even if this was never answered");
+        if (shown.stream().anyMatch(this::answerPlaysNoPart)) marks.add("┄ the violation holds even without this response");
         return marks.isEmpty() ? Optional.empty() : Optional.of("(" + String.join("; ", marks) + ")");
     }
 

@@ -3,11 +3,11 @@ package io.minos.reports.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.verdict.Anomaly;
-import io.minos.checker.verdict.Call.Outcome;
 import io.minos.checker.verdict.Call;
+import io.minos.checker.verdict.Call.Outcome;
+import io.minos.checker.verdict.Impasse;
 import io.minos.checker.verdict.Impasse.Next;
 import io.minos.checker.verdict.Impasse.Part;
-import io.minos.checker.verdict.Impasse;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +31,7 @@ class AnomalyTextTest {
                            0.001 s          0.004 s            0.006 s
                 process 0  ├┄ #1 write x=1 ┄┤├─ #5 read x → 1 ─┤
                 process 2   ├─ #2 write x=2 ────────────────────▶
-                (▶ not answered: may take effect at any later time, or never; ┄ contradicts itself even if this was never answered)
+                (▶ not answered: may take effect at any later time, or never; ┄ the violation holds even without this response)
 
                 #1 process 0 on n1: write x=1, ok at revision 4, 0.001 s to 0.004 s
                 #2 process 2 on n1: write x=2, outcome unknown, 0.002 s

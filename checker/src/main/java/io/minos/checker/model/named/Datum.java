@@ -66,7 +66,7 @@ public sealed interface Datum {
     default @Nullable String text() {
         if (this instanceof Nil) return null;
         if (this instanceof Scalar scalar) return scalar.text();
-        throw new IllegalArgumentException(this + " is not one value");
+        throw new IllegalArgumentException(this + " is not a scalar value");
     }
 
     /** @throws IllegalArgumentException if it is nil, or not one value */

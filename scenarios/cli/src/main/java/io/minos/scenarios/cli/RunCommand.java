@@ -113,7 +113,7 @@ final class RunCommand extends Subcommand {
 
     @Option(names = "--time-limit", paramLabel = "TIME",
             description = "Duration of the load in each run, such as 90s or 2m. The fault schedule is scaled to fit, "
-                    + "but repeating faults keep their period (default: from the scenario).")
+                    + "but repeating faults keep their period, and a late fault extends the load (default: from the scenario).")
     private @Nullable String timeLimit;
 
     @Option(names = "--workload", paramLabel = "KIND", split = ",",
