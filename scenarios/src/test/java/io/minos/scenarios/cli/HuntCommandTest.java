@@ -58,7 +58,7 @@ class HuntCommandTest {
             --target reference,etcd:/no/such/etcd    | /no/such/etcd
             --runs 0                                 | --runs must be from 1 to 10000
             --seed -1                                | --seed must be from 0
-            --shrink soon                            | "soon" is no duration
+            --shrink soon                            | "soon" is not a duration
             --shard 3/2                              | --shard must look like
             nothing.yaml                             | there is no scenario nothing
             """)

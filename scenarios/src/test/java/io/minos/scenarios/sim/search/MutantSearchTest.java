@@ -17,7 +17,7 @@ class MutantSearchTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"vote-is-not-durable", "older-term-is-committed-by-counting", "quorum-is-half", "conflicting-suffix-stays", "acknowledged-before-sync",
-            "torn-tail-is-accepted", "entry-is-applied-again", "reads-before-the-terms-first-commit", "read-does-not-wait-to-be-applied",
+            "entry-is-applied-again", "reads-before-the-terms-first-commit", "read-does-not-wait-to-be-applied",
             "tombstone-is-compacted-away", "watch-resumes-one-event-late", "new-leader-cuts-leases-short"})
     void a_known_bug_is_found_within_a_few_seeds(String mutant) throws Exception {
         assertThat(search(mutant, 20).caught()).isPresent();

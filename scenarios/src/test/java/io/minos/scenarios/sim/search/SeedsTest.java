@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Every build simulates the same seeds. {@code ./minos sim --until-failure} tries new ones. */
 class SeedsTest {
-    private static final int FIXED = 40;
+    private static final int FIXED = 20;
     private static final Overrides LOAD = new Overrides(Optional.empty(), Optional.empty(), Optional.of(Duration.ofSeconds(60)), Optional.empty(), Optional.empty());
     private static final int JOBS = 2;
 

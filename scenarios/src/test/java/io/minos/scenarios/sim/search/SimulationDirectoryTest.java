@@ -97,7 +97,7 @@ class SimulationDirectoryTest {
         Played played = SimulatedRun.play(small(), SEED);
 
         assertThatThrownBy(() -> SimulationDirectory.write(directory, played, (scenario, seed, events) -> SimulatedRun.play(scenario, SEED + 1), ORIGIN))
-                .isInstanceOf(IllegalStateException.class).hasMessageContaining("seed 5 went differently");
+                .isInstanceOf(IllegalStateException.class).hasMessageContaining("seed 5 diverged");
     }
 
     private static SimulatedScenario small() {
