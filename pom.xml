@@ -179,8 +179,9 @@
           <configuration><parameters>true</parameters><compilerArgs><arg>-Xlint:all,-processing,-serial,-try,-classfile</arg></compilerArgs></configuration></plugin>
         <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.2.5</version>
           <configuration>
-            <!-- No test JVM lives long enough for the optimizing compiler to pay: it would take nearly half of their processor time. -->
-            <argLine>-Xmx2g -XX:TieredStopAtLevel=1 ${surefire.flags}</argLine>
+            <!-- No test JVM lives long enough for the optimizing compiler to pay: it would take nearly half of their processor time.
+                 Without that compiler the code cache has only 48 MiB, and the JVM keeps discarding compiled code. -->
+            <argLine>-Xmx2g -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m ${surefire.flags}</argLine>
             <trimStackTrace>true</trimStackTrace>
           </configuration></plugin>
         <plugin><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version></plugin>
