@@ -34,9 +34,10 @@ public final class StoreRuns {
         return JudgementFile.read(directory.resolve("run/result.json"));
     }
 
-    /** Runs a scenario, which must end with this exit code, and returns what it printed. */
+    /** Runs a scenario, which must end with this exit code, and returns what it printed. The load is light by default. */
     public static String console(Path directory, int expected, String scenario) throws IOException {
-        Path file = Files.writeString(directory.resolve("scenario.yaml"), "name: test\nconcurrency: 6\nrate: 40\n" + scenario);
+        String load = scenario.contains("\nconcurrency: ") ? "" : "concurrency: 6\nrate: 40\n";
+        Path file = Files.writeString(directory.resolve("scenario.yaml"), "name: test\n" + load + scenario);
         var out = new StringWriter();
 
         int exit = Main.execute(new String[] {"run", file.toString(), "--seed", "1", "--out", directory.resolve("run").toString()},

@@ -48,6 +48,7 @@ class NatsTest {
                 .contains("linearizable-register", "set", "watch", "versions", "durability", "convergence");
     }
 
+    /** Any replica may serve a get. At this load the lagging one serves about 20 stale reads. */
     @Test
     void direct_gets_alone_are_stale_there() throws IOException {
         StoreRuns.assumeInstalled("nats-server");
@@ -55,9 +56,11 @@ class NatsTest {
         Judgement judgement = StoreRuns.run(directory, Verdict.INVALID, """
                 cluster: {target: nats, flags: {client.fence: false}}
                 workloads: [{kind: register, keys: 1}, {kind: readers, rate: 100}]
+                concurrency: 30
+                rate: 300
                 duration: 5s
                 timeout: 500ms
-                faults: [{kind: latency, target: follower, parameters: {latency: 400ms}, at: 500ms, for: 4s}]
+                faults: [{kind: latency, target: follower, parameters: {latency: 60ms}, at: 500ms, for: 4s}]
                 """);
 
         assertThat(StoreRuns.checks(judgement, Verdict.INVALID)).contains("linearizable-register").doesNotContain("durability");
