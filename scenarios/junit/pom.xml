@@ -18,17 +18,10 @@
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build><plugins>
-    <!-- the examples, against the jar, two at a time -->
+    <!-- the examples, against the jar -->
     <plugin><artifactId>maven-surefire-plugin</artifactId>
       <executions><execution><id>examples</id><phase>integration-test</phase><goals><goal>test</goal></goals><configuration>
         <includes><include>**/ExamplesRun.java</include></includes>
-        <properties><configurationParameters>
-          junit.jupiter.execution.parallel.enabled=true
-          junit.jupiter.execution.parallel.mode.default=concurrent
-          junit.jupiter.execution.parallel.config.strategy=fixed
-          junit.jupiter.execution.parallel.config.fixed.parallelism=2
-          junit.jupiter.execution.parallel.config.fixed.max-pool-size=2
-        </configurationParameters></properties>
         <systemPropertyVariables><minos.jar>${project.build.directory}/${project.build.finalName}.jar</minos.jar><minos.version>${project.version}</minos.version><minos.repository>${settings.localRepository}</minos.repository></systemPropertyVariables>
       </configuration></execution></executions></plugin>
     <plugin><artifactId>maven-antrun-plugin</artifactId>

@@ -56,7 +56,7 @@ class ExamplesRun {
     }
 
     /** The user's repository with this library in it, which the user's own does not get. */
-    private static synchronized Path installed() throws IOException {
+    private static Path installed() throws IOException {
         Path repository = directory.resolve("repository");
         if (!Files.exists(repository)) {
             Path users = Path.of(System.getProperty("minos.repository"));

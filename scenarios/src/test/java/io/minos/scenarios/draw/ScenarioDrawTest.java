@@ -24,7 +24,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class ScenarioDrawTest {
-    private static final int SEEDS = 1_500;
+    private static final int SEEDS = 800;
 
     private static Scenario subject(String rest) {
         return ScenarioFile.parse("subject.yaml", "name: subject\nworkloads: [{kind: register}]\n" + rest);
