@@ -81,7 +81,7 @@ final class IoPointLearning {
     }
 
     /** A store with backends keeps its files there, and the nodes that clients reach may write none. */
-    static String nodeWithData(StoreProgram program, Scenario subject) {
+    private static String nodeWithData(StoreProgram program, Scenario subject) {
         return Backends.names(program.backends(subject.cluster().nodes())).stream().findFirst().orElse("n1");
     }
 
