@@ -20,6 +20,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -141,6 +142,21 @@ class ScenarioDrawTest {
                         && other.trigger().first().compareTo(cut.trigger().first()) < 0
                         && end(other).compareTo(end(cut)) > 0).count() == scenario.cluster().nodes() - 1))
                 .hasSizeGreaterThan(SEEDS / 6);
+    }
+
+    @Test
+    void a_third_of_a_slow_stores_runs_change_leaders_often_and_restart_no_node_before_the_end() {
+        Predicate<Scenario> churns = scenario -> scenario.duration().toSeconds() > 30;
+
+        assertThat(drawn(ScenarioDraw.of(subject(""), List.of()))).filteredOn(churns)
+                .hasSizeBetween(SEEDS / 4, SEEDS / 2).allSatisfy(scenario -> {
+                    List<FaultSpec> faults = scenario.faults();
+                    assertThat(scenario.workloads()).map(workload -> workload.kind()).contains("register", "readers");
+                    assertThat(faults).filteredOn(fault -> fault.target() instanceof Target.Leader).hasSizeGreaterThan(3);
+                    assertThat(faults.subList(0, faults.size() - 1)).map(FaultSpec::kind)
+                            .doesNotContain(FaultKind.KILL, FaultKind.POWER_CUT);
+                });
+        assertThat(drawn(ScenarioDraw.of(subject("cluster: {target: etcd}"), List.of()))).noneMatch(churns);
     }
 
     @Test

@@ -40,9 +40,13 @@ record FaultRecipe(FaultKind kind, Role role, double weight, List<Aim> aims, Par
 
     /** Returns about how long it takes to inject and to heal. */
     long overheadMillis() {
-        boolean restarts = kind == FaultKind.KILL || kind == FaultKind.POWER_CUT || kind == FaultKind.DISK_ERROR
+        return role == Role.EXCLUSIVE ? 2_500 : restarts() ? 1_000 : kind.isBetweenNodes() ? 600 : 300;
+    }
+
+    /** Returns whether it is an outage after which a node has to start again. */
+    boolean restarts() {
+        return kind == FaultKind.KILL || kind == FaultKind.POWER_CUT || kind == FaultKind.DISK_ERROR
                 || kind == FaultKind.IO_POINT;
-        return role == Role.EXCLUSIVE ? 2_500 : restarts ? 1_000 : kind.isBetweenNodes() ? 600 : 300;
     }
 
     FaultRecipe with(Parameters others) {

@@ -47,6 +47,15 @@ final class FaultSequences {
         return left.remove(dice.between(0, left.size() - 1)).applyAsLong(start);
     }
 
+    /** As {@link #add}, without the sequence that is about a crash. */
+    long addWithoutCrash(long start) {
+        if (left.isEmpty()) {
+            left.addAll(List.of(this::leadersFallInTurn, this::deposedLeaderReturns, this::leaderWakesUp,
+                    this::followerCatchesUp));
+        }
+        return add(start);
+    }
+
     /** Logs diverge over several terms, and each new leader knows less about commits than the clients do. */
     private long leadersFallInTurn(long start) {
         long at = start + 400;
@@ -82,7 +91,7 @@ final class FaultSequences {
     }
 
     /** What was acknowledged is still on its way to the followers' disks when nodes crash. */
-    private long crashWhileFollowersLag(long start) {
+    long crashWhileFollowersLag(long start) {
         long crash = start + dice.scaled(700, 1_200);
         faults.add(FOLLOWERS, start, crash - start + 100, SLOW_DISK);
         Aim aim = dice.chance(0.85) ? ALL : LEADER;

@@ -2,6 +2,7 @@ package io.minos.scenarios.draw;
 
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.F;
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.IoPoints;
@@ -44,6 +45,8 @@ public final class ScenarioDraw {
     private static final double LIGHT_SWEEPS_OF_SLOW_NODES = 0.5;
     private static final double LIGHT_RATE = 20;
     private static final Duration SLOW_START = Duration.ofSeconds(1);
+    /** The chance of a {@link LeaderChurn} in a run of three nodes that start slowly, unless it is a sweep. */
+    private static final double CHURNS = 0.6;
     private static final long TIMEOUT_MIN_MILLIS = 600;
     private static final Duration SLOW_ELECTION = Duration.ofSeconds(2);
     /** Faults last several election timeouts, so a slow store's load is longer by this many. */
@@ -103,8 +106,9 @@ public final class ScenarioDraw {
         Duration start = subject.program().map(StoreProgram::startTime).orElse(Duration.ZERO);
         boolean startsSlowly = start.compareTo(SLOW_START) >= 0;
         boolean light = points.chance(startsSlowly ? LIGHT_SWEEPS_OF_SLOW_NODES : LIGHT_SWEEPS) && sweeps;
-        List<Workload> load = workloads.isEmpty() ? List.of()
-                : WorkloadDraw.of(Dice.of(seed, "workloads"), light ? WorkloadDraw.forLightLoad(workloads) : workloads);
+        boolean churns = startsSlowly && !sweeps && nodes == USUAL_NODES && !subject.hasBackends()
+                && subject.offer().lacks(Capability.LEADER).isEmpty() && Dice.of(seed, "churn").chance(CHURNS);
+        List<Workload> load = load(Dice.of(seed, "workloads"), light, churns);
         Duration election = subject.program().flatMap(program -> program.electionTimeout(flags))
                 .orElse(ELECTION_WITHOUT_SETTING);
         var setup = new Setup(nodes, election.toMillis(), start.toMillis(), load, subject.offer(nodes));
@@ -121,9 +125,10 @@ public final class ScenarioDraw {
             allowed = allowed.stream().filter(recipe -> recipe.role() != FaultRecipe.Role.EXCLUSIVE).toList();
         }
         if (!sweeps && (nodes == USUAL_NODES || subject.hasBackends())) {
-            duration = duration.plus(start.multipliedBy(LOAD_PER_START));
+            duration = duration.plus(start.multipliedBy(LOAD_PER_START)).plus(churns ? LeaderChurn.EXTRA_LOAD : Duration.ZERO);
         }
         faults.addAll(sweeps ? covered.sweep(points, setup, duration)
+                : churns ? LeaderChurn.of(Dice.of(seed, "faults"), setup, allowed, duration)
                 : FaultDraw.of(Dice.of(seed, "faults"), setup, allowed, duration));
 
         boolean ownPace = base.cluster().isMaelstrom();
@@ -131,13 +136,25 @@ public final class ScenarioDraw {
                 base.cluster().hosts(), connections(Dice.of(seed, "connections"), setup));
         var scenario = new Scenario(NAME, "drawn from seed " + seed, cluster, load, faults, duration,
                 ownPace ? base.rate() : light ? LIGHT_RATE : rate(dice, setup, startsSlowly || electsSlowly),
-                ownPace ? base.concurrency() : dice.oneOf(12, 16, 24, 24, 32, 40) + WorkloadDraw.waitingClients(load),
-                ownPace ? base.timeout() : timeout(dice, setup),
+                ownPace ? base.concurrency() : clients(dice, churns) + WorkloadDraw.waitingClients(load),
+                ownPace ? base.timeout() : timeout(dice, setup, churns),
                 subject.offer().supports(F.COMPACT) && !ownPace && dice.chance(0.65)
                         ? Duration.ofMillis(dice.scaled(200, 3_000)) : Duration.ZERO,
                 List.of(), base.limits(), OptionalLong.of(seed), Experiment.NONE, configured.promises(),
                 base.avoidKnownBugs());
         return new DrawnScenario(ScenarioText.of(scenario).toString(), scenario);
+    }
+
+    private List<Workload> load(Dice dice, boolean light, boolean churns) {
+        if (workloads.isEmpty()) {
+            return List.of();
+        }
+        return churns ? WorkloadDraw.withReaders(dice, workloads)
+                : WorkloadDraw.of(dice, light ? WorkloadDraw.forLightLoad(workloads) : workloads);
+    }
+
+    private static int clients(Dice dice, boolean churns) {
+        return Math.max(churns ? LeaderChurn.CLIENTS_MIN : 0, dice.oneOf(12, 16, 24, 24, 32, 40));
     }
 
     /** Returns the store's ranges from which settings are drawn. */
@@ -162,9 +179,9 @@ public final class ScenarioDraw {
     }
 
     /** Clients that wait for longer than an outage lasts all hang in its first moments, and see nothing of the rest. */
-    private static Duration timeout(Dice dice, Setup setup) {
+    private static Duration timeout(Dice dice, Setup setup, boolean churns) {
         long election = setup.electionMillis() > SLOW_ELECTION.toMillis() ? ELECTION_WITHOUT_SETTING.toMillis() : setup.electionMillis();
-        return Duration.ofMillis(Math.max(TIMEOUT_MIN_MILLIS, election) * dice.oneOf(2, 2, 2, 3, 3, 8) / 2);
+        return Duration.ofMillis(Math.max(TIMEOUT_MIN_MILLIS, election) * (churns ? 2 : dice.oneOf(2, 2, 2, 3, 3, 8)) / 2);
     }
 
     private long diskBytes(List<FaultSpec> faults) {

@@ -75,6 +75,16 @@ final class WorkloadDraw {
         return drawn;
     }
 
+    /** Draws as {@link #of} does, and always has registers and their readers, which notice a stale read soonest. */
+    static List<Workload> withReaders(Dice dice, Set<String> allowed) {
+        List<Workload> drawn = of(dice, allowed);
+        while (allowed.containsAll(Set.of("register", "readers"))
+                && drawn.stream().noneMatch(Workload.Readers.class::isInstance)) {
+            drawn = of(dice, allowed);
+        }
+        return drawn;
+    }
+
     /** Leaves out the kinds whose checks end UNKNOWN unless many operations succeed. */
     static Set<String> forLightLoad(Set<String> kinds) {
         return kinds.stream().filter(kind -> !NEED_MANY_OPERATIONS.contains(kind)).collect(Collectors.toSet());

@@ -1,0 +1,37 @@
+package io.minos.scenarios.draw;
+
+import io.minos.nemesis.fault.FaultSpec;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Draws a run that consists of {@link FaultSequences} and restarts no node before the last one. Where nodes start
+ * slowly, restarts take up most of an ordinary run, and a hunt would see only a few changes of leader in a minute.
+ */
+final class LeaderChurn {
+    /** How much longer the load is than that of an ordinary run. */
+    static final Duration EXTRA_LOAD = Duration.ofSeconds(16);
+    /** Requests that are under way at a deposed leader stay in its log, so many clients make logs diverge further. */
+    static final int CLIENTS_MIN = 24;
+    private static final long FIRST_MILLIS = 1_000;
+    /** What the last sequence, with its crash, takes of the load. */
+    private static final long LAST_MILLIS = 7_000;
+
+    private LeaderChurn() {}
+
+    /** @param allowed the recipes whose faults the cluster can have and the store's guarantees cover */
+    static List<FaultSpec> of(Dice dice, Setup setup, List<FaultRecipe> allowed, Duration load) {
+        var running = new FaultTimetable(dice, setup, allowed.stream().filter(recipe -> !recipe.restarts()).toList());
+        var sequences = new FaultSequences(dice, setup, running);
+        long at = FIRST_MILLIS;
+        while (at + running.overheadMillis() / 2 < load.toMillis() - LAST_MILLIS) {
+            at = sequences.addWithoutCrash(at) + running.elections(50, 150);
+        }
+        var ending = new FaultTimetable(dice, setup, allowed);
+        new FaultSequences(dice, setup, ending).crashWhileFollowersLag(at);
+        return Stream.of(running, ending).flatMap(faults -> faults.before(load.toMillis()).stream())
+                .sorted(Comparator.comparing(fault -> fault.trigger().first())).toList();
+    }
+}
