@@ -39,7 +39,7 @@ record AvailabilitySection(Markup page, Judgement judgement) {
         }
     }
 
-    private void distributions() {
+    void distributions() {
         page.open("div", "class", "scroll").open("table", "class", "narrow");
         TableHead.write(page, AvailabilityRow.COLUMNS.toArray(String[]::new));
         page.open("tbody");

@@ -3,6 +3,7 @@ package io.minos.reports;
 import io.minos.checker.check.NodeLogs;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.judge.Judge;
+import io.minos.checker.judge.SegmentedJudgement;
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.plot.Units;
 import java.util.ArrayList;
@@ -37,6 +38,9 @@ public final class Caveats {
                 .ifPresent(weaker -> caveats.add(new Caveat("promises", weakerPromises(judgement).strip())));
         if (judgement.run().get(Judge.EXCUSED_VIOLATIONS) instanceof Collection<?> excused) {
             excused.forEach(sentence -> caveats.add(new Caveat("excused", String.valueOf(sentence))));
+        }
+        if (judgement.run().get(SegmentedJudgement.GROWTH) instanceof Collection<?> growth) {
+            growth.forEach(sentence -> caveats.add(new Caveat("growth", String.valueOf(sentence))));
         }
         Optional.ofNullable(judgement.run().get(IMPOSED_SETTINGS)).ifPresent(settings -> caveats.add(new Caveat("settings",
                 "Minos ran the store with these settings in place of its defaults: " + RunFacts.text(settings) + ".")));

@@ -29,6 +29,19 @@ record FaultsSection(Markup page, List<FaultRecord> faults, boolean isForeign) {
         page.close();
     }
 
+    /** Writes only the counts and the faults without evidence, for a run that has too many to list. */
+    void writeCounts() {
+        if (faults.isEmpty()) {
+            write();
+            return;
+        }
+        groupTable(FaultGroups.of(faults));
+        if (faults.stream().anyMatch(fault -> !fault.effective() && !fault.missed())) {
+            page.leaf("h3", "Those without evidence");
+            faultTable(fault -> !fault.effective() && !fault.missed());
+        }
+    }
+
     private void groupTable(FaultGroups groups) {
         page.open("div", "class", "scroll").open("table", "class", "narrow");
         TableHead.write(page, "Fault", "Target", ">Injected", ">Took effect");

@@ -29,6 +29,13 @@ public final class Reports {
 
     private Reports() {}
 
+    /** Returns the history of a run directory: {@value #HISTORY}, or its compressed form if only that is there. */
+    public static Path history(Path runDirectory) {
+        Path plain = runDirectory.resolve(HISTORY);
+        Path packed = runDirectory.resolve(HISTORY + ".gz");
+        return java.nio.file.Files.exists(plain) || !java.nio.file.Files.exists(packed) ? plain : packed;
+    }
+
     /** Where each report was written. */
     public record Files(Path result, Path summary, Path junit, Path html) {}
 
@@ -65,7 +72,7 @@ public final class Reports {
         RunReport report;
         Optional<String> noTimeline;
         try (TimelineFile timeline = new TimelineFile(runDirectory.resolve(TIMELINE), judgement, foreign, capacity)) {
-            report = RunReport.of(judgement, runDirectory.toString(), new HistoryFile(runDirectory.resolve(HISTORY)), logs, timeline::event);
+            report = RunReport.of(judgement, runDirectory.toString(), new HistoryFile(history(runDirectory)), logs, timeline::event);
             noTimeline = timeline.write(report);
         }
         replace(files.html(), HtmlReport.of(report, noTimeline));

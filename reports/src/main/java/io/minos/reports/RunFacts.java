@@ -7,6 +7,7 @@ import io.minos.checker.check.RevisionMonotonic;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.judge.Judge;
+import io.minos.checker.judge.SegmentedJudgement;
 import io.minos.reports.plot.Markup;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -27,7 +28,7 @@ public record RunFacts(Map<String, Object> run, String directory) {
     /** What stands elsewhere in every report. */
     private static final Set<String> BY_THEMSELVES = Set.of(COMMAND, Judge.HYPOTHESIS, Caveats.PLAN, Caveats.IMPOSED_SETTINGS,
             HistoryReader.CUT_OFF_LINE, EnoughEvidence.WORKLOADS,
-            RevisionMonotonic.SPARSE, Judge.WEAKER_PROMISES, Judge.EXCUSED_VIOLATIONS);
+            RevisionMonotonic.SPARSE, Judge.WEAKER_PROMISES, Judge.EXCUSED_VIOLATIONS, SegmentedJudgement.GROWTH);
 
     private static final String FORMAT = "historyVersion";
     private static final String SCENARIO = "scenario";

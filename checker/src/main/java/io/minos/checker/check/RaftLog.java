@@ -3,6 +3,7 @@ package io.minos.checker.check;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.history.SegmentEnd;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import java.util.HashMap;
@@ -68,7 +69,7 @@ public final class RaftLog implements Check {
         ruling.fact("entriesCompared", compared);
         long votes = dumps.stream().mapToLong(dump -> dump.votes().size()).sum();
         ruling.fact("votes", votes);
-        if (leaders.isEmpty() && (!logs.isEmpty() || dumps.isEmpty())) ruling.doubt("no node's log records an election");
+        if (leaders.isEmpty() && !SegmentEnd.continues(history) && (!logs.isEmpty() || dumps.isEmpty())) ruling.doubt("no node's log records an election");
         if (!dumps.isEmpty()) missing(history, dumps, compared, ruling);
         return ruling.result(Quantity.of(leaders.size(), "term") + " with one leader each; "
                 + (dumps.isEmpty() ? "the members' logs cannot be read" : Quantity.of(compared, "entry").replace("entrys", "entries") + " equal in pairs of logs, " + Quantity.of(votes, "vote")));

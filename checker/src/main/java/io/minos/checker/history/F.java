@@ -93,6 +93,8 @@ public final class F {
     public static final String FAULT_MISSED = "fault-missed";
     /** {@code {"id","node","restored","revision","count","keys":[[key,state]…]}}: some keys of a node that was backed up, or of its restored copy. */
     public static final String BACKUP_CONTENTS = "backup-contents";
+    /** The last note of a segment of a long run; docs/long-runs.md has its fields. */
+    public static final String SEGMENT_END = "segment-end";
     public static final String RUN = "run";
     public static final String PHASE = "phase";
     public static final String LEADER = "leader";

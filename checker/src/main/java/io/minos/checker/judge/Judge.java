@@ -58,12 +58,14 @@ public final class Judge {
     public static final String EXCUSED_VIOLATIONS = "excusedViolations";
 
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int OPERATIONS_PER_BUDGET = 100_000;
     /** For the cache of one search: half a GiB, or a quarter of a small heap, since two searches may run at a time. */
     private static final long WORDS_MAX = Math.min(64L << 20, Runtime.getRuntime().maxMemory() / Long.BYTES / 4);
 
     private final Executor executor;
     private final Duration timePerCheck;
     private final long wordsMax;
+    private final boolean growing;
 
     /**
      * @param executor where checks run; {@code Runnable::run} runs them one after the other on the caller's thread
@@ -75,9 +77,19 @@ public final class Judge {
 
     /** @param wordsMax for the cache of one search, in words of 8 bytes */
     public Judge(Executor executor, Duration timePerCheck, long wordsMax) {
+        this(executor, timePerCheck, wordsMax, false);
+    }
+
+    private Judge(Executor executor, Duration timePerCheck, long wordsMax, boolean growing) {
         this.executor = executor;
         this.timePerCheck = timePerCheck;
         this.wordsMax = wordsMax;
+        this.growing = growing;
+    }
+
+    /** Returns a judge that gives each check this one's time for every 100,000 operations that a history has begun. */
+    public Judge growing() {
+        return new Judge(executor, timePerCheck, wordsMax, true);
     }
 
     /** The verdict is the gravest of the checks'; no check at all, a history without operations, or a run that was aborted, is UNKNOWN. */
@@ -142,7 +154,8 @@ public final class Judge {
     private CheckResult run(Check check, History history) {
         long start = System.nanoTime();
         try {
-            Budget budget = new Budget(System::nanoTime, timePerCheck.toNanos(), wordsMax);
+            long parts = growing ? 1 + history.operations().size() / OPERATIONS_PER_BUDGET : 1;
+            Budget budget = new Budget(System::nanoTime, (long) Math.min(Long.MAX_VALUE / 2.0, (double) timePerCheck.toNanos() * parts), wordsMax);
             return Calls.of(check.check(history, budget), history).in((System.nanoTime() - start) / 1_000_000);
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
             String reason = "the check itself failed: " + e.getClass().getSimpleName() + (e.getMessage() == null ? "" : ": " + e.getMessage()) + at(e);
@@ -160,7 +173,7 @@ public final class Judge {
         return e.getStackTrace().length == 0 ? "" : " at " + e.getStackTrace()[0];
     }
 
-    private static String reason(Verdict verdict, List<CheckResult> results, Counts counts, List<FaultRecord> faults) {
+    static String reason(Verdict verdict, List<CheckResult> results, Counts counts, List<FaultRecord> faults) {
         if (counts.operations() == 0 && verdict != Verdict.INVALID) return "The history has no operations.";
         if (results.isEmpty()) return "Nothing was checked.";
         List<CheckResult> deciding = results.stream().filter(result -> result.verdict() == verdict).toList();

@@ -2,6 +2,7 @@ package io.minos.checker.registry;
 
 import io.minos.checker.check.BackendNodes;
 import io.minos.checker.history.History;
+import io.minos.checker.history.SegmentEnd;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,7 @@ public record CheckContext(Map<String, Supplier<Stream<String>>> logs, List<Stri
         for (String node : nodes) {
             Supplier<Stream<String>> log = logs.get(node);
             if (log == null) missing.add("there is no log of " + node);
-            else if (isEmpty(log)) missing.add("the log of " + node + " is empty");
+            else if (!SegmentEnd.continues(history) && isEmpty(log)) missing.add("the log of " + node + " is empty");
         }
         return new CheckContext(logs, missing, OptionalDouble.empty());
     }

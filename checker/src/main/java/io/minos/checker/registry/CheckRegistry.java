@@ -35,6 +35,7 @@ import io.minos.checker.check.LeaseCheck;
 import io.minos.checker.check.LinearizableRegister;
 import io.minos.checker.check.LinearizableTxn;
 import io.minos.checker.check.LockCheck;
+import io.minos.checker.check.LongLivedKeys;
 import io.minos.checker.check.Members;
 import io.minos.checker.check.NodeLogs;
 import io.minos.checker.check.Quota;
@@ -109,6 +110,7 @@ public final class CheckRegistry {
             of(ElectionCheck.ofLocks(), VIOLATED_BY_LOSS).judging(ElectionAction.LOCK).needing(LINEARIZABLE),
             of(ElectionCheck.ofElections(), VIOLATED_BY_LOSS).judging(ElectionAction.CAMPAIGN).needing(LINEARIZABLE),
             of(new Durability(), EXCUSABLE, PER_KEY, SIMULATED).needing(LINEARIZABLE, DURABLE),
+            of(new LongLivedKeys(), EXCUSABLE, IMPLIED).judging(F.SEGMENT_END).needing(LINEARIZABLE, DURABLE),
             of(CheckRegistry::convergence, EXCUSABLE, SIMULATED, NEEDS_TWO_NODES),
             of(new HashCheck(), EXCUSABLE, SIMULATED, NEEDS_TWO_NODES).judging(MaintenanceAction.HASH_KV),
             of(new RevisionMonotonic(), VIOLATED_BY_LOSS, ONLINE, SIMULATED).needing(LINEARIZABLE),

@@ -8,6 +8,7 @@ import io.minos.checker.history.HistoryReader;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.FileProblem;
+import io.minos.reports.LongRunReports;
 import io.minos.reports.Reports;
 import io.minos.reports.RunFacts;
 import java.io.IOException;
@@ -134,7 +135,7 @@ public record RecordedRuns(List<RecordedRun> runs, List<Unusable> unusable, int 
         }
         try (Stream<Path> entries = Files.list(directory)) {
             for (Path below : entries.filter(Files::isDirectory).sorted().toList()) {
-                if (!isRun || !below.endsWith(NODES)) {
+                if (!isRun || !below.endsWith(NODES) && !(below.endsWith(LongRunReports.SEGMENTS) && LongRunReports.isLongRun(directory))) {
                     find(below, depth - 1, found);
                 }
             }

@@ -3,6 +3,7 @@ package io.minos.reports.serve.shelf;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.reports.FileProblem;
+import io.minos.reports.LongRunReports;
 import io.minos.reports.Reports;
 import io.minos.reports.RunFacts;
 import io.minos.reports.runs.RecordedRun;
@@ -173,6 +174,7 @@ public final class Shelf {
         private boolean below(Path directory, int depth) {
             if (isRun(directory)) {
                 runs.add(directory); // and what lies in it belongs to it
+                segmentUnderWay(directory).ifPresent(runs::add);
                 return true;
             }
             List<Path> entries;
@@ -201,6 +203,17 @@ public final class Shelf {
                 barren.forEach(each -> other(each, Files.exists(each.resolve(LOG)) ? "The run has not begun yet, or ended before it did; its " + LOG + " may say why." : "There is no run in it."));
             }
             return any;
+        }
+
+        /** The segment that a long run is recording is listed too, because the run's own result is an interim one. */
+        private Optional<Path> segmentUnderWay(Path run) {
+            try {
+                return !LongRunReports.isLongRun(run) ? Optional.empty()
+                        : Optional.of(LongRunReports.segment(run, LongRunReports.lastSegment(run)))
+                                .filter(last -> !Files.isSymbolicLink(last) && isRun(last) && !Files.exists(last.resolve(Reports.RESULT)));
+            } catch (IOException | UncheckedIOException e) {
+                return Optional.empty();
+            }
         }
 
         private boolean other(Path path, String why) {

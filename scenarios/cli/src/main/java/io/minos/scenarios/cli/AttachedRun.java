@@ -21,7 +21,7 @@ import java.time.Duration;
  * @param written the scenario as its file has it
  */
 record AttachedRun(Plan plan, Endpoints endpoints, long seed, String again, Access access, boolean failFast,
-        Scenario written) implements RunSeries.Part {
+        Duration checkTime, Scenario written) implements RunSeries.Part {
     private Scenario scenario() {
         return plan.scenario();
     }
@@ -39,8 +39,7 @@ record AttachedRun(Plan plan, Endpoints endpoints, long seed, String again, Acce
 
     @Override
     public Judgement perform(Path directory, PrintWriter terminal) {
-        var options = new Options(scenario(), seed, again, directory, false, failFast, RunCommand.TIME_PER_CHECK,
-                written);
+        var options = new Options(scenario(), seed, again, directory, false, failFast, checkTime, written);
         return ToldRun.perform(options, "etcd", String.join("\n", plan.differences()), terminal, told -> perform(told, terminal));
     }
 

@@ -71,7 +71,8 @@ final class IoPointLearning {
         FileTrees.delete(run); // of an attempt that was interrupted
         Path file = Files.writeString(Destination.empty(run).resolve("scenario.yaml"), ScenarioText.of(scenario).toString());
         String again = new RunLine("run", file.toString()).toString();
-        new PlannedRun(Plan.of(scenario, program, false), SEED, again, program, Optional.empty(), false, false, scenario)
+        new PlannedRun(Plan.of(scenario, program, false), 1, SEED, again, program, Optional.empty(), false, false,
+                RunCommand.TIME_PER_CHECK, scenario)
                 .perform(run, new PrintWriter(Writer.nullWriter()));
         IoPoints points = IoPoints.ofTraces(run.resolve("commands"));
         if (points.points().isEmpty()) {

@@ -6,6 +6,7 @@ import io.minos.scenarios.cluster.ClusterSpec;
 import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.runner.Faults;
+import io.minos.scenarios.runner.LongRun;
 import io.minos.scenarios.runner.Options;
 import io.minos.scenarios.runner.Progress;
 import io.minos.scenarios.runner.Run;
@@ -17,19 +18,22 @@ import java.io.Writer;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
 /**
  * One scenario with one seed, against real processes.
  *
+ * @param segments how often the plan is played on the cluster
  * @param again the command line that does it again
  * @param toxiproxy an API to use in place of the built-in one
  * @param keep the nodes' data, even when the verdict is VALID
  * @param written the scenario as its file has it
  */
-record PlannedRun(Plan plan, long seed, String again, StoreProgram program, Optional<URI> toxiproxy,
-        boolean keep, boolean failFast, Scenario written) implements RunSeries.Part {
+record PlannedRun(Plan plan, int segments, long seed, String again, StoreProgram program, Optional<URI> toxiproxy,
+        boolean keep, boolean failFast, Duration checkTime, Scenario written) implements RunSeries.Part {
     /** As directories are called. */
     @Override
     public String name() {
@@ -38,15 +42,19 @@ record PlannedRun(Plan plan, long seed, String again, StoreProgram program, Opti
 
     @Override
     public Duration length() {
-        return plan.scenario().expectedRunTime();
+        return plan.scenario().expectedRunTime().multipliedBy(segments);
     }
 
     /** Runs, judges and says how it ended. */
     @Override
     public Judgement perform(Path directory, PrintWriter terminal) {
-        var options = new Options(plan.scenario(), seed, again, directory, keep, failFast, RunCommand.TIME_PER_CHECK, written);
+        var options = new Options(plan.scenario(), seed, again, directory, keep, failFast, checkTime, written);
         PrintWriter narration = RootlessRun.isChild() ? new PrintWriter(Writer.nullWriter()) : terminal;
-        return ToldRun.perform(options, program.name(), String.join("\n", plan.differences()), narration, told -> {
+        List<String> remarks = new ArrayList<>(plan.differences());
+        if (segments > 1) {
+            remarks.add(0, "This load runs " + segments + " times on the same cluster, and each segment is checked as it ends.");
+        }
+        return ToldRun.perform(options, program.name(), String.join("\n", remarks), narration, told -> {
             try (var interruption = new Interruption(narration, () -> "the nodes are stopped, and what was recorded is in " + directory)) {
                 Judgement judgement = perform(told, terminal);
                 SavedScenario.write(directory, plan.scenario(), seed); // not before: a second JVM needs an empty directory
@@ -69,6 +77,12 @@ record PlannedRun(Plan plan, long seed, String again, StoreProgram program, Opti
     private Judgement perform(ManagedCluster cluster, Options options, PrintWriter terminal) throws Exception {
         var progress = new Progress();
         try (var printer = ProgressLine.printer(progress::line, terminal)) {
+            if (segments > 1) {
+                return new LongRun(plan, options, segments, cluster, progress, line -> {
+                    ProgressLine.clear();
+                    terminal.println(PlainText.line(line));
+                }).perform();
+            }
             return new Run(plan, options, cluster, (recorder, random) -> Faults.of(cluster.nemesis(recorder, random)), progress).perform();
         }
     }

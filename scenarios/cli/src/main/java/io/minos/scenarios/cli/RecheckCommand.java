@@ -1,14 +1,21 @@
 package io.minos.scenarios.cli;
 
 import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.Judgement;
+import io.minos.reports.LongRunReports;
 import io.minos.reports.Reports;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.runner.Run;
 import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.segment.SegmentJudge;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "recheck",
@@ -21,18 +28,31 @@ final class RecheckCommand extends Subcommand {
     @Parameters(index = "0", paramLabel = "RUN", description = "Run directory.")
     private Path directory;
 
+    @Mixin
+    private CheckTimeOption checkTime;
+
     @Override
     public Integer call() throws Exception {
-        Path history = directory.resolve(Reports.HISTORY);
-        if (!Files.isRegularFile(history)) {
+        boolean isLong = LongRunReports.isLongRun(directory);
+        if (!isLong && !Files.isRegularFile(Reports.history(directory))) {
             throw new ScenarioException("there is no run in " + directory + ": it has no " + Reports.HISTORY);
         }
         try {
-            Judgement judgement = Run.judge(directory, RunLogs.in(directory), RunCommand.TIME_PER_CHECK);
+            Judgement judgement = isLong ? checkSegments() : Run.judge(directory, RunLogs.in(directory), checkTime.time());
             Conclusion.print(terminal(), judgement, directory);
             return judgement.verdict().exitCode();
         } catch (HarnessFailure e) {
             throw new ScenarioException(e.getMessage()); // the file is wrong, and Minos is not
+        }
+    }
+
+    private Judgement checkSegments() throws IOException {
+        ExecutorService threads = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
+        try {
+            return SegmentJudge.recheck(directory, new Judge(threads, checkTime.time()).growing(),
+                    line -> terminal().println(PlainText.line(line)));
+        } finally {
+            threads.shutdownNow();
         }
     }
 }

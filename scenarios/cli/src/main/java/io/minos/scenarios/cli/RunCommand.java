@@ -15,6 +15,7 @@ import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.SeedRange;
 import io.minos.scenarios.scenario.Spelling;
 import io.minos.scenarios.scenario.Upgrades;
+import io.minos.scenarios.segment.Segmentation;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.Stores;
 import io.minos.scenarios.store.reference.ReferenceNode;
@@ -43,6 +44,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  minos run",
             "  minos run kills --seed 7",
+            "  minos run storm --time-limit 8h",
             "  minos run smoke kills --seeds 1..5 --budget 10m",
             "  minos run my-scenario.yaml --target etcd:/opt/etcd/etcd --time-limit 2m",
             "  minos run kills --target etcd:/opt/3.5/etcd --upgrade-to etcd:/opt/3.6/etcd",
@@ -113,7 +115,8 @@ final class RunCommand extends Subcommand {
 
     @Option(names = "--time-limit", paramLabel = "TIME",
             description = "Duration of the load in each run, such as 90s or 2m. The fault schedule is scaled to fit, "
-                    + "but repeating faults keep their period, and a late fault extends the load (default: from the scenario).")
+                    + "but repeating faults keep their period, and a late fault extends the load. A long run repeats the "
+                    + "schedule instead; see --segment (default: from the scenario).")
     private @Nullable String timeLimit;
 
     @Option(names = "--workload", paramLabel = "KIND", split = ",",
@@ -154,6 +157,12 @@ final class RunCommand extends Subcommand {
     @Mixin
     private AttachOptions attach;
 
+    @Mixin
+    private SegmentOption segment;
+
+    @Mixin
+    private CheckTimeOption checkTime;
+
     @Override
     public Integer call() throws Exception {
         try (var stores = new ClassPath(classpath)) {
@@ -167,7 +176,13 @@ final class RunCommand extends Subcommand {
         }
         PrintWriter terminal = terminal();
         if (dryRun) {
-            scenarios.forEach(name -> TimeLine.print(terminal, plan(name, chosen(name)).plan()));
+            for (String name : scenarios) {
+                RunPlanner.Planned planned = plan(name, chosen(name));
+                TimeLine.print(terminal, planned.plan());
+                if (planned.segments() > 1) {
+                    terminal.println("  this is one of " + planned.segments() + " segments, which run on the same cluster");
+                }
+            }
             return 0;
         }
         List<RunSeries.Part> runs = planned();
@@ -178,6 +193,7 @@ final class RunCommand extends Subcommand {
     /** Its workloads stand in place of scenarios; another command runs them. */
     private int maelstrom(String program) {
         if (gateway != null || tls || seeds != null || budget != null || dryRun
+                || segment.text() != null || checkTime.text() != null
                 || keep || failFast || toxiproxy != null || !workloads.isEmpty() || !upgrades.isEmpty() || attach.endpoints().isPresent()) {
             throw new ScenarioException("--target maelstrom:COMMAND takes --nodes, --time-limit, --rate, --concurrency, --seed and --out; 'maelstrom --help' has more, and a scenario file with cluster.maelstrom has all");
         }
@@ -230,14 +246,30 @@ final class RunCommand extends Subcommand {
         }
         Optional<Endpoints> existing = Endpoints.of(chosen.cluster().target());
         if (existing.isEmpty()) {
-            return new RunPlanner(Optional.ofNullable(toxiproxy), keep, failFast, !dryRun).plan(name, chosen);
+            return planManaged(name, chosen);
         }
+        segment.decide(chosen, () -> chosen, () -> Optional.of("an existing cluster cannot be reset between segments"), terminal()::println);
         Plan plan = RunPlanner.located(name, () -> Plan.of(chosen, existing.get(), !dryRun));
         if (toxiproxy != null || keep || nodes != null || !upgrades.isEmpty()) {
             throw new ScenarioException("--toxiproxy, --keep, --nodes and --upgrade-to are for nodes that Minos starts, and those of " + chosen.name() + " run already");
         }
         return new RunPlanner.Planned(plan, (used, again) ->
-                new AttachedRun(plan, existing.get(), used, again, attach.access(System.getenv()), failFast, Catalogue.find(name)));
+                new AttachedRun(plan, existing.get(), used, again, attach.access(System.getenv()), failFast, checkTime.time(),
+                        Catalogue.find(name)));
+    }
+
+    private RunPlanner.Planned planManaged(String name, Scenario chosen) {
+        boolean isMaelstrom = chosen.cluster().isMaelstrom();
+        if (isMaelstrom && checkTime.text() != null) {
+            throw new ScenarioException("--check-time does not apply to a run of a Maelstrom program; give it to 'minos recheck' afterwards");
+        }
+        var planner = new RunPlanner(Optional.ofNullable(toxiproxy), keep, failFast, !dryRun, checkTime.time());
+        RunPlanner.Planned whole = planner.plan(name, chosen);
+        return segment.decide(chosen, () -> chosen(name, Optional.empty()),
+                        () -> isMaelstrom ? Optional.of("a Maelstrom program cannot be reset between segments")
+                                : Segmentation.whyImpossible(whole.plan().scenario(), program(chosen.cluster().target())),
+                        terminal()::println)
+                .map(parts -> planner.planSegments(name, chosen(name, Optional.of(parts.length())), parts.count())).orElse(whole);
     }
 
     /** @throws ScenarioException it is not here, or has not the bug that is planted */
@@ -257,7 +289,11 @@ final class RunCommand extends Subcommand {
     }
 
     private Scenario chosen(String name) {
-        Scenario scenario = Upgrades.over(withConnections(withWorkloads(Catalogue.find(name, overrides()))), upgrades);
+        return chosen(name, Optional.ofNullable(timeLimit).map(Overrides::duration));
+    }
+
+    private Scenario chosen(String name, Optional<Duration> duration) {
+        Scenario scenario = Upgrades.over(withConnections(withWorkloads(Catalogue.find(name, overrides(duration)))), upgrades);
         return avoidKnownBugs ? scenario.avoidingKnownBugs() : scenario;
     }
 
@@ -297,7 +333,7 @@ final class RunCommand extends Subcommand {
         return attach.in(new RunLine("run", scenario)).with("--target", target).with("--classpath", classpath.isEmpty() ? null : classpath)
                 .with("--upgrade-to", upgrades.isEmpty() ? null : String.join(",", upgrades)).with("--nodes", nodes).with("--hosts", hosts).with("--time-limit", timeLimit)
                 .with("--workload", workloads.isEmpty() ? null : String.join(",", workloads)).with("--rate", rateText()).with("--concurrency", concurrency)
-                .with("--gateway", gateway).flag("--tls", tls)
+                .with("--gateway", gateway).flag("--tls", tls).with("--segment", segment.text()).with("--check-time", checkTime.text())
                 .with("--toxiproxy", toxiproxy).flag("--avoid-known-bugs", avoidKnownBugs).flag("--fail-fast", failFast).with("--seed", seedUsed).toString();
     }
 
@@ -311,7 +347,7 @@ final class RunCommand extends Subcommand {
         }
     }
 
-    private Overrides overrides() {
+    private Overrides overrides(Optional<Duration> duration) {
         Optional<Endpoints> there = attach.endpoints();
         if (there.isPresent() && (target != null || nodes != null)) {
             throw new ScenarioException("--attach excludes --target and --nodes, since the cluster already exists");
@@ -320,7 +356,7 @@ final class RunCommand extends Subcommand {
             requireTarget(target);
         }
         return new Overrides(there.map(Endpoints::target).or(() -> Optional.ofNullable(target)), there.map(all -> all.urls().size()).or(() -> Optional.ofNullable(nodes)),
-                Optional.ofNullable(timeLimit).map(Overrides::duration), Optional.ofNullable(rate), Optional.ofNullable(concurrency))
+                duration, Optional.ofNullable(rate), Optional.ofNullable(concurrency))
                 .on(Optional.ofNullable(hosts).map(text -> Hosts.parse("--hosts", text)));
     }
 }

@@ -11,6 +11,7 @@ import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.Executables;
 import io.minos.scenarios.store.StoreProgram;
 import java.net.URI;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +27,12 @@ final class RunPlanner {
         RunSeries.Part with(long seed, String again);
     }
 
-    record Planned(Plan plan, RunFactory run) {}
+    /** @param segments how often the plan is played on one cluster */
+    record Planned(Plan plan, int segments, RunFactory run) {
+        Planned(Plan plan, RunFactory run) {
+            this(plan, 1, run);
+        }
+    }
 
     private record Key(String source, Scenario scenario) {}
 
@@ -34,6 +40,7 @@ final class RunPlanner {
     private final boolean keep;
     private final boolean failFast;
     private final boolean askHosts;
+    private final Duration checkTime;
     /** All seeds of a scenario share its plan, so that hosts are asked once. */
     private final Map<Key, Planned> planned = new HashMap<>();
 
@@ -44,6 +51,11 @@ final class RunPlanner {
 
     /** @param askHosts whether other hosts are asked what they have, which a dry run does not do */
     RunPlanner(Optional<URI> toxiproxy, boolean keep, boolean failFast, boolean askHosts) {
+        this(toxiproxy, keep, failFast, askHosts, RunCommand.TIME_PER_CHECK);
+    }
+
+    RunPlanner(Optional<URI> toxiproxy, boolean keep, boolean failFast, boolean askHosts, Duration checkTime) {
+        this.checkTime = checkTime;
         this.toxiproxy = toxiproxy;
         this.keep = keep;
         this.failFast = failFast;
@@ -57,15 +69,16 @@ final class RunPlanner {
      */
     Planned plan(String source, Scenario chosen) {
         return planned.computeIfAbsent(new Key(source, chosen),
-                key -> chosen.cluster().isMaelstrom() ? ofMaelstrom(source, chosen) : ofStore(source, chosen));
+                key -> chosen.cluster().isMaelstrom() ? ofMaelstrom(source, chosen) : planSegments(source, chosen, 1));
     }
 
-    private Planned ofStore(String source, Scenario chosen) {
+    /** As {@link #plan}, for a store and a run that plays the scenario so many times on one cluster. */
+    Planned planSegments(String source, Scenario chosen, int segments) {
         Scenario written = Catalogue.find(source);
         StoreProgram program = RunCommand.program(chosen.cluster().target());
         Plan plan = located(source, () -> Plan.of(chosen, program, askHosts));
-        return new Planned(plan,
-                (seed, again) -> new PlannedRun(plan, seed, again, program, toxiproxy, keep, failFast, written));
+        return new Planned(plan, segments, (seed, again) ->
+                new PlannedRun(plan, segments, seed, again, program, toxiproxy, keep, failFast, checkTime, written));
     }
 
     private Planned ofMaelstrom(String source, Scenario chosen) {

@@ -1,6 +1,7 @@
 package io.minos.scenarios.cluster;
 
 import io.minos.nemesis.network.NamespacePrivileges;
+import io.minos.reports.LongRunReports;
 import io.minos.reports.Reports;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -76,5 +77,6 @@ public final class BypassRestart {
     private static void deleteFiles(ClusterSpec spec) throws IOException {
         FileTrees.delete(spec.directory());
         Files.deleteIfExists(spec.directory().resolveSibling(Reports.HISTORY));
+        FileTrees.delete(spec.directory().resolveSibling(LongRunReports.SEGMENTS));
     }
 }

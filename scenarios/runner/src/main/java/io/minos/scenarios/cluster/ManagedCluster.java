@@ -6,6 +6,7 @@ import io.minos.checker.check.OmittedFields;
 import io.minos.checker.check.RevisionMonotonic;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Recorder;
+import io.minos.checker.history.SegmentEnd;
 import io.minos.client.Outcome;
 import io.minos.client.coverage.RequestCounter;
 import io.minos.client.operation.Answer;
@@ -163,7 +164,7 @@ public class ManagedCluster implements SystemUnderTest {
 
     @Override
     public void start(Recorder recorder, ProcessIds ids) throws IOException {
-        journal = (node, client, operation) -> new RecordedStore(recorder, client, node).perform(ids.next(), operation);
+        journal = journal(recorder, ids);
         Map<String, String> announced = store.facts();
         processes.startAll(recorder);
         if (mayStartAgain && !store.facts().equals(announced)) {
@@ -174,6 +175,27 @@ public class ManagedCluster implements SystemUnderTest {
                 throw new BypassRestart.Bypassed(traffic);
             });
         }
+    }
+
+    private static Journal journal(Recorder recorder, ProcessIds ids) {
+        return (node, client, operation) -> new RecordedStore(recorder, client, node).perform(ids.next(), operation);
+    }
+
+    /** Records nothing more, until {@link #continueIn} names another history. */
+    public void stopRecording() {
+        processes.stopRecording();
+    }
+
+    /** Records in another history from now on, which first learns of the nodes that are running. */
+    public void continueIn(Recorder recorder, ProcessIds ids) {
+        journal = journal(recorder, ids);
+        processes.continueIn(recorder);
+    }
+
+    /** Returns what each node uses; nothing if they run on other hosts. */
+    public Map<String, SegmentEnd.Usage> usage() {
+        return !placement.seesData() ? Map.of() : nodes().stream()
+                .collect(Collectors.toMap(node -> node, node -> NodeUsage.of(processes.pid(node), placement.data(node))));
     }
 
     @Override

@@ -120,6 +120,11 @@ final class NodeLifecycle implements Processes {
         delays = to;
     }
 
+    void continueIn(Recorder to) {
+        recorder = to;
+        roster.alive().forEach(member -> record(member.name(), "started", "in an earlier segment"));
+    }
+
     void stopRecording() {
         recorder = null;
     }

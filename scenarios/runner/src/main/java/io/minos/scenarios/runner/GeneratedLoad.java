@@ -24,7 +24,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The workloads of a scenario against a store: its clients, its watchers and its final reads. */
 final class GeneratedLoad implements TimedLoad {
-    record Of(Scenario scenario, SystemUnderTest system) implements Source {
+    /** @param isLast whether nothing follows on this cluster, so that requests which corrupt it may be sent at the end */
+    record Of(Scenario scenario, SystemUnderTest system, boolean isLast) implements Source {
+        Of(Scenario scenario, SystemUnderTest system) {
+            this(scenario, system, true);
+        }
+
         @Override
         public void describe(ObjectNode facts) {
             system.notJudged().forEach(check -> facts.withArray(CheckSelection.NOT_JUDGED).add(check));
@@ -36,7 +41,7 @@ final class GeneratedLoad implements TimedLoad {
             if (scenario.hasUsers()) {
                 system.enableAuthentication();
             }
-            return new GeneratedLoad(scenario, system, recorder, ids, random, progress);
+            return new GeneratedLoad(this, recorder, ids, random, progress);
         }
     }
 
@@ -45,6 +50,7 @@ final class GeneratedLoad implements TimedLoad {
 
     private final Scenario scenario;
     private final SystemUnderTest system;
+    private final boolean isLast;
     private final Recorder recorder;
     private final ProcessIds ids;
     private final Progress progress;
@@ -54,10 +60,10 @@ final class GeneratedLoad implements TimedLoad {
     private @Nullable Load clients;
     private @Nullable RandomGenerator random;
 
-    private GeneratedLoad(Scenario scenario, SystemUnderTest system, Recorder recorder, ProcessIds ids,
-            SplittableRandom random, Progress progress) {
-        this.scenario = scenario;
-        this.system = system;
+    private GeneratedLoad(Of source, Recorder recorder, ProcessIds ids, SplittableRandom random, Progress progress) {
+        this.scenario = source.scenario();
+        this.system = source.system();
+        this.isLast = source.isLast();
         this.recorder = recorder;
         this.ids = ids;
         this.progress = progress;
@@ -137,7 +143,7 @@ final class GeneratedLoad implements TimedLoad {
         if (!finals.hasLostQuorum()) {
             watchers.awaitRevision(finals::lastRevision);
         }
-        if (recovered && !withoutCorruption().equals(scenario)) {
+        if (recovered && isLast && !withoutCorruption().equals(scenario)) {
             sendHeldBackRequests();
         }
     }

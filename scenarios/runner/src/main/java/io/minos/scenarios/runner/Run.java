@@ -106,19 +106,31 @@ public final class Run {
     public Judgement perform() throws IOException, InterruptedException {
         ObjectNode facts = facts();
         try (var runner = new Runner(options.directory(), system, facts, progress)) {
-            Optional<Vigil> vigil = options.failFast() ? Optional.of(new Vigil(runner.recorder(), facts)) : Optional.empty();
             try {
-                runner.setUp();
-                try (TimedLoad load = loads.open(runner.recorder(), runner.ids(), random.split(), progress)) {
-                    boolean whole = loadWithFaults(runner, load, vigil);
-                    runner.recoverAndRead(load, whole && !scenario.faults().isEmpty());
-                }
+                record(runner, facts, runner::setUp);
             } catch (IOException notStarted) {
                 return judgeFailedStart(runner, notStarted);
-            } finally {
-                vigil.ifPresent(Vigil::close);
             }
             return runner.judge(options.timePerCheck(), options.keepData());
+        }
+    }
+
+    /** Takes the runner to the beginning of the load. */
+    interface SetUp {
+        void perform() throws IOException;
+    }
+
+    /** Records everything up to the final reads, and returns whether the load ran to its end and every node recovered. */
+    boolean record(Runner runner, ObjectNode facts, SetUp setUp) throws IOException, InterruptedException {
+        Optional<Vigil> vigil = options.failFast() ? Optional.of(new Vigil(runner.recorder(), facts)) : Optional.empty();
+        try {
+            setUp.perform();
+            try (TimedLoad load = loads.open(runner.recorder(), runner.ids(), random.split(), progress)) {
+                boolean whole = loadWithFaults(runner, load, vigil);
+                return runner.recoverAndRead(load, whole && !scenario.faults().isEmpty()) && whole;
+            }
+        } finally {
+            vigil.ifPresent(Vigil::close);
         }
     }
 
@@ -137,7 +149,7 @@ public final class Run {
     public static Judgement judge(Path directory, Map<String, Supplier<Stream<String>>> logs, Duration timePerCheck) throws IOException {
         ExecutorService threads = Executors.newFixedThreadPool(Math.max(1, Runtime.getRuntime().availableProcessors()));
         try {
-            Judgement judgement = judge(directory, directory.resolve(Reports.HISTORY), logs, new Judge(threads, timePerCheck));
+            Judgement judgement = judge(directory, Reports.history(directory), logs, new Judge(threads, timePerCheck).growing());
             report(directory, judgement, logs);
             return judgement;
         } finally {
@@ -147,7 +159,7 @@ public final class Run {
 
     /** Writes the reports of the history in a run directory. A Maelstrom run's history is decoded for its timeline. */
     public static void report(Path directory, Judgement judgement, Map<String, Supplier<Stream<String>>> logs) throws IOException {
-        Path file = directory.resolve(Reports.HISTORY);
+        Path file = Reports.history(directory);
         if (HistoryReader.run(file).filter(MaelstromHistory::isDescribedBy).isPresent()) {
             Recording recording = MaelstromHistory.of(file.toString(), HistoryReader.read(file).events()).recording();
             Reports.write(directory, judgement, new ForeignHistory(recording));
@@ -178,7 +190,7 @@ public final class Run {
         return judge.judgeRun(history, CheckContext.NONE);
     }
 
-    private ObjectNode facts() {
+    ObjectNode facts() {
         ObjectNode facts = JsonNodeFactory.instance.objectNode()
                 .put("seed", options.seed())
                 .put("scenario", scenario.name())

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.HistoryWriter;
+import io.minos.checker.history.Recorder;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.Reports;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,6 +63,17 @@ final class Runner implements Closeable {
         enter(Phase.SETUP);
         cluster.explainSlowStart(progress::because);
         cluster.start(recorder, ids);
+        beginLoad();
+    }
+
+    /** As {@link #setUp}, for a cluster that an earlier segment has left running. */
+    void takeOver(BiConsumer<Recorder, ProcessIds> opening) {
+        enter(Phase.SETUP);
+        opening.accept(recorder, ids);
+        beginLoad();
+    }
+
+    private void beginLoad() {
         cluster.requestCounter().ifPresent(requests -> {
             requests.reset();
             recorder.tell(requests::observe);
@@ -83,8 +96,11 @@ final class Runner implements Closeable {
         }
     }
 
-    /** @param resume whether the load runs again after the recovery */
-    void recoverAndRead(LoadDriver load, boolean resume) throws InterruptedException {
+    /**
+     * @param resume whether the load runs again after the recovery
+     * @return whether every node recovered
+     */
+    boolean recoverAndRead(LoadDriver load, boolean resume) throws InterruptedException {
         enter(Phase.RECOVERY);
         boolean recovered = load.awaitRecovery();
         if (resume && recovered) {
@@ -93,6 +109,7 @@ final class Runner implements Closeable {
         }
         enter(Phase.FINAL);
         load.readFinalState(recovered);
+        return recovered;
     }
 
     /**
@@ -101,14 +118,28 @@ final class Runner implements Closeable {
      * @param keepData whether the nodes' data is kept after a VALID too
      */
     Judgement judge(Duration timePerCheck, boolean keepData) throws IOException {
+        endRequests();
+        stopAndReadLogs();
+        return judgeRecorded(timePerCheck, keepData);
+    }
+
+    /** Notes that no client records anything any more. */
+    void endRequests() {
         stopProbe();
         cluster.requestCounter().ifPresent(requests -> requests.recordIn(recorder));
         enter(Phase.DONE);
+    }
+
+    void stopAndReadLogs() throws IOException {
         stopCluster();
         for (ObjectNode log : cluster.raftLogs()) {
             recorder.record(Event.RUNNER, null, Event.Type.INFO, F.RAFT_LOG, log, null, null);
         }
-        return judgeRecorded(timePerCheck, keepData);
+    }
+
+    /** Makes {@link #close} leave the cluster running, for the next segment. */
+    void leaveRunning() {
+        stopped = true;
     }
 
     /** Judges what has been recorded so far, of a cluster that is stopped. */

@@ -7,12 +7,12 @@ import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.checker.verdict.Violations;
+import io.minos.reports.LongRunReports;
 import io.minos.reports.Reports;
 import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -72,6 +72,10 @@ public final class Shrinking {
      * @throws ScenarioException if there is none, it is not INVALID, or Minos did not start the run's nodes
      */
     public static Judgement judgement(Path run) {
+        if (LongRunReports.isLongRun(run)) {
+            throw new ScenarioException(run + " is a long run; give the directory of one INVALID segment, in "
+                    + run.resolve(LongRunReports.SEGMENTS));
+        }
         if (!Files.isRegularFile(run.resolve(Reports.RESULT))) {
             throw new ScenarioException(run + " has no " + Reports.RESULT + "; give the directory of one run"
                     + (Files.exists(run.resolve(Reports.HISTORY)) ? ", after 'minos recheck' has checked it" : ""));

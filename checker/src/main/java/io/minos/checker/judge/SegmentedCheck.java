@@ -1,0 +1,78 @@
+package io.minos.checker.judge;
+
+import io.minos.checker.check.NodeLogs;
+import io.minos.checker.history.Quantity;
+import io.minos.checker.history.SegmentEnd;
+import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Fingerprint;
+import io.minos.checker.verdict.Verdict;
+import io.minos.checker.verdict.Violations;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The results of one check in the segments of a long run. It keeps one example for each fingerprint. */
+final class SegmentedCheck {
+    private static final int EXCUSED_MAX = 1_000;
+
+    private final List<Anomaly> anomalies = new ArrayList<>();
+    private final Map<Fingerprint, Violations> violations = new LinkedHashMap<>();
+    private final List<String> excusedCrashes = new ArrayList<>();
+    /** The first result with the gravest verdict, or the last one while all are VALID. */
+    private CheckResult shown;
+    private int shownSegment;
+    private int alike;
+    private int segments;
+    private long anomalyCount;
+    private long millis;
+
+    SegmentedCheck(CheckResult first) {
+        shown = first;
+    }
+
+    void add(int segment, CheckResult result) {
+        int gravity = result.verdict().compareTo(shown.verdict());
+        alike = gravity > 0 ? 1 : gravity == 0 ? alike + 1 : alike;
+        if (segments++ == 0 || gravity > 0 || shown.verdict() == Verdict.VALID) {
+            shown = result;
+            shownSegment = segment;
+        }
+        anomalyCount += result.anomalyCount();
+        millis += result.millis();
+        if (anomalies.isEmpty()) {
+            anomalies.addAll(result.anomalies());
+            result.violations().forEach(group -> violations.put(group.fingerprint(), group));
+        } else {
+            result.violations().forEach(group -> add(group, result.anomalies().get(group.smallest())));
+        }
+        if (result.facts().get(NodeLogs.EXCUSED) instanceof Collection<?> crashes && result.check().equals(NodeLogs.NAME)) {
+            crashes.stream().limit(EXCUSED_MAX - excusedCrashes.size())
+                    .forEach(crash -> excusedCrashes.add("segment " + segment + ": " + crash));
+        }
+    }
+
+    private void add(Violations group, Anomaly example) {
+        Violations known = violations.get(group.fingerprint());
+        if (known == null) {
+            anomalies.add(example);
+        }
+        violations.put(group.fingerprint(), known == null
+                ? new Violations(group.fingerprint(), group.count(), anomalies.size() - 1)
+                : new Violations(group.fingerprint(), known.count() + group.count(), known.smallest()));
+    }
+
+    CheckResult result() {
+        Map<String, Object> facts = new LinkedHashMap<>(Map.of(SegmentEnd.SEGMENTS, segments));
+        if (!excusedCrashes.isEmpty()) {
+            facts.put(NodeLogs.EXCUSED, List.copyOf(excusedCrashes));
+        }
+        String reason = shown.verdict() == Verdict.VALID
+                ? "held in " + Quantity.of(segments, "segment") + "; in the last: " + shown.reason()
+                : "In segment " + shownSegment + (alike == 1 ? "" : " and " + (alike - 1) + " more") + ": " + shown.reason();
+        return new CheckResult(shown.check(), shown.promise(), shown.verdict(), reason, anomalies, anomalyCount,
+                List.copyOf(violations.values()), facts, millis);
+    }
+}

@@ -1,0 +1,212 @@
+package io.minos.checker.judge;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.minos.checker.history.F;
+import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.history.History;
+import io.minos.checker.history.Operation;
+import io.minos.checker.history.SegmentEnd;
+import io.minos.checker.verdict.ApiCoverage;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Distribution;
+import io.minos.checker.verdict.Experiment;
+import io.minos.checker.verdict.Experiment.Hypothesis;
+import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Judgement.Availability;
+import io.minos.checker.verdict.Judgement.Counts;
+import io.minos.checker.verdict.Judgement.FaultRecord;
+import io.minos.checker.verdict.Judgement.LeaderChange;
+import io.minos.checker.verdict.Judgement.Recovery;
+import io.minos.checker.verdict.Judgement.Window;
+import io.minos.checker.verdict.Performance;
+import io.minos.checker.verdict.Segment;
+import io.minos.checker.verdict.SkippedCheck;
+import io.minos.checker.verdict.Verdict;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Composes the judgement of a long run from those of its segments, and keeps none of their operations. The verdict is
+ * the gravest of theirs, and is not VALID before every planned segment has been added. For one thread.
+ */
+public final class SegmentedJudgement {
+    /** The fact of a run with a sentence for each figure that grows steadily. */
+    public static final String GROWTH = "growth";
+    private static final int EXCUSED_MAX = 20;
+
+    private final Map<String, Object> run;
+    private final int planned;
+    private final List<Segment> segments = new ArrayList<>();
+    private final Map<String, SegmentedCheck> checks = new LinkedHashMap<>();
+    private final Map<String, SkippedCheck> skipped = new LinkedHashMap<>();
+    private final Map<String, SegmentedPerformance> performance = new TreeMap<>();
+    private final List<FaultRecord> faults = new ArrayList<>();
+    private final List<Window> windows = new ArrayList<>();
+    private final List<Recovery> recoveries = new ArrayList<>();
+    private final List<LeaderChange> leaderChanges = new ArrayList<>();
+    private final Map<String, Long> errors = new TreeMap<>();
+    private final List<String> excused = new ArrayList<>();
+    private ApiCoverage coverage = ApiCoverage.NONE;
+    private Experiment experiment = Experiment.NONE;
+    private Verdict gravest = Verdict.VALID;
+    private double sumOfRates;
+    private String problem = "";
+
+    /** @param first the run event of the first segment */
+    public SegmentedJudgement(JsonNode first) {
+        run = new ObjectMapper().convertValue(first, new TypeReference<LinkedHashMap<String, Object>>() {});
+        run.remove(SegmentEnd.SEGMENT);
+        planned = first.path(SegmentEnd.SEGMENTS).asInt();
+        run.put("durationMillis", first.path("durationMillis").asLong() * planned);
+    }
+
+    /**
+     * Adds the next segment, and returns its figures.
+     *
+     * @throws HarnessFailure if it is not the next one
+     */
+    public Segment add(History history, Judgement judgement) {
+        int number = segments.size() + 1;
+        if (history.run().path(SegmentEnd.SEGMENT).asInt() != number || number > planned
+                || !history.run().path("command").asText().equals(String.valueOf(run.getOrDefault("command", "")))) {
+            throw new HarnessFailure("Segment " + number + " is missing, or belongs to another run.");
+        }
+        long start = startNanos(history);
+        for (CheckResult result : judgement.checks()) {
+            checks.computeIfAbsent(result.check(), absent -> new SegmentedCheck(result)).add(number, result);
+        }
+        judgement.skipped().forEach(check -> skipped.putIfAbsent(check.check(), check));
+        addFaults(number, start, judgement);
+        addOperations(history, judgement);
+        addFacts(number, judgement);
+        if (gravest == Verdict.VALID || judgement.experiment().abort() != null) {
+            experiment = judgement.experiment();
+        }
+        gravest = gravest.and(judgement.verdict());
+        Optional<SegmentEnd> end = SegmentEnd.of(history);
+        problem = end.map(SegmentEnd::problem).orElse("segment " + number + " was cut off");
+        segments.add(new Segment(number, start, judgement.verdict(), judgement.reason(), judgement.counts().operations(),
+                judgement.effectiveFaults().size(), nodes(history, end), end.map(SegmentEnd::driverHeapBytes).orElse(0L)));
+        return segments.get(number - 1);
+    }
+
+    private long startNanos(History history) {
+        try {
+            return Duration.between(Instant.parse(String.valueOf(run.get("started"))),
+                    Instant.parse(history.run().path("started").asText())).toNanos();
+        } catch (DateTimeException | ArithmeticException e) {
+            throw new HarnessFailure("Segment " + (segments.size() + 1) + " does not say when it started.", e);
+        }
+    }
+
+    /** Times count from the start of the run. The segment's own result has all evidence of each fault. */
+    private void addFaults(int number, long start, Judgement judgement) {
+        for (FaultRecord fault : judgement.faults()) {
+            faults.add(new FaultRecord(number + "/" + fault.id(), fault.kind(), fault.target(), fault.parameters(),
+                    start + fault.injectedNanos(), fault.healedNanos() == null ? null : start + fault.healedNanos(),
+                    fault.effective(), fault.evidence().stream().limit(1).toList(), fault.when(), fault.missed()));
+        }
+        Availability seen = judgement.availability();
+        seen.windows().forEach(window -> windows.add(new Window(start + window.fromNanos(), start + window.toNanos())));
+        seen.recoveries().forEach(recovery -> recoveries.add(new Recovery(number + "/" + recovery.fault(),
+                recovery.newLeaderMillis(), recovery.firstSuccessMillis(), recovery.afterHealMillis(), recovery.writesMillis())));
+        seen.leaderChanges().forEach(change ->
+                leaderChanges.add(new LeaderChange(start + change.timeNanos(), change.node(), change.term())));
+    }
+
+    private void addOperations(History history, Judgement judgement) {
+        judgement.counts().byError().forEach((error, count) -> errors.merge(error, count, Long::sum));
+        judgement.performance().forEach(kind -> performance.computeIfAbsent(kind.f(), SegmentedPerformance::new).add(kind));
+        answered(history).forEach(operation ->
+                performance.computeIfAbsent(operation.f(), SegmentedPerformance::new).addLatency(latency(operation)));
+        coverage = ApiCoverage.merge(List.of(coverage, judgement.coverage()));
+    }
+
+    private void addFacts(int number, Judgement judgement) {
+        if (judgement.run().get(Judge.RATE_REACHED) instanceof Number reached) {
+            sumOfRates += reached.doubleValue();
+            run.put(Judge.RATE_REACHED, Math.round(sumOfRates * 10 / number) / 10.0);
+        }
+        Optional.ofNullable(judgement.run().get(Judge.WEAKER_PROMISES)).ifPresent(weaker -> run.put(Judge.WEAKER_PROMISES, weaker));
+        if (judgement.run().get(Judge.EXCUSED_VIOLATIONS) instanceof Collection<?> sentences) {
+            sentences.stream().limit(EXCUSED_MAX - excused.size()).forEach(text -> excused.add("Segment " + number + ", " + text));
+            run.put(Judge.EXCUSED_VIOLATIONS, List.copyOf(excused));
+        }
+    }
+
+    private static Stream<Operation> answered(History history) {
+        return history.operations().stream().filter(operation -> operation.ok() && !operation.f().equals(F.WATCH));
+    }
+
+    private static long latency(Operation operation) {
+        return operation.completedNanos() - operation.invokedNanos();
+    }
+
+    private static Map<String, Segment.Node> nodes(History history, Optional<SegmentEnd> end) {
+        Map<String, Segment.Node> nodes = new LinkedHashMap<>();
+        for (JsonNode name : history.run().path("nodes")) {
+            String node = name.asText();
+            long[] latencies = answered(history).filter(operation -> node.equals(operation.node()))
+                    .mapToLong(SegmentedJudgement::latency).sorted().toArray();
+            SegmentEnd.Usage usage = end.map(note -> note.usage().get(node)).orElse(new SegmentEnd.Usage(0, 0));
+            nodes.put(node, new Segment.Node(usage.memoryBytes(), usage.diskBytes(), Distribution.rank(latencies, 50),
+                    Distribution.rank(latencies, 99)));
+        }
+        return nodes;
+    }
+
+    public List<Segment> segments() {
+        return List.copyOf(segments);
+    }
+
+    public int planned() {
+        return planned;
+    }
+
+    /** Returns the gravest verdict of the segments so far. */
+    public Verdict soFar() {
+        return gravest;
+    }
+
+    /** Returns the judgement of the run, as far as its segments have been added. */
+    public Judgement judgement() {
+        List<CheckResult> results = Stream.concat(checks.values().stream().map(SegmentedCheck::result), Stream.of(completeness())).toList();
+        Verdict verdict = results.stream().map(CheckResult::verdict).reduce(gravest, Verdict::and);
+        List<Performance> kinds = performance.values().stream().map(kind -> kind.over(segments.size()))
+                .sorted(Comparator.comparingLong(Performance::operations).reversed()).toList();
+        var counts = new Counts(kinds.stream().mapToLong(Performance::operations).sum(), kinds.stream().mapToLong(Performance::ok).sum(),
+                kinds.stream().mapToLong(Performance::fail).sum(), kinds.stream().mapToLong(Performance::info).sum(), errors);
+        String reason = verdict == Verdict.VALID || counts.operations() > 0 && results.stream().anyMatch(result -> result.verdict() == verdict)
+                ? Judge.reason(verdict, results, counts, faults)
+                : segments.stream().filter(segment -> segment.verdict() == verdict).findFirst()
+                        .map(segment -> "In segment " + segment.number() + ": " + segment.reason()).orElse(completeness().reason());
+        Map<String, Object> facts = new LinkedHashMap<>(run);
+        Optional.of(Growth.of(segments)).filter(growth -> !growth.isEmpty()).ifPresent(growth -> facts.put(GROWTH, growth));
+        Hypothesis stated = experiment.hypothesis();
+        return new Judgement(Judgement.FORMAT_VERSION, verdict, reason, facts, results, faults,
+                new Availability(windows, recoveries, leaderChanges), counts, kinds,
+                new Experiment(stated == null ? null : new Hypothesis(stated.text(), verdict, reason), experiment.abort(),
+                        experiment.blastRadius(), experiment.driver()),
+                skipped.values().stream().filter(check -> !checks.containsKey(check.check())).toList(), coverage);
+    }
+
+    private CheckResult completeness() {
+        boolean complete = segments.size() == planned && problem.isEmpty();
+        String reason = complete ? "all " + planned + " segments ran"
+                : segments.size() + " of " + planned + " segments have been checked" + (problem.isEmpty() ? "" : "; " + problem);
+        return new CheckResult(SegmentEnd.SEGMENTS, "Every segment of the run has been recorded and checked.",
+                complete ? Verdict.VALID : Verdict.UNKNOWN, reason, List.of(), 0, Map.of(), 0);
+    }
+}

@@ -1,0 +1,209 @@
+package io.minos.scenarios.runner;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.history.Kv;
+import io.minos.checker.history.SegmentEnd;
+import io.minos.checker.judge.Judge;
+import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Verdict;
+import io.minos.reports.LongRunReports;
+import io.minos.reports.Reports;
+import io.minos.scenarios.cluster.ManagedCluster;
+import io.minos.scenarios.logs.RunLogs;
+import io.minos.scenarios.plan.Plan;
+import io.minos.scenarios.segment.Handover;
+import io.minos.scenarios.segment.LogSlices;
+import io.minos.scenarios.segment.SegmentJudge;
+import io.minos.scenarios.shrink.SavedScenario;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryMXBean;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Plays a scenario many times on one cluster, without restarting it. Each time is a segment with a history of its own,
+ * which is checked while the next one is recorded, so the memory of Minos does not grow with the operations.
+ */
+public final class LongRun {
+    private static final int SEED_BOUND = 1_000_000_000;
+
+    private final Plan plan;
+    private final Options options;
+    private final int segments;
+    private final ManagedCluster cluster;
+    private final Progress progress;
+    private final Consumer<String> console;
+    private final Handover handover;
+    private final LogSlices logs;
+    private final SplittableRandom seeds;
+    private final ExecutorService checking = Executors.newSingleThreadExecutor(task -> new Thread(task, "segment-judge"));
+    private Future<?> check = CompletableFuture.completedFuture(null);
+    private @Nullable SegmentJudge judge;
+
+    /**
+     * @param plan of one segment
+     * @param cluster not started yet; the caller closes it
+     * @param console takes a line for each segment, from another thread
+     */
+    public LongRun(Plan plan, Options options, int segments, ManagedCluster cluster, Progress progress, Consumer<String> console) {
+        this.plan = plan;
+        this.options = options;
+        this.segments = segments;
+        this.cluster = cluster;
+        this.progress = progress;
+        this.console = console;
+        handover = new Handover(plan.scenario(), cluster);
+        logs = new LogSlices(options.directory());
+        seeds = new SplittableRandom(options.seed());
+    }
+
+    /** Runs, judges and writes the reports. It fails as {@link Run#perform} does, and the reports of what was checked stay. */
+    public Judgement perform() throws IOException, InterruptedException {
+        try {
+            boolean goesOn = true;
+            for (int number = 1; goesOn; number++) {
+                goesOn = record(number);
+                startCheck(number);
+            }
+            awaitCheck();
+        } finally {
+            checking.shutdown();
+            checking.awaitTermination(options.timePerCheck().toSeconds(), TimeUnit.SECONDS);
+            checking.shutdownNow();
+        }
+        Judgement judgement = judge().report();
+        if (options.keepData() || judgement.verdict() != Verdict.VALID) {
+            cluster.keepData();
+        }
+        return judgement;
+    }
+
+    private SegmentJudge judge() {
+        return Objects.requireNonNull(judge, "no segment has begun");
+    }
+
+    /** Records one segment, and returns whether the cluster is ready for another. */
+    private boolean record(int number) throws IOException, InterruptedException {
+        Path directory = LongRunReports.segment(options.directory(), number);
+        long seed = number == 1 ? options.seed() : seeds.nextInt(SEED_BOUND);
+        var own = new Options(plan.scenario(), seed, options.command(), directory, false, options.failFast(),
+                options.timePerCheck(), options.written());
+        var run = new Run(plan, own, cluster, new GeneratedLoad.Of(plan.scenario(), cluster, number == segments),
+                (recorder, random) -> Faults.of(cluster.nemesis(recorder, random)), progress);
+        ObjectNode facts = run.facts().put(SegmentEnd.SEGMENT, number).put(SegmentEnd.SEGMENTS, segments);
+        boolean goesOn = false;
+        try (var runner = new Runner(directory, cluster, facts, progress)) {
+            SavedScenario.write(directory, plan.scenario(), seed);
+            boolean whole;
+            try {
+                whole = run.record(runner, facts, number == 1 ? () -> start(runner, facts) : () -> takeOver(runner));
+            } catch (IOException failure) {
+                if (judge != null) {
+                    throw failure;
+                }
+                runner.close();
+                return failedToStart(facts, failure);
+            }
+            goesOn = end(runner, number, whole);
+            return goesOn;
+        } finally {
+            if (Files.isDirectory(options.directory().resolve(RunLogs.NODES))) {
+                logs.copyTo(directory, !goesOn);
+            }
+        }
+    }
+
+    private void start(Runner runner, ObjectNode facts) throws IOException {
+        runner.setUp();
+        judge = newJudge(facts, console);
+        judge().report(); // From now on, a crash leaves a result that says how far the run came.
+    }
+
+    /** The checks share one thread, so that they take no more than one processor from the nodes. */
+    private SegmentJudge newJudge(ObjectNode facts, Consumer<String> lines) {
+        return new SegmentJudge(options.directory(), facts, new Judge(Runnable::run, options.timePerCheck()).growing(), lines);
+    }
+
+    private void takeOver(Runner runner) {
+        runner.takeOver((recorder, ids) -> {
+            cluster.continueIn(recorder, ids);
+            handover.open(recorder, ids);
+        });
+    }
+
+    /** If a node panicked, that is a verdict on the store and not a failure of Minos. */
+    private boolean failedToStart(ObjectNode facts, IOException failure) throws IOException {
+        Path first = LongRunReports.segment(options.directory(), 1);
+        if (Run.judge(first, Reports.history(first), cluster.logs(), new Judge(Runnable::run, options.timePerCheck()))
+                .verdict() != Verdict.INVALID) {
+            throw failure;
+        }
+        judge = newJudge(facts, console);
+        return false;
+    }
+
+    private boolean end(Runner runner, int number, boolean whole) throws IOException, InterruptedException {
+        runner.endRequests();
+        progress.phase("judging");
+        awaitCheck(); // Only one history is in memory at a time, however slow the checks are.
+        progress.phase("handover");
+        List<Kv> kept = handover.kept();
+        Map<String, List<Kv>> seen = handover.readKept();
+        Map<String, SegmentEnd.Usage> usage = cluster.usage();
+        Optional<String> problem = Optional.empty();
+        if (number < segments) {
+            problem = !whole ? Optional.of("the load of segment " + number + " was stopped, or a node did not recover from it")
+                    : options.failFast() && judge().soFar() == Verdict.INVALID ? Optional.of("--fail-fast ended the run")
+                    : handover.clear(number);
+        }
+        new SegmentEnd(kept, seen, usage, liveHeapBytes(), problem.orElse("")).recordIn(runner.recorder());
+        if (number == segments || problem.isPresent()) {
+            runner.stopAndReadLogs();
+            return false;
+        }
+        cluster.stopRecording();
+        runner.leaveRunning();
+        return true;
+    }
+
+    /** No request is under way between two segments, so the pause of a full collection disturbs nothing. */
+    private static long liveHeapBytes() {
+        MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
+        memory.gc();
+        return memory.getHeapMemoryUsage().getUsed();
+    }
+
+    private void startCheck(int number) {
+        SegmentJudge segmentJudge = judge();
+        check = checking.submit(() -> {
+            segmentJudge.check(number);
+            return segmentJudge.report();
+        });
+    }
+
+    /** Every check has a budget, so this wait ends. */
+    private void awaitCheck() throws IOException, InterruptedException {
+        try {
+            check.get();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof IOException unwritable) {
+                throw unwritable;
+            }
+            throw e.getCause() instanceof RuntimeException failure ? failure : new IllegalStateException(e.getCause());
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package io.minos.scenarios.segment;
+
+import io.minos.scenarios.logs.RunLogs;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Copies into each segment's directory what the nodes have logged since the segment before. */
+public final class LogSlices {
+    private static final int CHUNK_BYTES = 1 << 16;
+
+    private final Path nodes;
+    private final Map<Path, Long> copiedBytes = new HashMap<>();
+
+    /** @param run the long run's directory */
+    public LogSlices(Path run) {
+        nodes = run.resolve(RunLogs.NODES);
+    }
+
+    /** @param last whether the nodes have stopped; until then, a line that has no end yet is left for the next segment */
+    public void copyTo(Path segment, boolean last) throws IOException {
+        Path into = Files.createDirectories(segment.resolve(RunLogs.NODES));
+        try (DirectoryStream<Path> logs = Files.newDirectoryStream(nodes, "*" + RunLogs.SUFFIX)) {
+            for (Path log : logs) {
+                try (FileChannel in = FileChannel.open(log);
+                        OutputStream out = Files.newOutputStream(into.resolve(log.getFileName()))) {
+                    long from = copiedBytes.getOrDefault(log, 0L);
+                    long to = last ? in.size() : endOfLastLine(in, from);
+                    for (long at = from; at < Math.min(to, in.size()); ) {
+                        at += in.transferTo(at, to - at, Channels.newChannel(out));
+                    }
+                    copiedBytes.put(log, to);
+                }
+            }
+        }
+    }
+
+    private static long endOfLastLine(FileChannel in, long from) throws IOException {
+        long size = in.size();
+        long start = Math.max(from, size - CHUNK_BYTES);
+        ByteBuffer tail = ByteBuffer.allocate((int) Math.max(0, size - start));
+        in.read(tail, start);
+        for (int i = tail.position(); i > 0; i--) {
+            if (tail.get(i - 1) == '\n') {
+                return start + i;
+            }
+        }
+        return start;
+    }
+}

@@ -1,0 +1,137 @@
+package io.minos.scenarios.segment;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.checker.history.History;
+import io.minos.checker.history.HistoryReader;
+import io.minos.checker.judge.Judge;
+import io.minos.checker.judge.JudgementFile;
+import io.minos.checker.judge.SegmentedJudgement;
+import io.minos.checker.registry.CheckContext;
+import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Segment;
+import io.minos.checker.verdict.Verdict;
+import io.minos.reports.LongRunReports;
+import io.minos.reports.Reports;
+import io.minos.scenarios.logs.RunLogs;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import java.util.zip.Deflater;
+import java.util.zip.GZIPOutputStream;
+
+/**
+ * Checks the segments of a long run in their order, with one history in memory at a time, and rewrites the run's
+ * reports after each. A run and its {@code recheck} both use it. For one thread at a time.
+ */
+public final class SegmentJudge {
+    private static final String PACKED = ".gz";
+
+    private final Path run;
+    private final Judge judge;
+    private final Consumer<String> console;
+    private final SegmentedJudgement whole;
+
+    /**
+     * @param first the run event of the first segment
+     * @param console takes a line for each segment
+     */
+    public SegmentJudge(Path run, JsonNode first, Judge judge, Consumer<String> console) {
+        this.run = run;
+        this.judge = judge;
+        this.console = console;
+        whole = new SegmentedJudgement(first);
+    }
+
+    /**
+     * Checks all segments in a directory again. The run's reports are replaced only at the end, so an interruption
+     * leaves them as they were.
+     *
+     * @throws HarnessFailure if a history is missing or damaged
+     */
+    public static Judgement recheck(Path run, Judge judge, Consumer<String> console) throws IOException {
+        Path first = Reports.history(LongRunReports.segment(run, 1));
+        var segments = new SegmentJudge(run, HistoryReader.run(first).orElseGet(() -> HistoryReader.read(first).run()), judge, console);
+        int last = LongRunReports.lastSegment(run);
+        for (int number = 1; number <= last; number++) {
+            // A crash can leave the last directory without a line of history.
+            if (number < last || number == 1 || hasBegun(LongRunReports.segment(run, number))) {
+                segments.check(number);
+            }
+        }
+        return segments.report();
+    }
+
+    private static boolean hasBegun(Path segment) throws IOException {
+        Path history = Reports.history(segment);
+        return Files.exists(segment.resolve(Reports.RESULT)) || Files.exists(history) && Files.size(history) > 0;
+    }
+
+    /** Checks the next segment. A VALID one gets only its result, and its history and logs are compressed. */
+    public void check(int number) throws IOException {
+        Path directory = LongRunReports.segment(run, number);
+        Path file = Reports.history(directory);
+        History history = HistoryReader.read(file);
+        Map<String, Supplier<Stream<String>>> logs = RunLogs.in(directory);
+        Judgement judgement = judge.judgeRun(history, CheckContext.expectingLogs(history, logs));
+        Segment segment = whole.add(history, judgement);
+        // The console comes first, since the disk may be full.
+        console.accept(String.format(Locale.ROOT, "segment %d of %d is %s (%s so far): %s", number, whole.planned(),
+                segment.verdict(), whole.soFar(), segment.reason()));
+        if (judgement.verdict() != Verdict.VALID || Files.exists(directory.resolve(Reports.HTML))) {
+            Reports.write(directory, judgement, logs);
+            return;
+        }
+        Reports.replace(directory.resolve(Reports.RESULT), JudgementFile.toJson(judgement));
+        compress(directory.resolve(Reports.HISTORY));
+        for (String node : logs.keySet()) {
+            compress(directory.resolve(RunLogs.NODES).resolve(node + RunLogs.SUFFIX));
+        }
+    }
+
+    /** Returns the gravest verdict of the segments that have been checked. */
+    public Verdict soFar() {
+        return whole.soFar();
+    }
+
+    /** Writes the reports of the run as far as it has been checked, and returns its judgement. */
+    public Judgement report() throws IOException {
+        Judgement judgement = whole.judgement();
+        LongRunReports.write(run, judgement, whole.segments());
+        return judgement;
+    }
+
+    /** The plain file stays until the compressed one is whole and on the disk. */
+    private static void compress(Path file) throws IOException {
+        if (!Files.exists(file)) {
+            return;
+        }
+        Path aside = file.resolveSibling("." + file.getFileName() + ".new");
+        try (var stream = new FileOutputStream(aside.toFile()); var out = new FastGzip(stream)) {
+            Files.copy(file, out);
+            out.finish();
+            stream.getFD().sync();
+            Files.move(aside, file.resolveSibling(file.getFileName() + PACKED), StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(aside);
+        }
+        Files.delete(file);
+    }
+
+    /** The default level would take processor time from the nodes. */
+    private static final class FastGzip extends GZIPOutputStream {
+        private static final int BUFFER_BYTES = 1 << 16;
+
+        FastGzip(OutputStream out) throws IOException {
+            super(out, BUFFER_BYTES);
+            def.setLevel(Deflater.BEST_SPEED);
+        }
+    }
+}
