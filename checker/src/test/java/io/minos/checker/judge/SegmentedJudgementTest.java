@@ -1,0 +1,127 @@
+package io.minos.checker.judge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.check.LinearizableRegister;
+import io.minos.checker.check.LongLivedKeys;
+import io.minos.checker.history.Action;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
+import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.history.History;
+import io.minos.checker.history.Kv;
+import io.minos.checker.history.Recorder;
+import io.minos.checker.history.Seen;
+import io.minos.checker.history.SegmentEnd;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Performance;
+import io.minos.checker.verdict.Verdict;
+import io.minos.checker.verdict.Violations;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class SegmentedJudgementTest {
+    private static final long MIB = 1 << 20;
+    private static final Kv KEPT = new Kv("kept/0001", "segment-1", 5, 5, 1, 0);
+    private static final Judge JUDGE = new Judge(Runnable::run, Duration.ofSeconds(60));
+
+    private static SegmentEnd end(Map<String, List<Kv>> seen, long memoryBytes) {
+        return new SegmentEnd(List.of(KEPT), seen, Map.of("n1", new SegmentEnd.Usage(memoryBytes, MIB)), MIB, "");
+    }
+
+    /** A write and a read, which take {@code number} milliseconds each. */
+    private static History segment(int number, int of, String read, SegmentEnd end) {
+        List<Event> events = new ArrayList<>();
+        long[] now = {0};
+        Recorder recorder = (process, node, type, f, value, error, facts) -> {
+            events.add(new Event(events.size(), now[0], process, node, type, f, value, error, facts));
+            return events.get(events.size() - 1);
+        };
+        ObjectNode run = new ObjectMapper().createObjectNode().put(SegmentEnd.SEGMENT, number).put(SegmentEnd.SEGMENTS, of)
+                .put("durationMillis", 1_000).put("started", Instant.ofEpochSecond(60L * number).toString());
+        run.putArray("nodes").add("n1");
+        recorder.record(Event.RUNNER, null, Event.Type.INFO, F.RUN, run, null, null);
+        recorder.record("0", "n1", Event.Type.INVOKE, F.WRITE, new Action.Write("x", "1"), null, null);
+        now[0] += number * 1_000_000L;
+        recorder.record("0", "n1", Event.Type.OK, F.WRITE, new Action.Write("x", "1"), null, null);
+        recorder.record("0", "n1", Event.Type.INVOKE, F.READ, new Action.Read("x"), null, null);
+        now[0] += number * 1_000_000L;
+        recorder.record("0", "n1", Event.Type.OK, F.READ, new Action.Read("x", false, new Seen(new Kv("x", read))), null, null);
+        end.recordIn(recorder);
+        return History.of(events);
+    }
+
+    private static History segment(int number, int of, String read) {
+        return segment(number, of, read, end(Map.of("n1", List.of(KEPT)), MIB));
+    }
+
+    private static Judgement judged(Stream<History> segments) {
+        List<History> all = segments.toList();
+        var whole = new SegmentedJudgement(all.get(0).run());
+        all.forEach(history -> whole.add(history, JUDGE.judge(history, List.of(new LinearizableRegister(), new LongLivedKeys()))));
+        return whole.judgement();
+    }
+
+    @Test
+    void a_run_is_valid_only_when_every_planned_segment_is() {
+        Judgement whole = judged(Stream.of(segment(1, 3, "1"), segment(2, 3, "1"), segment(3, 3, "1")));
+        Judgement unfinished = judged(Stream.of(segment(1, 3, "1"), segment(2, 3, "1")));
+
+        assertThat(whole.verdict()).isEqualTo(Verdict.VALID);
+        assertThat(whole.counts().operations()).isEqualTo(6);
+        assertThat(whole.run()).containsEntry("durationMillis", 3_000L);
+        assertThat(whole.performance()).filteredOn(kind -> kind.f().equals(F.READ)).singleElement()
+                .extracting(Performance::p50Nanos, Performance::p99Nanos).containsExactly(2_000_000L, 3_000_000L);
+        assertThat(unfinished.verdict()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(unfinished.reason()).contains("2 of 3 segments");
+    }
+
+    @Test
+    void a_violation_stands_whatever_follows_and_names_its_first_segment() {
+        Judgement judgement = judged(Stream.of(segment(1, 9, "1"), segment(2, 9, "7"), segment(3, 9, "8"), segment(4, 9, "1")));
+
+        assertThat(judgement.verdict()).isEqualTo(Verdict.INVALID);
+        assertThat(judgement.reason()).startsWith("linearizable-register: In segment 2 and 1 more: ");
+        assertThat(judgement.checks().get(0).violations()).singleElement().extracting(Violations::count).isEqualTo(2L);
+    }
+
+    @Test
+    void a_segment_that_is_missing_is_refused() {
+        assertThatThrownBy(() -> judged(Stream.of(segment(1, 3, "1"), segment(3, 3, "1"))))
+                .isInstanceOf(HarnessFailure.class).hasMessageContaining("Segment 2 is missing");
+    }
+
+    @Test
+    void a_long_lived_key_must_be_unchanged_on_every_node() {
+        Function<Map<String, List<Kv>>, CheckResult> checked =
+                seen -> judged(Stream.of(segment(1, 2, "1"), segment(2, 2, "1", end(seen, MIB)))).checks().get(1);
+
+        assertThat(checked.apply(Map.of("n1", List.of())).reason()).contains("n1 no longer has it");
+        assertThat(checked.apply(Map.of("n1", List.of(new Kv("kept/0001", "segment-1", 5, 5, 2, 0)))).verdict()).isEqualTo(Verdict.INVALID);
+        assertThat(checked.apply(Map.of("n1", List.of(KEPT, new Kv("kept/0002", "x")))).verdict()).isEqualTo(Verdict.INVALID);
+        assertThat(checked.apply(Map.of()).verdict()).isEqualTo(Verdict.UNKNOWN);
+    }
+
+    @Test
+    void steady_growth_is_pointed_out_and_a_sawtooth_or_a_warm_up_is_not() {
+        Function<IntFunction<Long>, String> growth = mebibytes -> String.valueOf(judged(IntStream.rangeClosed(1, 30)
+                .mapToObj(number -> segment(number, 30, "1", end(Map.of("n1", List.of(KEPT)), mebibytes.apply(number) * MIB))))
+                .run().get(SegmentedJudgement.GROWTH));
+
+        assertThat(growth.apply(number -> 100L + 3 * number + number % 3 * 4)).contains("The memory of n1 grows steadily");
+        assertThat(growth.apply(number -> 100L + number % 5 * 40)).doesNotContain("memory").contains("median latency of n1");
+        assertThat(growth.apply(number -> 40L * Math.min(number, 6))).doesNotContain("memory");
+    }
+}

@@ -1,0 +1,88 @@
+package io.minos.scenarios.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.minos.checker.history.SavedText;
+import io.minos.reports.runs.RecordedRuns;
+import io.minos.scenarios.files.FileTrees;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** One long run on etcd, and what becomes of its directory afterwards. */
+@Timeout(200)
+class LongRunTest {
+    @TempDir
+    Path directory;
+    private String printed = "";
+
+    private int minos(Object... words) {
+        var out = new StringWriter();
+        int code = Main.execute(Arrays.stream(words).map(String::valueOf).toArray(String[]::new), new PrintWriter(out), new PrintWriter(out));
+        printed = out.toString();
+        return code;
+    }
+
+    @Test
+    void segments_share_a_cluster_and_one_wrong_response_or_a_lost_segment_changes_the_verdict() throws Exception {
+        StoreRuns.assumeInstalled("etcd");
+        Path run = directory.resolve("run");
+        Path scenario = Files.writeString(directory.resolve("long.yaml"), """
+                name: long
+                cluster: {target: etcd, nodes: 1}
+                workloads: [{kind: register}, {kind: set}, {kind: watch, restartEvery: 300ms}]
+                compactEvery: 0s
+                duration: 3s
+                """);
+
+        assertThat(minos("run", scenario, "--segment", "1s", "--seed", 1, "--out", run)).as(() -> printed).isZero();
+        assertThat(printed).contains("segment 2 of 3 is VALID (VALID so far)", "2 keys of earlier segments");
+        assertThat(Files.readAllLines(run.resolve("nodes/n1.log"))).filteredOn(line -> line.contains("became leader")).hasSize(1);
+        assertThat(RecordedRuns.in(List.of(directory)).runs()).hasSize(1);
+        assertThat(new ObjectMapper().readTree(run.resolve("segments.json").toFile()).at("/2/nodes/n1/memoryBytes").asLong()).isPositive();
+        assertThat(minos("shrink", run)).isEqualTo(Main.USAGE);
+        assertThat(printed).contains("one INVALID segment");
+
+        FileTrees.delete(run.resolve("segments/0003"));
+        assertThat(minos("recheck", run)).as(() -> printed).isEqualTo(2);
+        assertThat(printed).contains("2 of 3 segments have been checked");
+
+        Path packed = run.resolve("segments/0002/history.jsonl.gz");
+        try (InputStream history = SavedText.open(packed)) {
+            Files.writeString(packed, new String(history.readAllBytes(), StandardCharsets.UTF_8)
+                    .replaceFirst("(\"f\":\"read\",\"value\":\\{\"key\":\"r/[^\\n]*\"value\":\")v", "$1never-written-"));
+        }
+        assertThat(minos("recheck", run)).as(() -> printed).isOne();
+        assertThat(run.resolve("report.html")).content().contains("segments/0002/report.html");
+        assertThat(run.resolve("segments/0002/report.html")).content().contains("never-written-");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            default --time-limit 8h                   | one of 600 segments
+            default --time-limit 8h --workload auth   | checked as one history
+            storm --time-limit 8h                     | one of 96 segments
+            storm --time-limit 1m --segment 25s       | one of 3 segments
+            storm --time-limit 1h                     | 3600s  the load ends
+            storm --time-limit 8h --segment none      | 28800s  the load ends
+            auth --segment 5s                         | --segment does not apply to this run: the users
+            storm --time-limit 8h --segment 1s        | more than 9999 segments
+            storm --segment soon                      | "soon" is not a duration
+            """)
+    void a_run_has_segments_if_it_is_long_or_asks_for_them_and_can(String words, String says) {
+        minos((Object[]) ("run --dry-run " + words).split(" +"));
+
+        assertThat(printed).contains(says);
+    }
+}
