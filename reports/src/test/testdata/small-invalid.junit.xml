@@ -26,8 +26,8 @@ process 2                     ├─ #11 read x → 1 ─┤
 A longest linearizable prefix: #9.
 Then x is 2; or x is 3.
 Next would be
-  #11, but read x → 1 cannot be: x is 2
-  #11, but read x → 1 cannot be: x is 3
+  #11, but read x → 1 is impossible: x is 2
+  #11, but read x → 1 is impossible: x is 3
 
 fingerprint linearizable-register/read/stale-read</failure>
 </testcase>

@@ -25,7 +25,7 @@ public record CoverageText(ApiCoverage coverage) {
     public String sentence() {
         Predicate<Row> unasked = row -> row.sent() == 0;
         long unanswered = count(true, CoverageText::isUnanswered) + count(false, CoverageText::isUnanswered);
-        return "Never asked: " + count(true, unasked) + " of " + count(true, row -> true) + " RPCs, "
+        return "Never sent: " + count(true, unasked) + " of " + count(true, row -> true) + " RPCs, "
                 + count(false, unasked) + " of " + count(false, row -> true) + " fields and enum values. "
                 + (unanswered == 0 ? "" : "Sent and never answered: " + unanswered + ". ")
                 + "Answered: " + both(row -> row.answered() > 0) + (coverage.faultKinds().isEmpty() ? ""
@@ -52,7 +52,7 @@ public record CoverageText(ApiCoverage coverage) {
     /** Returns what is missing: first what another scenario would ask, last what Minos cannot. */
     List<Gap> gaps() {
         List<Gap> gaps = new ArrayList<>();
-        gaps.add(gap("Never asked", "Other workloads or faults send it, or a longer run does.",
+        gaps.add(gap("Never sent", "Other workloads or faults send it, or a longer run does.",
                 row -> row.sent() == 0 && row.reason().isEmpty()));
         gaps.add(gap("Never answered", "It was sent, and always failed or was in a branch that was not executed.",
                 CoverageText::isUnanswered));

@@ -47,7 +47,7 @@ class CoverageReportTest {
         assertThat(Summary.markdown(judgement(table()))).contains("""
                 ## Coverage
 
-                Never asked: 2 of 3 RPCs, 3 of 5 fields and enum values. Sent and never answered: 1. \
+                Never sent: 2 of 3 RPCs, 3 of 5 fields and enum values. Sent and never answered: 1. \
                 Answered: 1 RPC, 1 field; under faults: 1 RPC, 0 fields.
                 """, "longer run does. `Range` (`sort_order`), `Put`\n", "not executed. `Range` (`limit`)\n",
                 "It is for \\<tests\\>. `Hash`\n");

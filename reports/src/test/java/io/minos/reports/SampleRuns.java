@@ -76,7 +76,7 @@ final class SampleRuns {
     private static Impasse staleRead(List<Event> events) {
         List<Long> parts = operations(events, "write 3", "write 2", "read 140");
         return new Impasse(List.of(new Part(parts.get(0), "write x=3", true), new Part(parts.get(1), "write x=2", false), new Part(parts.get(2), "read x → 1", false)),
-                List.of(parts.get(1)), List.of("x is 2", "x is 3"), List.of(new Next(parts.get(2), "read x → 1 cannot be: x is 2"), new Next(parts.get(2), "read x → 1 cannot be: x is 3")));
+                List.of(parts.get(1)), List.of("x is 2", "x is 3"), List.of(new Next(parts.get(2), "read x → 1 is impossible: x is 2"), new Next(parts.get(2), "read x → 1 is impossible: x is 3")));
     }
 
     private static List<Call> calls(List<Long> indices, List<Event> events) {

@@ -176,7 +176,7 @@ class TimelineBrowserTest extends TimelineFixture {
         tab.click("article a.explore");
         tab.awaitOpen();
         tab.awaitText("#explanation", "#" + at(330) + " write x=2\nthen x is 2 or 3");
-        assertThat(tab.text("#explanation .blocked")).contains("#" + at(400), "cannot be: x is 2");
+        assertThat(tab.text("#explanation .blocked")).contains("#" + at(400), "is impossible: x is 2");
         assertThat(tab.shown()).contains(at(330), at(400)).doesNotContain(at(20), at(600));
         assertThat(browser.evaluate("(s => s.points.steps.every((point, i, all) => point.at > s.axis.start[point.row]"
                 + " && point.at < s.axis.end[point.row] && point.at > (all[i - 1]?.at ?? 0)))(timeline.scene)"))

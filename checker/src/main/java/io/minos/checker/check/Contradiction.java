@@ -104,7 +104,7 @@ final class Contradiction<S, A> {
         String blocked = finding.blocked().isEmpty() ? "" : "; " + finding.blocked().get(0).why();
         String head = kind.equals("revision-order")
                 ? "The values of " + name + " could be linearizable, but not in the order the revisions give"
-                : "No order of the operations on " + name + " explains their answers";
+                : "No order of the operations on " + name + " explains their responses";
         return new Anomaly(kind, head + blocked + ".", name, ids, steps(), impasse(), List.of()).shaped(shape(ids, history));
     }
 

@@ -100,11 +100,30 @@ public final class EnoughEvidence implements Check {
 
     /** Failed comparisons are responses, and must not hide that every request whose comparison held ended in an error. */
     private static void conditionalWrites(String what, List<Operation> sent, Ruling ruling) {
-        if (!CONDITIONAL.contains(sent.get(0).f()) || sent.stream().anyMatch(LoadRequests::wrote)) return;
-        List<Operation> errors = sent.stream().filter(request -> !request.ok()).toList();
-        if (errors.size() > UNANSWERED_MAX && errors.size() < sent.size()) {
-            ruling.doubt("none of " + sent.size() + " " + what + " wrote, and " + errors.size() + " ended in an error");
+        List<Operation> conditional = sent.stream().filter(EnoughEvidence::isConditional).toList();
+        if (conditional.stream().anyMatch(EnoughEvidence::heldAndWrote)) return;
+        long errors = conditional.stream().filter(request -> !request.ok() && !isRefusal(request)).count();
+        if (errors > UNANSWERED_MAX && errors < conditional.size()) {
+            ruling.doubt("none of " + conditional.size() + " " + what + " wrote"
+                    + (sent.get(0).action() instanceof ApiCall ? " after a comparison that held" : "") + ", and " + errors + " ended in an error");
         }
+    }
+
+    private static boolean isConditional(Operation request) {
+        return request.action() instanceof ApiCall call ? !call.request().path("compare").isEmpty() && !call.readOnly()
+                : CONDITIONAL.contains(request.f());
+    }
+
+    /** One of etcd's transactions can also write when its comparison fails. */
+    private static boolean heldAndWrote(Operation request) {
+        return LoadRequests.wrote(request) && (!(request.action() instanceof ApiCall call)
+                || call.response() != null && call.response().path("succeeded").asBoolean());
+    }
+
+    /** The workloads api and auth send some requests that the store must refuse. */
+    private static boolean isRefusal(Operation request) {
+        return request.action() instanceof ApiCall && request.error() != null
+                && (ApiCheck.isAboutTheRequest(request.error()) || AuthCheck.isAboutTheCaller(request.error()));
     }
 
     /** The users of the workload auth lack rights on purpose, so to them a denial is an answer, which its check judges. */

@@ -26,7 +26,7 @@ final class RevisionOrder {
             if (next.revision() < reached || (next.revision() == reached && Changes.madeRevision(next))) {
                 List<Linearization.Step> steps = before.stream()
                         .map(step -> new Linearization.Step(step.index(), List.of(state(step.revision())))).toList();
-                String why = next.says() + " at revision " + next.revision() + " cannot be: " + state(reached);
+                String why = next.says() + " at revision " + next.revision() + " is impossible: " + state(reached);
                 return Optional.of(new Linearization(0, "the revision is at most " + before.get(0).revision(), steps,
                         List.of(new Impasse.Next(next.index(), why))));
             }

@@ -17,7 +17,7 @@ record Evidence(Txns txns, Writes writes, ListVersions lists, Versions versions,
     String words(Story story, int from, int to, Dependency kind, int about) {
         return switch (kind) {
             case PROCESS -> "process " + txns.names().process(txns.process(from)) + " ran " + story.name(from) + " before " + story.name(to);
-            case REALTIME -> story.name(from) + " was answered before " + story.name(to) + " was asked for";
+            case REALTIME -> story.name(from) + " completed before " + story.name(to) + " was invoked";
             case WR -> wrote(story, about);
             case WW -> ofPair(kind, about) ? registers(story, about - txns.micros()) : appended(story, from, about);
             case RW -> about < 0 ? never(story, from, to, ~about) : ofPair(kind, about) ? missed(story, from, about - txns.micros()) : unread(story, from, about);

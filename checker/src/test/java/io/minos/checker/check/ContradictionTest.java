@@ -36,7 +36,7 @@ class ContradictionTest {
         Impasse impasse = impasse(new LinearizableRegister(), "0 w x 7 | 0 w x 1 | 0 r x 1 | 1 w y 3 | 0 w x 2 | 1 r x 1 | 0 w x 4 | 0 r x 4");
         assertThat(impasse.parts()).containsExactly(new Part(2, "write x=1", false), new Part(8, "write x=2", false), new Part(10, "read x → 1", false));
         assertThat(impasse.order()).containsExactly(2L, 8L);
-        assertThat(impasse.next()).containsExactly(new Next(10, "read x → 1 cannot be: x is 2"));
+        assertThat(impasse.next()).containsExactly(new Next(10, "read x → 1 is impossible: x is 2"));
     }
 
     @Test
@@ -53,7 +53,7 @@ class ContradictionTest {
     void every_state_that_is_possible_where_it_ends_is_told_with_its_reasons() {
         Impasse impasse = impasse(new LinearizableRegister(), "(0 w x 1 | (1 w x 2 | 0) | 1) | (2 r x 1 | (3 r x 2 | 2) | 3) | 3 cas x 2 !5 2 | 2 r x 1");
         assertThat(impasse.states()).containsExactlyInAnyOrder("x is 1", "x is 2");
-        assertThat(impasse.next()).extracting(Next::why).anyMatch(why -> why.endsWith("cannot be: x is 1")).anyMatch(why -> why.endsWith("cannot be: x is 2"));
+        assertThat(impasse.next()).extracting(Next::why).anyMatch(why -> why.endsWith("is impossible: x is 1")).anyMatch(why -> why.endsWith("is impossible: x is 2"));
     }
 
     @Test

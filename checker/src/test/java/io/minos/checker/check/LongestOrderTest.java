@@ -29,7 +29,7 @@ class LongestOrderTest {
         assertThat(order.before()).isEqualTo("x is missing");
         assertThat(states(order)).first().isEqualTo(List.of("x is 1"));
         assertThat(states(order)).last().isEqualTo(List.of("x is 2"));
-        assertThat(order.blocked()).extracting(Impasse.Next::why).containsExactly("read x → 1 cannot be: x is 2");
+        assertThat(order.blocked()).extracting(Impasse.Next::why).containsExactly("read x → 1 is impossible: x is 2");
     }
 
     @Test
@@ -44,7 +44,7 @@ class LongestOrderTest {
         Linearization order = orders("0 w x 1 @2 | 0 w y 1 @3 | 1 r x 1~2 @2").get(0);
         assertThat(states(order)).containsExactly(List.of("the revision is 3 or later"));
         assertThat(order.blocked()).singleElement().extracting(Impasse.Next::why).asString()
-                .contains("read x", "at revision 2 cannot be");
+                .contains("read x", "at revision 2 is impossible");
     }
 
     @Test

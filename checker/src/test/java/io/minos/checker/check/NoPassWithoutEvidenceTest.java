@@ -3,7 +3,10 @@ package io.minos.checker.check;
 import static io.minos.checker.check.ChecksTest.expect;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.history.Action;
+import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Notation;
@@ -163,5 +166,26 @@ class NoPassWithoutEvidenceTest {
         assertThat(evidence(refused + "0! cas r/1 1 2 | ".repeat(10)).reason())
                 .isEqualTo("none of 11 cas requests wrote, and 10 ended in an error");
         assertThat(evidence(refused + "0! cas r/1 1 2 | ".repeat(10) + "0 cas r/1 1 2").verdict()).isEqualTo(Verdict.VALID);
+    }
+
+    private static String reasonAfterTenErrors(Action request, Action response, String error) {
+        Script script = new Script().write(2).ok(1, request, response, 2);
+        for (int i = 0; i < 10; i++) {
+            script.failed(1, request, error);
+        }
+        return script.result(new EnoughEvidence()).reason();
+    }
+
+    @Test
+    void nor_that_no_transaction_of_the_api_wrote_after_its_comparison_held() throws Exception {
+        var json = new ObjectMapper();
+        var txn = new ApiCall("~/", "Txn", json.readTree("""
+                {"compare": [{"key": "~/a"}], "success": [{"request_put": {"key": "~/a"}}], "failure": [{"request_put": {"key": "~/b"}}]}"""));
+        ApiCall failed = txn.answered(json.readTree("{\"responses\": [{\"response_put\": {}}]}"));
+        ApiCall held = txn.answered(json.readTree("{\"succeeded\": true, \"responses\": [{\"response_put\": {}}]}"));
+
+        assertThat(reasonAfterTenErrors(txn, failed, "no-leader")).contains("none of 11 api-txn requests wrote after a comparison that held");
+        assertThat(reasonAfterTenErrors(txn, held, "no-leader")).doesNotContain("none of 11");
+        assertThat(reasonAfterTenErrors(txn, failed, "permission-denied")).doesNotContain("none of 11");
     }
 }

@@ -37,7 +37,7 @@ class WglTest {
         assertThat(finding).isInstanceOfSatisfying(Finding.NotLinearizable.class, found -> {
             assertThat(found.prefix()).containsExactly(1L, 2L);
             assertThat(found.states()).containsExactly("x is a");
-            assertThat(found.blocked()).containsExactly(new Blocked(3, "read x → b cannot be: x is a"));
+            assertThat(found.blocked()).containsExactly(new Blocked(3, "read x → b is impossible: x is a"));
         });
         assertThat(finding.steps()).as("two are placed, and one is tried").isEqualTo(3);
     }
@@ -46,7 +46,7 @@ class WglTest {
     void every_state_that_is_possible_at_the_impasse_is_told_with_its_reason() {
         assertThat(check(List.of(write(1, 0, 10, "a"), write(2, 1, 11, "b"), read(3, 12, 13, "c")))).isInstanceOfSatisfying(Finding.NotLinearizable.class, found -> {
             assertThat(found.states()).containsExactly("x is b", "x is a");
-            assertThat(found.blocked()).containsExactly(new Blocked(3, "read x → c cannot be: x is b"), new Blocked(3, "read x → c cannot be: x is a"));
+            assertThat(found.blocked()).containsExactly(new Blocked(3, "read x → c is impossible: x is b"), new Blocked(3, "read x → c is impossible: x is a"));
         });
     }
 

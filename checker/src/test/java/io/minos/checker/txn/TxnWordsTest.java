@@ -54,16 +54,16 @@ class TxnWordsTest {
     @CsvSource(delimiter = '%', textBlock = """
             (0 x+1 y?[1] | 1 x?[1] y+1 | 0)%                                T1 appended 1 to x before T2 read x as [1]; T2 appended 1 to y before T1 read y as [1]
             (0 x+1 y+3 | 2 x+3 y+1 | 0) | 1! x+2 | 3 x?[1 2 3] y?[1 3]%     T1 appended 1 to x before T2 appended 3 to x (T3 read x as [1 2 3]); T2 appended 1 to y before T1 appended 3 to y (T3 read y as [1 3])
-            1 x+2 | 0 x+1 | 2 x?[1]%                                        T1 was answered before T2 was asked for; T2 appended 1 to x before T1 appended 2 to x (T3 read x as [1], and no transaction read 2)
-            (3 x?[] | 1 x+2 | 0 x+1 | 2 x?[1] | 3)%                         T1 was answered before T2 was asked for; T2 appended 1 to x before T1 appended 2 to x (T3 read x as [1], and no transaction read 2)
+            1 x+2 | 0 x+1 | 2 x?[1]%                                        T1 completed before T2 was invoked; T2 appended 1 to x before T1 appended 2 to x (T3 read x as [1], and no transaction read 2)
+            (3 x?[] | 1 x+2 | 0 x+1 | 2 x?[1] | 3)%                         T1 completed before T2 was invoked; T2 appended 1 to x before T1 appended 2 to x (T3 read x as [1], and no transaction read 2)
             (3 x?[1] | (0 x+1 y+1 | 1 x+2 y+2 | 0) | 2 x?[1 2] y?[2 1] | 3)%   T1 appended 1 to x before T2 appended 2 to x (T3 read x as [1 2]); T2 appended 2 to y before T1 appended 1 to y (T3 read y as [2 1])
-            0 x+1 | 1 x?[]%                                                 T1 was answered before T2 was asked for; T2 read x as [] before T1 appended 1 to x (which nobody read)
-            0 x=1 | 1 x?-%                                                  T1 was answered before T2 was asked for; T2 read x as missing before T1 wrote x=1
+            0 x+1 | 1 x?[]%                                                 T1 completed before T2 was invoked; T2 read x as [] before T1 appended 1 to x (which nobody read)
+            0 x=1 | 1 x?-%                                                  T1 completed before T2 was invoked; T2 read x as missing before T1 wrote x=1
             0 y+1 x+1 z+1 | 0 z?[1] x?[]%                                   T1 appended 1 to z before T2 read z as [1]; T2 read x as [] before T1 appended 1 to x (which nobody read)
             (0 x+1 x+2 y+1 | 1 y?[1] x?[] | 0)%                             T1 appended 1 to y before T2 read y as [1]; T2 read x as [] before T1 appended 1 to x (which nobody read)
             (0 x=1 x=2 y=1 | 1 y?1 x?- | 0)%                                T1 wrote y=1 before T2 read y as 1; T2 read x as missing before T1 wrote x=2
             0 x+3 | 0 x+1 x+2 | 0 x?[3 2]%                                  T1 appended 2 to x before T2 read x as [3 2]; T2 read x as [3 2] before T1 appended 1 to x (which nobody read)
-            0 x=1 @5 | 1 x=2 @4%                                            T1 was answered before T2 was asked for; T2 wrote x=2 before T1 wrote x=1 (the revisions are 4 and 5)
+            0 x=1 @5 | 1 x=2 @4%                                            T1 completed before T2 was invoked; T2 wrote x=2 before T1 wrote x=1 (the revisions are 4 and 5)
             0 x=1 | (1 x?1 x=2 y=1 | 2 y?1 x?1 | 1)%                        T1 wrote y=1 before T2 read y as 1; T2 read x as 1 before T1 wrote x=2 (T1 read 1 and replaced it)
             (0 x=1 y?1 y=2 | 1 x?1 x=2 y=1 | 0)%                            T1 wrote x=1 before T2 wrote x=2 (T2 read 1 and replaced it); T2 wrote y=1 before T1 wrote y=2 (T1 read 1 and replaced it)
             """)

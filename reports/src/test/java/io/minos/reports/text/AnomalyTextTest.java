@@ -25,7 +25,7 @@ class AnomalyTextTest {
     @Test
     void bars_stand_where_the_history_has_their_ends_and_the_story_follows() {
         Impasse impasse = new Impasse(List.of(new Part(1, "write x=1", true), new Part(2, "write x=2", true), new Part(5, "read x → 1", false)), List.of(1L, 2L), List.of("x is 2", "x is 1"),
-                List.of(new Next(5, "read x → 1 cannot be: x is 2")));
+                List.of(new Next(5, "read x → 1 is impossible: x is 2")));
         String text = drawn(impasse, List.of("not said"), call(1, 4L, "0", "write x=1", Outcome.OK), call(2, null, "2", "write x=2", Outcome.INFO), call(5, 6L, "0", "read x → x=1 (mod 4)", Outcome.OK));
         assertThat(text).isEqualTo("""
                            0.001 s          0.004 s            0.006 s
@@ -40,7 +40,7 @@ class AnomalyTextTest {
                 A longest linearizable prefix: #1, #2.
                 Then x is 2; or x is 1.
                 Next would be
-                  #5, but read x → 1 cannot be: x is 2
+                  #5, but read x → 1 is impossible: x is 2
                 """);
     }
 
@@ -64,7 +64,7 @@ class AnomalyTextTest {
     void of_many_operations_those_that_decide_come_first_and_the_others_are_counted() {
         Call[] calls = LongStream.range(0, 12).mapToObj(i -> call(2 * i, 2 * i + 1, "0", i == 11 ? "read x → 1" : "write x=" + (i == 10 ? 0 : 1), Outcome.OK)).toArray(Call[]::new);
         List<Part> parts = LongStream.range(0, 12).mapToObj(i -> new Part(2 * i, calls[(int) i].says(), false)).toList();
-        Impasse impasse = new Impasse(parts, LongStream.range(0, 11).mapToObj(i -> 2 * i).toList(), List.of("x is 0"), List.of(new Next(22, "read x → 1 cannot be: x is 0")));
+        Impasse impasse = new Impasse(parts, LongStream.range(0, 11).mapToObj(i -> 2 * i).toList(), List.of("x is 0"), List.of(new Next(22, "read x → 1 is impossible: x is 0")));
         assertThat(drawn(impasse, List.of(), calls)).isEqualTo("""
                            0.020 s           0.021 s             0.023 s
                 process 0  ├─ #20 write x=0 ─┤├─ #22 read x → 1 ─┤
@@ -75,7 +75,7 @@ class AnomalyTextTest {
                 A longest linearizable prefix ends with #6, #8, #10, #12, #14, #16, #18, #20.
                 Then x is 0.
                 Next would be
-                  #22, but read x → 1 cannot be: x is 0
+                  #22, but read x → 1 is impossible: x is 0
 
                 10 other operations are needed to know that, the latest first:
                 #18 process 0 on n1: write x=1, ok at revision 19, 0.018 s to 0.019 s

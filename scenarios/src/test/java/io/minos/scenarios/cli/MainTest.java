@@ -86,7 +86,7 @@ class MainTest {
                 {"index":4,"time":4000000,"process":"1","node":"n1","type":"ok","f":"read","value":{"key":"x","kv":null}}
                 """);
         assertThat(execute("recheck", directory.toString())).isEqualTo(1);
-        assertThat(out.toString()).contains("├─ #1 write x=1 ─┤", "├─ #3 read x → missing ─┤", "A longest linearizable prefix: #1.", "  #3, but read x → missing cannot be: x is 1");
+        assertThat(out.toString()).contains("├─ #1 write x=1 ─┤", "├─ #3 read x → missing ─┤", "A longest linearizable prefix: #1.", "  #3, but read x → missing is impossible: x is 1");
     }
 
     static Stream<Arguments> mistakes() {

@@ -30,7 +30,7 @@ record Contradiction(Timeline<?, ?> timeline, int event, List<Configuration> bef
         for (int slot = Bits.next(at.due(), 0); slot >= 0; slot = Bits.next(at.due(), slot + 1)) {
             int operation = timeline.inSlot(slot);
             if (timeline.step(at.state(), operation) != Transitions.NONE) continue;
-            blocked.add(new Finding.Blocked(timeline.span(operation).id(), timeline.describeOperation(operation) + " cannot be: " + timeline.describe(at.state())));
+            blocked.add(new Finding.Blocked(timeline.span(operation).id(), timeline.describeOperation(operation) + " is impossible: " + timeline.describe(at.state())));
         }
         return blocked;
     }

@@ -84,7 +84,7 @@ final class Clusters<A> {
         for (Span<A> span : spans) {
             Footprint footprint = model.footprint(span.action());
             for (Fact fact : footprint.observes()) {
-                if (fact.value() != null && !writers.containsKey(fact)) clash(new Finding.Blocked(span.id(), model.describeAction(span.action()) + " cannot be: no operation wrote that"));
+                if (fact.value() != null && !writers.containsKey(fact)) clash(new Finding.Blocked(span.id(), model.describeAction(span.action()) + " is impossible: no operation wrote that"));
                 if (footprint.pure()) {
                     readers.computeIfAbsent(fact, absent -> new ArrayList<>(2)).add(span);
                 } else {
@@ -119,7 +119,7 @@ final class Clusters<A> {
             follow(block, footprint.produces().get(0), linked);
         }
         spans.stream().filter(span -> !model.footprint(span.action()).pure() && !linked.contains(span.id())).findFirst()
-                .ifPresent(span -> clash(new Finding.Blocked(span.id(), model.describeAction(span.action()) + " cannot be: what it found can only be there after it")));
+                .ifPresent(span -> clash(new Finding.Blocked(span.id(), model.describeAction(span.action()) + " is impossible: what it found can only be there after it")));
     }
 
     private void follow(Block<A> block, Fact from, Set<Long> linked) {

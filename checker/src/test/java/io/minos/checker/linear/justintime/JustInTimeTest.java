@@ -115,7 +115,7 @@ class JustInTimeTest {
         assertThat(engine.check(spans, MODEL, Budget.unlimited())).isInstanceOfSatisfying(Finding.NotLinearizable.class, found -> {
             assertThat(found.prefix()).containsExactly(0L, 1L);
             assertThat(found.states()).containsExactly("x is a");
-            assertThat(found.blocked()).containsExactly(new Finding.Blocked(2, "read x → b cannot be: x is a"));
+            assertThat(found.blocked()).containsExactly(new Finding.Blocked(2, "read x → b is impossible: x is a"));
             assertThat(found.steps()).isPositive();
         });
     }

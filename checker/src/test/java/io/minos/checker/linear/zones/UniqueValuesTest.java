@@ -98,12 +98,12 @@ final class UniqueValuesTest {
 
     @Test
     void a_value_that_nobody_wrote_is_told_by_who_found_it() {
-        assertThat(blocked(write(1, 0, 1, "a"), read(2, 2, 3, "b"))).containsExactly(new Finding.Blocked(2, "read x → b cannot be: no operation wrote that"));
+        assertThat(blocked(write(1, 0, 1, "a"), read(2, 2, 3, "b"))).containsExactly(new Finding.Blocked(2, "read x → b is impossible: no operation wrote that"));
     }
 
     @Test
     void values_that_were_only_replaced_by_each_other_were_never_there() {
-        assertThat(blocked(cas(1, 0, 9, "a", "b"), cas(2, 1, 8, "b", "a"))).containsExactly(new Finding.Blocked(1, "cas x a→b → succeeded cannot be: what it found can only be there after it"));
+        assertThat(blocked(cas(1, 0, 9, "a", "b"), cas(2, 1, 8, "b", "a"))).containsExactly(new Finding.Blocked(1, "cas x a→b → succeeded is impossible: what it found can only be there after it"));
     }
 
     @Test
