@@ -44,10 +44,12 @@ import java.util.stream.Stream;
 public final class SegmentedJudgement {
     /** The fact of a run with a sentence for each figure that grows steadily. */
     public static final String GROWTH = "growth";
+    private static final String DURATION = "durationMillis";
     private static final int EXCUSED_MAX = 20;
 
     private final Map<String, Object> run;
     private final int planned;
+    private final long segmentMillis;
     private final List<Segment> segments = new ArrayList<>();
     private final Map<String, SegmentedCheck> checks = new LinkedHashMap<>();
     private final Map<String, SkippedCheck> skipped = new LinkedHashMap<>();
@@ -69,7 +71,7 @@ public final class SegmentedJudgement {
         run = new ObjectMapper().convertValue(first, new TypeReference<LinkedHashMap<String, Object>>() {});
         run.remove(SegmentEnd.SEGMENT);
         planned = first.path(SegmentEnd.SEGMENTS).asInt();
-        run.put("durationMillis", first.path("durationMillis").asLong() * planned);
+        segmentMillis = first.path(DURATION).asLong();
     }
 
     /**
@@ -193,6 +195,7 @@ public final class SegmentedJudgement {
                 : segments.stream().filter(segment -> segment.verdict() == verdict).findFirst()
                         .map(segment -> "In segment " + segment.number() + ": " + segment.reason()).orElse(completeness().reason());
         Map<String, Object> facts = new LinkedHashMap<>(run);
+        facts.put(DURATION, segmentMillis * segments.size());
         Optional.of(Growth.of(segments)).filter(growth -> !growth.isEmpty()).ifPresent(growth -> facts.put(GROWTH, growth));
         Hypothesis stated = experiment.hypothesis();
         return new Judgement(Judgement.FORMAT_VERSION, verdict, reason, facts, results, faults,

@@ -1,6 +1,7 @@
 package io.minos.scenarios.segment;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.judge.Judge;
@@ -60,11 +61,18 @@ public final class SegmentJudge {
         Path first = Reports.history(LongRunReports.segment(run, 1));
         var segments = new SegmentJudge(run, HistoryReader.run(first).orElseGet(() -> HistoryReader.read(first).run()), judge, console);
         int last = LongRunReports.lastSegment(run);
-        for (int number = 1; number <= last; number++) {
-            // A crash can leave the last directory without a line of history.
-            if (number < last || number == 1 || hasBegun(LongRunReports.segment(run, number))) {
-                segments.check(number);
+        try {
+            for (int number = 1; number <= last; number++) {
+                // A crash can leave the last directory without a line of history.
+                if (number < last || number == 1 || hasBegun(LongRunReports.segment(run, number))) {
+                    segments.check(number);
+                }
             }
+        } catch (HarnessFailure damaged) {
+            if (segments.soFar() == Verdict.INVALID) {
+                segments.report(); // A violation stands, and an older VALID must not hide it.
+            }
+            throw damaged;
         }
         return segments.report();
     }
