@@ -1,5 +1,6 @@
 <configuration>
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
+  <turboFilter class="io.minos.node.runtime.ConnectRaceFilter"/>
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <encoder><pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSS} %-5level %msg%n%ex{short}</pattern></encoder>
