@@ -1,6 +1,7 @@
 package io.minos.reports;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.minos.checker.history.SegmentEnd;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Segment;
@@ -36,6 +37,11 @@ public final class LongRunReports {
     public static boolean isLongRun(Path run) {
         return Files.isDirectory(run.resolve(SEGMENTS), LinkOption.NOFOLLOW_LINKS) && !Files.exists(Reports.history(run))
                 && (Files.exists(run.resolve(FIGURES)) || Files.exists(Reports.history(segment(run, 1))));
+    }
+
+    /** Returns whether this is the judgement of one segment. */
+    public static boolean isSegment(Judgement judgement) {
+        return judgement.run().containsKey(SegmentEnd.SEGMENT);
     }
 
     /** Returns the highest number of a segment in the directory; 0 if there is none. */

@@ -36,6 +36,9 @@ public final class HistoryFile {
      */
     public static Path in(Path path) {
         if (!Files.isDirectory(path)) return path;
+        if (Files.isRegularFile(path.resolve("segments.json"))) {
+            throw new HarnessFailure(path + " is a long run: use recheck, or give the directory of one of its segments.");
+        }
         Stream<Path> named = NAMES.stream().flatMap(name -> Stream.of(name, name + ".gz")).map(path::resolve);
         return Stream.concat(named, Stream.concat(Stream.of(path.resolve(EtcdReport.OPERATIONS)), EtcdReport.files(path).stream())).filter(Files::isRegularFile).findFirst()
                 .orElseThrow(() -> new HarnessFailure(path + " is a directory without a history: it has none of " + String.join(", ", NAMES) + " and client-*/" + EtcdReport.OPERATIONS + "."));

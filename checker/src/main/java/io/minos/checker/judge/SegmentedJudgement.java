@@ -46,6 +46,9 @@ public final class SegmentedJudgement {
     public static final String GROWTH = "growth";
     private static final String DURATION = "durationMillis";
     private static final int EXCUSED_MAX = 20;
+    private static final List<String> SHARED_FACTS = List.of("command", "target", "targetSha256", "scenarioSha256", SegmentEnd.SEGMENTS);
+    /** The wall clock may be set back during a run. */
+    private static final Duration CLOCK_STEP_MAX = Duration.ofHours(1);
 
     private final Map<String, Object> run;
     private final int planned;
@@ -81,11 +84,10 @@ public final class SegmentedJudgement {
      */
     public Segment add(History history, Judgement judgement) {
         int number = segments.size() + 1;
-        if (history.run().path(SegmentEnd.SEGMENT).asInt() != number || number > planned
-                || !history.run().path("command").asText().equals(String.valueOf(run.getOrDefault("command", "")))) {
-            throw new HarnessFailure("Segment " + number + " is missing, or belongs to another run.");
-        }
         long start = startNanos(history);
+        difference(number, history, start).ifPresent(difference -> {
+            throw new HarnessFailure("Segment " + number + " does not belong in this place of the run: " + difference + ".");
+        });
         for (CheckResult result : judgement.checks()) {
             checks.computeIfAbsent(result.check(), absent -> new SegmentedCheck(result)).add(number, result);
         }
@@ -102,6 +104,18 @@ public final class SegmentedJudgement {
         segments.add(new Segment(number, start, judgement.verdict(), judgement.reason(), judgement.counts().operations(),
                 judgement.effectiveFaults().size(), nodes(history, end), end.map(SegmentEnd::driverHeapBytes).orElse(0L)));
         return segments.get(number - 1);
+    }
+
+    private Optional<String> difference(int number, History history, long startNanos) {
+        if (history.run().path(SegmentEnd.SEGMENT).asInt() != number) {
+            return Optional.of("its history is that of segment " + history.run().path(SegmentEnd.SEGMENT).asInt());
+        } else if (number > planned) {
+            return Optional.of("the first segment plans only " + planned);
+        } else if (number > 1 && startNanos < segments.get(number - 2).startNanos() - CLOCK_STEP_MAX.toNanos()) {
+            return Optional.of("it started before the segment that precedes it");
+        }
+        return SHARED_FACTS.stream().filter(name -> !history.run().path(name).asText().equals(String.valueOf(run.getOrDefault(name, ""))))
+                .findFirst().map(name -> "its field " + name + " differs from the first segment's");
     }
 
     private long startNanos(History history) {
@@ -190,8 +204,8 @@ public final class SegmentedJudgement {
                 .sorted(Comparator.comparingLong(Performance::operations).reversed()).toList();
         var counts = new Counts(kinds.stream().mapToLong(Performance::operations).sum(), kinds.stream().mapToLong(Performance::ok).sum(),
                 kinds.stream().mapToLong(Performance::fail).sum(), kinds.stream().mapToLong(Performance::info).sum(), errors);
-        String reason = verdict == Verdict.VALID || counts.operations() > 0 && results.stream().anyMatch(result -> result.verdict() == verdict)
-                ? Judge.reason(verdict, results, counts, faults)
+        boolean aCheckDecides = checks.values().stream().anyMatch(check -> check.result().verdict() == verdict);
+        String reason = verdict == Verdict.VALID || aCheckDecides ? Judge.reason(verdict, results, counts, faults)
                 : segments.stream().filter(segment -> segment.verdict() == verdict).findFirst()
                         .map(segment -> "In segment " + segment.number() + ": " + segment.reason()).orElse(completeness().reason());
         Map<String, Object> facts = new LinkedHashMap<>(run);
@@ -207,7 +221,7 @@ public final class SegmentedJudgement {
 
     private CheckResult completeness() {
         boolean complete = segments.size() == planned && problem.isEmpty();
-        String reason = complete ? "all " + planned + " segments ran"
+        String reason = complete ? planned + " of " + planned + " segments ran" : segments.size() == planned ? problem
                 : segments.size() + " of " + planned + " segments have been checked" + (problem.isEmpty() ? "" : "; " + problem);
         return new CheckResult(SegmentEnd.SEGMENTS, "Every segment of the run has been recorded and checked.",
                 complete ? Verdict.VALID : Verdict.UNKNOWN, reason, List.of(), 0, Map.of(), 0);

@@ -98,9 +98,10 @@ class SegmentedJudgementTest {
     }
 
     @Test
-    void a_segment_that_is_missing_is_refused() {
+    void a_segment_that_is_missing_or_of_another_run_is_refused() {
+        assertThatThrownBy(() -> judged(Stream.of(segment(1, 3, "1"), segment(2, 2, "1")))).hasMessageContaining("its field segments differs");
         assertThatThrownBy(() -> judged(Stream.of(segment(1, 3, "1"), segment(3, 3, "1"))))
-                .isInstanceOf(HarnessFailure.class).hasMessageContaining("Segment 2 is missing");
+                .isInstanceOf(HarnessFailure.class).hasMessageContaining("its history is that of segment 3");
     }
 
     @Test

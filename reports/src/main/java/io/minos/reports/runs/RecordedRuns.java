@@ -16,9 +16,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -78,6 +80,7 @@ public record RecordedRuns(List<RecordedRun> runs, List<Unusable> unusable, int 
         Map<String, RecordedRun> runs = new LinkedHashMap<>();
         List<Unusable> unusable = new ArrayList<>();
         List<RecordedRun> copied = new ArrayList<>();
+        Map<Path, Verdict> verdicts = new HashMap<>();
         int copies = 0;
         for (Path directory : directories) {
             List<Path> found = new ArrayList<>();
@@ -93,6 +96,10 @@ public record RecordedRuns(List<RecordedRun> runs, List<Unusable> unusable, int 
                 }
                 try {
                     RecordedRun read = new RecordedRun(run, JudgementFile.read(run.resolve(Reports.RESULT)));
+                    if (LongRunReports.isSegment(read.judgement()) && !countsByItself(read, verdicts, unusable)) {
+                        continue;
+                    }
+                    verdicts.put(absolute(run), read.judgement().verdict());
                     RecordedRun first = runs.putIfAbsent(read.identity(), read);
                     if (first != null) {
                         copies++;
@@ -108,6 +115,22 @@ public record RecordedRuns(List<RecordedRun> runs, List<Unusable> unusable, int 
             }
         }
         return new RecordedRuns(List.copyOf(runs.values()), unusable, copies, copied);
+    }
+
+    /**
+     * A segment belongs to its long run, and is no evidence without it. It counts by itself only if it shows something
+     * worse than that run's result does, as it may after it was checked again.
+     *
+     * @param verdicts of the runs that have been found so far, by directory; a long run comes before its segments
+     */
+    private static boolean countsByItself(RecordedRun segment, Map<Path, Verdict> verdicts, List<Unusable> unusable) {
+        Verdict own = segment.judgement().verdict();
+        Optional<Verdict> whole = Optional.ofNullable(absolute(segment.directory()).getParent()).map(Path::getParent).map(verdicts::get);
+        if (whole.isEmpty() && own == Verdict.VALID) {
+            unusable.add(new Unusable(segment.directory(), "It is only one segment of a long run. Give that run's directory.", true,
+                    new Provenance(segment.judgement().run())));
+        }
+        return own.compareTo(whole.orElse(Verdict.VALID)) > 0;
     }
 
     private static Unusable unusable(Path run, String why) {
@@ -135,7 +158,7 @@ public record RecordedRuns(List<RecordedRun> runs, List<Unusable> unusable, int 
         }
         try (Stream<Path> entries = Files.list(directory)) {
             for (Path below : entries.filter(Files::isDirectory).sorted().toList()) {
-                if (!isRun || !below.endsWith(NODES) && !(below.endsWith(LongRunReports.SEGMENTS) && LongRunReports.isLongRun(directory))) {
+                if (!isRun || !below.endsWith(NODES)) {
                     find(below, depth - 1, found);
                 }
             }

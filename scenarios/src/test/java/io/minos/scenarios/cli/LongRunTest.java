@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.checker.history.SavedText;
+import io.minos.checker.verdict.Verdict;
 import io.minos.reports.runs.RecordedRuns;
 import io.minos.scenarios.files.FileTrees;
 import java.io.InputStream;
@@ -12,6 +13,7 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -35,7 +37,7 @@ class LongRunTest {
     }
 
     @Test
-    void segments_share_a_cluster_and_one_wrong_response_or_a_lost_segment_changes_the_verdict() throws Exception {
+    void segments_share_a_cluster_and_one_wrong_response_changes_the_verdict() throws Exception {
         StoreRuns.assumeInstalled("etcd");
         Path run = directory.resolve("run");
         Path scenario = Files.writeString(directory.resolve("long.yaml"), """
@@ -54,16 +56,23 @@ class LongRunTest {
         assertThat(minos("shrink", run)).isEqualTo(Main.USAGE);
         assertThat(printed).contains("one INVALID segment");
 
-        FileTrees.delete(run.resolve("segments/0003"));
-        assertThat(minos("recheck", run)).as(() -> printed).isEqualTo(2);
-        assertThat(printed).contains("2 of 3 segments have been checked");
+        assertThat(RecordedRuns.in(List.of(run.resolve("segments"))).runs()).as("segments without their run").isEmpty();
+
 
         Path packed = run.resolve("segments/0002/history.jsonl.gz");
         try (InputStream history = SavedText.open(packed)) {
             Files.writeString(packed, new String(history.readAllBytes(), StandardCharsets.UTF_8)
                     .replaceFirst("(\"f\":\"read\",\"value\":\\{\"key\":\"r/[^\\n]*\"value\":\")v", "$1never-written-"));
         }
+        assertThat(minos("recheck", packed.getParent())).as(() -> printed).isOne();
+        assertThat(RecordedRuns.in(List.of(run)).runs()).map(found -> found.judgement().verdict()).containsExactly(Verdict.VALID, Verdict.INVALID);
+
+        // As a crash of Minos leaves the last segment, with a panic that only the whole log has.
+        FileTrees.delete(run.resolve("segments/0003/nodes"));
+        Files.delete(run.resolve("segments/0003/result.json"));
+        Files.writeString(run.resolve("nodes/n1.log"), "panic: at the very end\n", StandardOpenOption.APPEND);
         assertThat(minos("recheck", run)).as(() -> printed).isOne();
+        assertThat(printed).containsPattern("INVALID +node-logs +In segment 3: .*at the very end");
         assertThat(run.resolve("report.html")).content().contains("segments/0002/report.html");
         assertThat(run.resolve("segments/0002/report.html")).content().contains("never-written-");
     }

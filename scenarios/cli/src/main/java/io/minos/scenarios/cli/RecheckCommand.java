@@ -40,6 +40,9 @@ final class RecheckCommand extends Subcommand {
         try {
             Judgement judgement = isLong ? checkSegments() : Run.judge(directory, RunLogs.in(directory), checkTime.time());
             Conclusion.print(terminal(), judgement, directory);
+            if (LongRunReports.isSegment(judgement)) {
+                terminal().println("This is one segment. The reports of its long run change only if you recheck that run.");
+            }
             return judgement.verdict().exitCode();
         } catch (HarnessFailure e) {
             throw new ScenarioException(e.getMessage()); // the file is wrong, and Minos is not

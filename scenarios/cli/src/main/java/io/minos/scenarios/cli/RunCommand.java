@@ -30,6 +30,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -180,7 +181,8 @@ final class RunCommand extends Subcommand {
                 RunPlanner.Planned planned = plan(name, chosen(name));
                 TimeLine.print(terminal, planned.plan());
                 if (planned.segments() > 1) {
-                    terminal.println("  this is one of " + planned.segments() + " segments, which run on the same cluster");
+                    terminal.printf(Locale.ROOT, "  this is one of %d segments on the same cluster, which take about %,d minutes together%n",
+                            planned.segments(), planned.plan().scenario().expectedRunTime().multipliedBy(planned.segments()).plusSeconds(59).toMinutes());
                 }
             }
             return 0;

@@ -1,7 +1,10 @@
 package io.minos.scenarios.segment;
 
+import io.minos.reports.LongRunReports;
+import io.minos.reports.Reports;
 import io.minos.scenarios.logs.RunLogs;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
@@ -11,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.zip.GZIPInputStream;
 
 /** Copies into each segment's directory what the nodes have logged since the segment before. */
 public final class LogSlices {
@@ -22,6 +26,26 @@ public final class LogSlices {
     /** @param run the long run's directory */
     public LogSlices(Path run) {
         nodes = run.resolve(RunLogs.NODES);
+    }
+
+    /** Gives the last segment the rest of the nodes' logs, if Minos ended before it could. */
+    static void completeAfterCrash(Path run, int last) throws IOException {
+        var slices = new LogSlices(run);
+        Path segment = LongRunReports.segment(run, last);
+        if (!Files.isDirectory(slices.nodes) || Files.exists(segment.resolve(RunLogs.NODES)) || Files.exists(segment.resolve(Reports.RESULT))) {
+            return;
+        }
+        for (int number = 1; number < last; number++) {
+            Path earlier = LongRunReports.segment(run, number).resolve(RunLogs.NODES);
+            for (String node : RunLogs.in(earlier.getParent()).keySet()) {
+                Path plain = earlier.resolve(node + RunLogs.SUFFIX);
+                try (InputStream in = Files.exists(plain) ? Files.newInputStream(plain)
+                        : new GZIPInputStream(Files.newInputStream(earlier.resolve(plain.getFileName() + ".gz")))) {
+                    slices.copiedBytes.merge(slices.nodes.resolve(plain.getFileName()), in.transferTo(OutputStream.nullOutputStream()), Long::sum);
+                }
+            }
+        }
+        slices.copyTo(segment, true);
     }
 
     /** @param last whether the nodes have stopped; until then, a line that has no end yet is left for the next segment */

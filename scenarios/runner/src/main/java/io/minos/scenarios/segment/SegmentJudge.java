@@ -61,6 +61,7 @@ public final class SegmentJudge {
         Path first = Reports.history(LongRunReports.segment(run, 1));
         var segments = new SegmentJudge(run, HistoryReader.run(first).orElseGet(() -> HistoryReader.read(first).run()), judge, console);
         int last = LongRunReports.lastSegment(run);
+        LogSlices.completeAfterCrash(run, last);
         try {
             for (int number = 1; number <= last; number++) {
                 // A crash can leave the last directory without a line of history.
@@ -71,8 +72,9 @@ public final class SegmentJudge {
         } catch (HarnessFailure damaged) {
             if (segments.soFar() == Verdict.INVALID) {
                 segments.report(); // A violation stands, and an older VALID must not hide it.
+                throw damaged;
             }
-            throw damaged;
+            throw new HarnessFailure(damaged.getMessage() + " The reports of " + run + " are unchanged.", damaged);
         }
         return segments.report();
     }
