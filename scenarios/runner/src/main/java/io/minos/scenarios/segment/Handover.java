@@ -143,8 +143,11 @@ public final class Handover {
     private boolean keep(String node, int segment, long deadline) throws InterruptedException {
         String key = String.format(Locale.ROOT, "%s%04d", KEPT, segment);
         String value = "segment-" + segment;
-        if (until(deadline, () -> send(node, Operation.of(new Action.Write(key, value))).success()).isEmpty()) {
-            return false;
+        // After two writes, a key's version and create revision depend on a revision that is soon compacted.
+        for (String written : List.of("replaced", value)) {
+            if (until(deadline, () -> send(node, Operation.of(new Action.Write(key, written))).success()).isEmpty()) {
+                return false;
+            }
         }
         // The read tells the revisions. If it lacks the acknowledged write, the next segment's check reports that.
         return until(deadline, () -> list(node, KEPT, false)).map(keys -> kept.add(keys.stream()
