@@ -130,7 +130,8 @@ class ScenarioDrawTest {
         for (int first = 0; first + 16 <= SEEDS; first += 16) {
             assertThat(all.subList(first, first + 16)).flatMap(Scenario::faults)
                     .anyMatch(fault -> fault.kind() == FaultKind.PARTITION && fault.target() instanceof Target.Leader)
-                    .anyMatch(fault -> fault.kind() == FaultKind.KILL && fault.target() instanceof Target.All);
+                    .anyMatch(fault -> Set.of(FaultKind.KILL, FaultKind.POWER_CUT).contains(fault.kind())
+                            && fault.target() instanceof Target.All);
         }
     }
 
