@@ -129,13 +129,13 @@ public final class LongRun {
 
     private void start(Runner runner, ObjectNode facts) throws IOException {
         runner.setUp();
-        judge = newJudge(facts, console);
+        judge = newJudge(facts);
         judge().report(); // From now on, a crash leaves a result that says how far the run came.
     }
 
     /** The checks share one thread, so that they take no more than one processor from the nodes. */
-    private SegmentJudge newJudge(ObjectNode facts, Consumer<String> lines) {
-        return new SegmentJudge(options.directory(), facts, new Judge(Runnable::run, options.timePerCheck()).growing(), lines);
+    private SegmentJudge newJudge(ObjectNode facts) {
+        return new SegmentJudge(options.directory(), facts, new Judge(Runnable::run, options.timePerCheck()).growing(), console);
     }
 
     private void takeOver(Runner runner) {
@@ -152,7 +152,7 @@ public final class LongRun {
                 .verdict() != Verdict.INVALID) {
             throw failure;
         }
-        judge = newJudge(facts, console);
+        judge = newJudge(facts);
         return false;
     }
 
