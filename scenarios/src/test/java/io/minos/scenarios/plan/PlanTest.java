@@ -13,6 +13,7 @@ import io.minos.nemesis.fault.Target;
 import io.minos.reports.Caveats;
 import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.scenario.ApiWorkload;
+import io.minos.scenarios.scenario.AuthWorkload;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.KnownBugTriggers;
@@ -78,6 +79,17 @@ class PlanTest {
         assertThat(under.apply("member-replace").scenario().workloads()).containsExactly(new MaintenanceWorkload(1, false, true));
         assertThat(under.apply("member-replace").differences())
                 .containsExactly("The workload maintenance changes no members, since the faults may.");
+    }
+
+    @Test
+    void a_single_member_is_spared_what_makes_members_diverge_only_if_a_fault_can_make_it_replay_its_log() {
+        Scenario quiet = ScenarioFile.parse("f.yaml", "name: s\ncluster: {nodes: 1}\nworkloads: [{kind: auth}]\n");
+        Scenario killed = ScenarioFile.parse("f.yaml", "name: s\ncluster: {nodes: 1}\nworkloads: [{kind: auth}]\nfaults: [{kind: kill, target: all, at: 1s, for: 1s}]\n");
+        KnownBugTriggers old = new KnownBugTriggers("etcd", "3.6.14");
+
+        assertThat(old.withoutCorruption(quiet)).isEqualTo(quiet);
+        assertThat(old.withoutCorruption(killed).workloads(AuthWorkload.class)).noneMatch(AuthWorkload::rangesInWrites).hasSize(1);
+        assertThat(new KnownBugTriggers("etcd", "3.7.0").withoutCorruption(killed)).isEqualTo(killed);
     }
 
     @Test

@@ -53,9 +53,12 @@ public final class KnownBugTriggers {
         return scenario.with(Map.of("workloads", workloads, COMPACTION, compacts ? scenario.compactEvery() : Duration.ZERO));
     }
 
-    /** Returns the scenario without the requests that make the members of this version diverge for good. */
+    /**
+     * Returns the scenario without the requests that make the members of this version diverge for good. A single member
+     * diverges from its own past if a fault restarts it: it replays its log as a member that responds to no client.
+     */
     public Scenario withoutCorruption(Scenario scenario) {
-        return bugs.contains(DIVERGENCE) && scenario.cluster().nodes() > 1
+        return bugs.contains(DIVERGENCE) && (scenario.cluster().nodes() > 1 || !scenario.faults().isEmpty())
                 ? without(scenario, Objects.requireNonNull(TRIGGERS.get(DIVERGENCE))) : scenario;
     }
 
