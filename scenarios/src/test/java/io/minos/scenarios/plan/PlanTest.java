@@ -82,7 +82,7 @@ class PlanTest {
     }
 
     @Test
-    void a_single_member_is_spared_what_makes_members_diverge_only_if_a_fault_can_make_it_replay_its_log() {
+    void diverging_transactions_are_held_back_from_a_single_member_only_if_the_run_has_faults() {
         Scenario quiet = ScenarioFile.parse("f.yaml", "name: s\ncluster: {nodes: 1}\nworkloads: [{kind: auth}]\n");
         Scenario killed = ScenarioFile.parse("f.yaml", "name: s\ncluster: {nodes: 1}\nworkloads: [{kind: auth}]\nfaults: [{kind: kill, target: all, at: 1s, for: 1s}]\n");
         KnownBugTriggers old = new KnownBugTriggers("etcd", "3.6.14");
