@@ -125,6 +125,16 @@ public final class KnownBugs {
             etcd(14110, "a member panics if a read-only transaction is cancelled while it reads",
                     Set.of(NODE_LOGS), Set.of("panic"), "3.5 until 3.5.5")
                     .saying("\"unexpected error during txn\",\"error\":\"context "),
+            etcd(13119, "a member panics at every start when it replays the removal of a member that its database already lacks",
+                    Set.of(NODE_LOGS), Set.of("panic"), "3.5 until 3.5.1")
+                    .saying("unexpected removal of unknown remote peer"),
+            row("etcd", "etcd pull request 13205", "https://github.com/etcd-io/etcd/pull/13205",
+                    "a member that learns from a snapshot that authentication is on rejects every token",
+                    Set.of("recovery"), Set.of("node-down", "no-writes"), "3.4 until 3.4.19", "3.5 until 3.5.5")
+                    .saying("last error: invalid-token"),
+            row("etcd", "etcd pull request 13435", "https://github.com/etcd-io/etcd/pull/13435",
+                    "a read-only transaction is refused when the database exceeds its quota",
+                    Set.of("quota"), Set.of("read-refused"), "3.4 until 3.4.20", "3.5 until 3.5.7").saying("^#[^:]*: txn "),
             etcd(20426, "a leader whose database is ahead of its commit index after a crash fails an assertion of ETCD_VERIFY when it sends a snapshot",
                     Set.of(NODE_LOGS), Set.of("panic"), "3.7 to 3.7.99")
                     .saying("consistent_index isn't equal to snapshot index"),

@@ -11,6 +11,7 @@ import io.minos.checker.check.WatchCheck;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Notation;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.KnownBug;
 import io.minos.checker.verdict.Verdict;
@@ -130,6 +131,26 @@ class KnownBugsTest {
 
         assertThat(KnownBugs.of("etcd", "3.7.5").namedIn(List.of(found), new Circumstances(() -> history, Map.of())).get(0).anomalies())
                 .singleElement().extracting(anomaly -> anomaly.looksLike().name()).isEqualTo("etcd issue 20426");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            3.5.0;  13119; node-logs; panic;        n1 logged: panic: unexpected removal of unknown remote peer
+            3.5.1;  -;     node-logs; panic;        n1 logged: panic: unexpected removal of unknown remote peer
+            3.5.4;  13205; recovery;  node-down;    n3 answered no request for 60 s, and did not recover (last error: invalid-token).
+            3.5.4;  -;     recovery;  node-down;    n3 answered no request for 60 s, and did not recover (last error: timeout).
+            3.5.5;  -;     recovery;  node-down;    n3 answered no request for 60 s, and did not recover (last error: invalid-token).
+            3.5.6;  13435; quota;     read-refused; #9 process 4 on n2: txn [read t/0], failed: refused for lack of space, which it does not need.
+            3.5.6;  -;     quota;     read-refused; #9 process 4 on n2: read r/0, failed: refused for lack of space, which it does not need.
+            3.5.7;  -;     quota;     read-refused; #9 process 4 on n2: txn [read t/0], failed: refused for lack of space, which it does not need.
+            """)
+    void a_bug_that_shares_its_kind_of_anomaly_with_others_is_named_by_its_words(String version, String issue, String check, String kind, String summary) {
+        List<Anomaly> anomalies = List.of(new Anomaly(kind, summary, null, List.of(), List.of()));
+        CheckResult found = new CheckResult(check, "", Verdict.INVALID, summary, anomalies, 1, Map.of(), 0);
+
+        KnownBug named = KnownBugs.of("etcd", version).namedIn(found).anomalies().get(0).looksLike();
+
+        assertThat(named == null ? "-" : named.name().replaceAll("\\D", "")).isEqualTo(issue);
     }
 
     @Test
