@@ -1,5 +1,6 @@
 package io.minos.nemesis.disk;
 
+import static io.minos.nemesis.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -20,7 +21,6 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -108,14 +108,8 @@ final class IoTracerTest {
         return writer.inputReader().readLine();
     }
 
-    private static void await(BooleanSupplier condition) throws InterruptedException {
-        while (!condition.getAsBoolean()) {
-            Thread.sleep(5); // the test's time limit is the deadline
-        }
-    }
-
     private IoTrace.Hit hit() throws InterruptedException {
-        await(() -> tracer.trace().hit().isPresent());
+        await().until(() -> tracer.trace().hit().isPresent());
         return tracer.trace().hit().orElseThrow();
     }
 
@@ -132,7 +126,7 @@ final class IoTracerTest {
                 "done 1.wal.tmp", "done ../outside.wal", "done 2.wal", "failed 3.wal", "done 4.wal");
         assertThat(hit()).isEqualTo(new IoTrace.Hit("write", "3.wal", ""));
         assertThat(data.resolve("3.wal")).isEmptyFile();
-        await(() -> ProcFs.tracer(writer.pid()) == 0);
+        await().until(() -> ProcFs.tracer(writer.pid()) == 0);
     }
 
     @Test
@@ -205,7 +199,7 @@ final class IoTracerTest {
         assertThatThrownBy(() -> IoTracer.of(writer.pid(), IoRule.everySync(Duration.ZERO, Effect.NONE), directory.resolve("second")))
                 .hasMessageStartingWith("cannot trace pid " + writer.pid());
         Signal.STOP.send(writer.pid());
-        await(() -> ProcFs.state(writer.pid()).equals(Optional.of('t')));
+        await().until(() -> ProcFs.state(writer.pid()).equals(Optional.of('t')));
         Signal.CONT.send(writer.pid());
 
         assertThat(ask("append log 1")).isEqualTo("done log");

@@ -1,5 +1,6 @@
 package io.minos.nemesis.fault;
 
+import static io.minos.nemesis.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -18,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -118,17 +118,13 @@ final class SlowProcessFaultsTest {
         return start(command.toArray(String[]::new));
     }
 
-    private static void await(BooleanSupplier condition) {
-        assertThat(Deadline.await(Duration.ofSeconds(60), condition)).as("it holds within a minute").isTrue();
-    }
-
     private long written(String name) {
         return directory.resolve(name).toFile().length();
     }
 
     private void awaitMoreFrom(String name) {
         long before = written(name);
-        await(() -> written(name) > before + 20);
+        await().until(() -> written(name) > before + 20);
     }
 
     private Process writers() throws IOException {
@@ -167,7 +163,7 @@ final class SlowProcessFaultsTest {
 
         writers.destroyForcibly();
 
-        await(() -> !writers.isAlive());
+        await().until(() -> !writers.isAlive());
         stall.heal(seen::add);
     }
 
@@ -189,7 +185,7 @@ final class SlowProcessFaultsTest {
 
         throttle.inject(seen::add);
         Duration enough = threads.cpu().plusMillis(60);
-        await(() -> cpu(threads).compareTo(enough) >= 0);
+        await().until(() -> cpu(threads).compareTo(enough) >= 0);
         throttle.heal(seen::add);
 
         assertThat(Evidence.prove(seen)).as("%s", seen).isTrue();
@@ -209,7 +205,7 @@ final class SlowProcessFaultsTest {
     @ValueSource(booleans = {true, false})
     void a_throttle_has_no_effect_on_an_idle_process(boolean triesCgroup) throws IOException {
         long pid = start("sleep", "600").pid();
-        await(() -> ProcFs.describe(pid).startsWith("sleep") && ProcFs.state(pid).orElseThrow() == 'S');
+        await().until(() -> ProcFs.describe(pid).startsWith("sleep") && ProcFs.state(pid).orElseThrow() == 'S');
         Fault throttle = new CpuThrottle(injection(THROTTLE, pid), triesCgroup);
 
         throttle.inject(seen::add);
@@ -224,14 +220,14 @@ final class SlowProcessFaultsTest {
         assumeStalls();
         NodeThreads threads = NodeThreads.of(Host.HERE, writers().pid());
         Process minos = java(Injector.class, kind, threads.pids().get(0).toString());
-        await(() -> hasSpoken(minos) || !minos.isAlive());
-        await(() -> anyStopped(threads));
+        await().until(() -> hasSpoken(minos) || !minos.isAlive());
+        await().until(() -> anyStopped(threads));
         List<ProcessHandle> scripts = minos.descendants().toList();
 
         minos.destroyForcibly();
 
-        await(() -> scripts.stream().noneMatch(script -> ProcFs.alive(script.pid())));
-        await(() -> !anyStopped(threads));
+        await().until(() -> scripts.stream().noneMatch(script -> ProcFs.alive(script.pid())));
+        await().until(() -> !anyStopped(threads));
         awaitMoreFrom("first");
     }
 

@@ -1,5 +1,6 @@
 package io.minos.nemesis.process;
 
+import static io.minos.nemesis.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.nemesis.testkit.ChildNode;
@@ -53,7 +54,7 @@ final class ProcessTableTest {
     @Test
     void a_daemon_belongs_to_it_after_leaving_parent_and_session() throws Exception {
         Process shell = shell("(setsid sh -c 'echo $$; exec sleep 60' &); exec sleep 60", 1);
-        await(() -> ProcFs.stat(started.get(1).pid()).filter(stat -> Long.parseLong(stat[1]) != shell.pid()).isPresent());
+        await().until(() -> ProcFs.stat(started.get(1).pid()).filter(stat -> Long.parseLong(stat[1]) != shell.pid()).isPresent());
 
         assertThat(ProcessTable.now().tree(shell.pid())).containsExactlyInAnyOrder(startedPids());
     }
@@ -83,9 +84,9 @@ final class ProcessTableTest {
         Process shell = shell("sleep 60 & echo $!; wait", 1);
 
         Signal.STOP.send(shell.pid());
-        await(() -> inState('T'));
+        await().until(() -> inState('T'));
         Signal.CONT.send(shell.pid());
-        await(() -> inState('S'));
+        await().until(() -> inState('S'));
     }
 
     private boolean inState(char state) {
@@ -107,18 +108,6 @@ final class ProcessTableTest {
                 assertThat(SocketOwner.of(dialer, local, Map.of("other", other.pid()))).isEmpty();
                 assertThat(ProcFs.describe(SocketOwner.pid(dialer, local).orElseThrow())).matches("(bash|sleep) \\(pid \\d+\\)");
             }
-        }
-    }
-
-    private interface Condition {
-        boolean holds() throws IOException;
-    }
-
-    private static void await(Condition condition) throws Exception {
-        long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-        while (!condition.holds()) {
-            assertThat(System.nanoTime()).as("waited in vain").isLessThan(endNanos);
-            Thread.sleep(10);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.minos.node.front;
 
+import static io.minos.node.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -19,8 +20,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -48,16 +47,6 @@ class FrontTest {
 
     private Answer post(String path, String body) throws IOException {
         return HttpWire.ask(address, "POST", path, body);
-    }
-
-    private static void await(BooleanSupplier condition) throws TimeoutException {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > end) {
-                throw new TimeoutException("waited for 10 s");
-            }
-            Thread.onSpinWait();
-        }
     }
 
     @Test
@@ -97,9 +86,9 @@ class FrontTest {
         try (HttpWire wire = new HttpWire(address)) {
             String lock = "{\"name\":\"bG9jaw==\"}";
             wire.send(HttpWire.head("POST", "/v3/lock/lock", "Content-Length: " + lock.length()) + lock);
-            await(() -> !backend.held.isEmpty());
+            await().until(() -> !backend.held.isEmpty());
         }
-        await(() -> !ends.isEmpty());
+        await().until(() -> !ends.isEmpty());
         assertThat(ends).containsExactly(Code.CANCELLED);
     }
 
@@ -112,7 +101,7 @@ class FrontTest {
         };
         assertThat(post("/v3/watch", "{\"create_request\":{\"key\":\"Zm9v\"}}").body()).contains(EtcdError.NOT_SUPPORTED_FOR_LEARNER.text());
         told.complete(null);
-        await(() -> backend.watches.isEmpty() && front.streamCount() == 0);
+        await().until(() -> backend.watches.isEmpty() && front.streamCount() == 0);
     }
 
     @Test
@@ -135,7 +124,7 @@ class FrontTest {
                 throw new java.io.UncheckedIOException(e);
             }
         });
-        await(() -> !backend.held.isEmpty());
+        await().until(() -> !backend.held.isEmpty());
         @SuppressWarnings("unchecked")
         CompletableFuture<PutResponse> held = (CompletableFuture<PutResponse>) backend.held.get(0);
         held.complete(PutResponse.newBuilder().setPrevKv(KeyValue.newBuilder().setVersion(9)).build());
@@ -158,13 +147,11 @@ class FrontTest {
         backend.holding = true;
         try (HttpWire wire = new HttpWire(address)) {
             wire.send(HttpWire.head("POST", "/v3/kv/put", "Content-Length: 14") + "{\"key\":\"Zm9v\"}");
-            await(() -> !backend.held.isEmpty());
+            await().until(() -> !backend.held.isEmpty());
             backend.held.get(0).completeExceptionally(new IllegalStateException("planted by a test"));
             Answer answer = wire.answer(true);
             assertThat(answer.status()).isEqualTo(500);
             assertThat(answer.body()).contains("\"code\":13").doesNotContain("planted");
-        } catch (TimeoutException e) {
-            throw new AssertionError(e);
         }
     }
 
@@ -311,7 +298,7 @@ class FrontTest {
         Answer answer = post("/v3/watch", "{\"create_request\":");
         assertThat(answer.status()).isEqualTo(500);
         assertThat(answer.body()).isEqualTo("{\"error\":\"unexpected EOF\",\"message\":\"unexpected EOF\",\"code\":2}");
-        await(backend.watches::isEmpty);
+        await().until(backend.watches::isEmpty);
     }
 
     @Test
@@ -336,7 +323,7 @@ class FrontTest {
             wire.chunk();
             watch = backend.watches.get(0);
         }
-        await(() -> watch.closed);
+        await().until(() -> watch.closed);
     }
 
     @Test
@@ -347,7 +334,7 @@ class FrontTest {
             wire.start();
             wire.chunk();
         }
-        await(() -> backend.watches.isEmpty());
+        await().until(() -> backend.watches.isEmpty());
     }
 
     @Test
@@ -376,7 +363,7 @@ class FrontTest {
                 lines += chunk.chars().filter(c -> c == '\n').count();
                 assertThat(read).isLessThan(1L << 30);
             }
-            await(() -> watch.readyCalls > readyBefore);
+            await().until(() -> watch.readyCalls > readyBefore);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.minos.node.front;
 
+import static io.minos.node.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -33,9 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -72,16 +71,6 @@ class GrpcFrontTest {
 
     private static ManagedChannel channelTo(int port) {
         return NettyChannelBuilder.forAddress("127.0.0.1", port).usePlaintext().maxInboundMessageSize(64 << 20).build();
-    }
-
-    private static void await(BooleanSupplier condition) throws TimeoutException, InterruptedException {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > end) {
-                throw new TimeoutException("waited for 10 s");
-            }
-            TimeUnit.MILLISECONDS.sleep(1);
-        }
     }
 
     private static Status failure(Runnable call) {
@@ -133,7 +122,7 @@ class GrpcFrontTest {
     void an_answer_that_comes_later_from_another_thread_is_delivered() throws Exception {
         backend.holding = true;
         Future<PutResponse> answer = KVGrpc.newFutureStub(channel).put(PutRequest.newBuilder().setKey(KEY).build());
-        await(() -> !backend.held.isEmpty());
+        await().until(() -> !backend.held.isEmpty());
         assertThat(answer.isDone()).isFalse();
         completeHeld(PutResponse.newBuilder().setHeader(backend.header()).build());
         assertThat(answer.get(10, TimeUnit.SECONDS).getHeader().getRevision()).isEqualTo(2);
@@ -188,7 +177,7 @@ class GrpcFrontTest {
         Status tooLarge = failure(() -> raw("etcdserverpb.Maintenance/Status", new byte[MESSAGE_BYTES_MAX + 1]));
         assertThat(tooLarge.getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
         assertThat(tooLarge.getDescription()).isEqualTo("grpc: received message larger than max (528385 vs. 528384)");
-        await(() -> front.streamCount() == 0);
+        await().until(() -> front.streamCount() == 0);
     }
 
     @Test
@@ -237,8 +226,8 @@ class GrpcFrontTest {
         Status late = failure(() -> with(kv, "grpc-timeout", "50m").put(PutRequest.newBuilder().setKey(KEY).build()));
         assertThat(late.getCode()).isEqualTo(Status.Code.DEADLINE_EXCEEDED);
         assertThat(late.getDescription()).isEqualTo("context deadline exceeded");
-        await(() -> front.streamCount() == 0);
-        await(() -> backend.held.get(0).isCancelled());
+        await().until(() -> front.streamCount() == 0);
+        await().until(() -> backend.held.get(0).isCancelled());
         Status malformed = failure(() -> with(kv, "grpc-timeout", "soon").put(PutRequest.newBuilder().setKey(KEY).build()));
         assertThat(malformed.getCode()).isEqualTo(Status.Code.INTERNAL);
     }
@@ -264,7 +253,7 @@ class GrpcFrontTest {
         Status end = heard.end();
         assertThat(end.getCode()).isEqualTo(Status.Code.CANCELLED);
         assertThat(end.getDescription()).isEqualTo("etcdserver: watch canceled");
-        await(() -> backend.watches.isEmpty() && front.streamCount() == 0);
+        await().until(() -> backend.watches.isEmpty() && front.streamCount() == 0);
     }
 
     @Test
@@ -290,7 +279,7 @@ class GrpcFrontTest {
         requests.onNext(CREATE);
         heard.message();
         requests.onError(Status.CANCELLED.asException());
-        await(() -> backend.watches.isEmpty() && front.streamCount() == 0);
+        await().until(() -> backend.watches.isEmpty() && front.streamCount() == 0);
     }
 
     @Test
@@ -310,10 +299,10 @@ class GrpcFrontTest {
         keptAlive.message(); // or it would be held as well
         backend.holding = true;
         Future<PutResponse> waiting = KVGrpc.newFutureStub(through).put(PutRequest.newBuilder().setKey(KEY).build());
-        await(() -> backend.held.size() == 1 && front.streamCount() == 4);
+        await().until(() -> backend.held.size() == 1 && front.streamCount() == 4);
         relay.close();
-        await(() -> backend.watches.isEmpty() && front.streamCount() == 0);
-        await(() -> backend.held.get(0).isCancelled());
+        await().until(() -> backend.watches.isEmpty() && front.streamCount() == 0);
+        await().until(() -> backend.held.get(0).isCancelled());
         waiting.cancel(true);
         through.shutdownNow();
     }
@@ -329,7 +318,7 @@ class GrpcFrontTest {
             }
         }, new Metadata());
         call.sendMessage(CREATE);
-        await(() -> !backend.watches.isEmpty());
+        await().until(() -> !backend.watches.isEmpty());
         FakeBackend.FakeWatch watch = backend.watches.get(0);
         WatchResponse large = WatchResponse.newBuilder().addEvents(Event.newBuilder().setKv(KeyValue.newBuilder().setValue(ByteString.copyFrom(new byte[60_000])))).build();
         int sent = 0;
@@ -346,7 +335,7 @@ class GrpcFrontTest {
         for (int i = 0; i <= sent; i++) {
             heard.message();
         }
-        await(() -> watch.readyCalls > readyBefore);
+        await().until(() -> watch.readyCalls > readyBefore);
         call.cancel("done", null);
     }
 
@@ -361,7 +350,7 @@ class GrpcFrontTest {
         requests.onCompleted();
         assertThat(List.of(heard.message().getTTL(), heard.message().getTTL(), heard.message().getTTL())).containsExactly(60L, 0L, 60L);
         assertThat(heard.end().isOk()).isTrue();
-        await(() -> front.streamCount() == 0);
+        await().until(() -> front.streamCount() == 0);
     }
 
     @Test
@@ -398,7 +387,7 @@ class GrpcFrontTest {
         Status end = requiring.end();
         assertThat(end.getCode()).isEqualTo(Status.Code.UNAVAILABLE);
         assertThat(end.getDescription()).isEqualTo("etcdserver: no leader");
-        await(() -> backend.watches.size() == 1);
+        await().until(() -> backend.watches.size() == 1);
         assertThat(patient.isSilent(100)).isTrue();
     }
 

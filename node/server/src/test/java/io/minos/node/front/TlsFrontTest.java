@@ -1,5 +1,6 @@
 package io.minos.node.front;
 
+import static io.minos.node.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -21,8 +22,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
@@ -92,16 +91,6 @@ class TlsFrontTest {
     private void assertGetsNothing(SSLContext client) {
         assertThatThrownBy(() -> health(client)).isInstanceOf(IOException.class);
         assertThat(backend.healthAsked).as("the request has not been seen").isZero();
-    }
-
-    private static void await(BooleanSupplier condition) throws TimeoutException, InterruptedException {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > end) {
-                throw new TimeoutException("waited for 10 s");
-            }
-            TimeUnit.MILLISECONDS.sleep(1);
-        }
     }
 
     // ---- who is served
@@ -283,7 +272,7 @@ class TlsFrontTest {
             wire.chunk();
             watch = backend.watches.get(0);
         }
-        await(() -> watch.closed);
+        await().until(() -> watch.closed);
     }
 
     /** It is killed: its machine says so, without a word of TLS. */
@@ -298,7 +287,7 @@ class TlsFrontTest {
         wire.chunk();
         FakeBackend.FakeWatch watch = backend.watches.get(0);
         plain.close();
-        await(() -> watch.closed);
+        await().until(() -> watch.closed);
     }
 
     /** The look at the connection that finds out who left must not take anything of a stream that goes on. */

@@ -1,5 +1,6 @@
 package io.minos.node.runtime;
 
+import static io.minos.node.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -24,7 +25,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -57,17 +57,7 @@ class GrpcNodeTest {
     /** Whatever a test did, no call and no watch of it is left. */
     @AfterEach
     void nothing_is_left_behind() throws Exception {
-        await(() -> cluster.node(0).front().streamCount() == 0 && cluster.node(0).published().watchStreams() == 0);
-    }
-
-    private static void await(BooleanSupplier condition) throws TimeoutException, InterruptedException {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > end) {
-                throw new TimeoutException("waited for 10 s");
-            }
-            TimeUnit.MILLISECONDS.sleep(2);
-        }
+        await().until(() -> cluster.node(0).front().streamCount() == 0 && cluster.node(0).published().watchStreams() == 0);
     }
 
     private static ByteString bytes(String text) {
@@ -194,9 +184,9 @@ class GrpcNodeTest {
         assertThat(held.toStringUtf8()).isEqualTo("l1/" + Long.toHexString(lease));
         assertThat(lock("l1", lease).get(10, TimeUnit.SECONDS).getKey()).as("who holds it, holds it").isEqualTo(held);
         ListenableFuture<LockResponse> second = lock("l1", lease());
-        await(() -> keysUnder("l1/") == 2);
+        await().until(() -> keysUnder("l1/") == 2);
         ListenableFuture<LockResponse> third = lock("l1", lease());
-        await(() -> keysUnder("l1/") == 3);
+        await().until(() -> keysUnder("l1/") == 3);
         assertThat(catchThrowable(() -> second.get(100, TimeUnit.MILLISECONDS))).isInstanceOf(TimeoutException.class);
         unlock(held);
         ByteString next = second.get(10, TimeUnit.SECONDS).getKey();
@@ -209,11 +199,11 @@ class GrpcNodeTest {
     void who_stops_waiting_leaves_the_queue() throws Exception {
         ByteString held = lock("l2", lease()).get(10, TimeUnit.SECONDS).getKey();
         ListenableFuture<LockResponse> impatient = lock("l2", lease());
-        await(() -> keysUnder("l2/") == 2);
+        await().until(() -> keysUnder("l2/") == 2);
         ListenableFuture<LockResponse> patient = lock("l2", lease());
-        await(() -> keysUnder("l2/") == 3);
+        await().until(() -> keysUnder("l2/") == 3);
         impatient.cancel(true);
-        await(() -> keysUnder("l2/") == 2);
+        await().until(() -> keysUnder("l2/") == 2);
         assertThat(patient.isDone()).isFalse();
         unlock(held);
         unlock(patient.get(10, TimeUnit.SECONDS).getKey());
@@ -224,7 +214,7 @@ class GrpcNodeTest {
         long lease = lease();
         lock("l3", lease).get(10, TimeUnit.SECONDS);
         ListenableFuture<LockResponse> next = lock("l3", lease());
-        await(() -> keysUnder("l3/") == 2);
+        await().until(() -> keysUnder("l3/") == 2);
         LeaseGrpc.newBlockingStub(channel).leaseRevoke(LeaseRevokeRequest.newBuilder().setID(lease).build());
         unlock(next.get(10, TimeUnit.SECONDS).getKey());
     }
@@ -234,7 +224,7 @@ class GrpcNodeTest {
         ByteString held = lock("l4", lease()).get(10, TimeUnit.SECONDS).getKey();
         long lease = lease();
         ListenableFuture<LockResponse> waiting = lock("l4", lease);
-        await(() -> keysUnder("l4/") == 2);
+        await().until(() -> keysUnder("l4/") == 2);
         LeaseGrpc.newBlockingStub(channel).leaseRevoke(LeaseRevokeRequest.newBuilder().setID(lease).build());
         unlock(held);
         Status expired = Status.fromThrowable(catchThrowable(() -> waiting.get(10, TimeUnit.SECONDS)));
@@ -275,7 +265,7 @@ class GrpcNodeTest {
         assertThat(first.getKey().toStringUtf8()).isEqualTo("e1/" + Long.toHexString(first.getLease()));
         assertThat(observed.next().getKv().getValue().toStringUtf8()).isEqualTo("one");
         ListenableFuture<CampaignResponse> second = campaign("e1", "two");
-        await(() -> keysUnder("e1/") == 2);
+        await().until(() -> keysUnder("e1/") == 2);
         elections.proclaim(ProclaimRequest.newBuilder().setLeader(first).setValue(bytes("still one")).build());
         assertThat(observed.next().getKv().getValue().toStringUtf8()).isEqualTo("still one");
         assertThat(leaderOf("e1")).isEqualTo("still one");
@@ -294,9 +284,9 @@ class GrpcNodeTest {
     void a_candidate_that_stops_waiting_has_resigned() throws Exception {
         LeaderKey leader = campaign("e2", "one").get(10, TimeUnit.SECONDS).getLeader();
         ListenableFuture<CampaignResponse> second = campaign("e2", "two");
-        await(() -> keysUnder("e2/") == 2);
+        await().until(() -> keysUnder("e2/") == 2);
         second.cancel(true);
-        await(() -> keysUnder("e2/") == 1);
+        await().until(() -> keysUnder("e2/") == 1);
         assertThat(leaderOf("e2")).isEqualTo("one");
         ElectionGrpc.newBlockingStub(channel).resign(ResignRequest.newBuilder().setLeader(leader).build());
     }
@@ -342,7 +332,7 @@ class GrpcNodeTest {
             assertThat(pieces.next().getRemainingBytes()).isPositive();
             assertThat(sendsSnapshots()).as("nobody reads on").isTrue();
         }
-        await(() -> !sendsSnapshots());
+        await().until(() -> !sendsSnapshots());
     }
 
     private static boolean sendsSnapshots() {

@@ -1,5 +1,6 @@
 package io.minos.node.runtime;
 
+import static io.minos.node.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,7 +12,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,14 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 class MembersTest {
     @TempDir
     private Path directory;
-
-    private static void await(String what, BooleanSupplier condition) throws InterruptedException {
-        long deadline = System.nanoTime() + LocalCluster.DEADLINE.toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("waited for %s", what).isLessThan(deadline);
-            Thread.sleep(10);
-        }
-    }
 
     /** From its own state alone: what it has got, not what it can ask others for. */
     private static void awaitHolds(LocalCluster cluster, int node, int keys) throws Exception {
@@ -172,7 +164,7 @@ class MembersTest {
             int leader = cluster.leader();
             LocalCluster.Answer removed = cluster.until(() -> cluster.removeMember(leader, cluster.id(leader)));
             assertThat(removed.status()).as(removed.body()).isEqualTo(200);
-            await("its end", () -> cluster.broken.get() != null);
+            await().alias("its end").until(() -> cluster.broken.get() != null);
             assertThat(cluster.broken.get()).isInstanceOf(MemberRemovedException.class).hasMessageContaining("the member has been permanently removed from the cluster");
             assertThat(cluster.put(leader, "k", "v").body()).contains("etcdserver: server stopped");
             assertThat(cluster.post(leader, "/v3/cluster/member/list", "{}").body()).contains("etcdserver: server stopped");
@@ -201,12 +193,12 @@ class MembersTest {
             String gone = cluster.id(2);
             cluster.stop(2);
             assertThat(cluster.until(() -> cluster.removeMember(0, gone)).status()).isEqualTo(200);
-            await("the other to know", () -> cluster.node(0).published().members().size() == 2 && cluster.node(1).published().members().size() == 2);
+            await().alias("the other to know").until(() -> cluster.node(0).published().members().size() == 2 && cluster.node(1).published().members().size() == 2);
             for (int node : List.of(0, 1)) {
-                await("its links to go", () -> cluster.node(node).peers().stream().noneMatch(link -> Long.toUnsignedString(link.peer()).equals(gone)));
+                await().alias("its links to go").until(() -> cluster.node(node).peers().stream().noneMatch(link -> Long.toUnsignedString(link.peer()).equals(gone)));
             }
             cluster.start(2);
-            await("its end", () -> cluster.broken.get() != null);
+            await().alias("its end").until(() -> cluster.broken.get() != null);
             assertThat(cluster.broken.get()).isInstanceOf(MemberRemovedException.class);
             assertThat(stream(cluster, 0, gone)).isEqualTo(410);
         }
@@ -252,7 +244,7 @@ class MembersTest {
             assertThat(cluster.post(other, "/v3/maintenance/transfer-leadership", target)).isEqualTo(error(412, "etcdserver: not leader", 9));
             assertThat(cluster.post(leader, "/v3/maintenance/transfer-leadership", "{\"targetID\":\"7\"}")).isEqualTo(error(412, "etcdserver: bad leader transferee", 9));
             assertThat(cluster.post(leader, "/v3/maintenance/transfer-leadership", target)).isEqualTo(new LocalCluster.Answer(200, "{}"));
-            await("the other to lead", () -> cluster.node(other).published().raft().role() == Role.LEADER);
+            await().alias("the other to lead").until(() -> cluster.node(other).published().raft().role() == Role.LEADER);
         }
     }
 
@@ -293,7 +285,7 @@ class MembersTest {
             cluster.stop(down);
             int leader = cluster.leader();
             int newcomer = cluster.joiner(directory, List.of(0, 1, 2));
-            await("the leader to miss it", () -> cluster.node(leader).published().raft().role() == Role.LEADER);
+            await().alias("the leader to miss it").until(() -> cluster.node(leader).published().raft().role() == Role.LEADER);
             Thread.sleep(2_000); // an election timeout and more: the leader counts it as gone
             assertThat(cluster.addMember(leader, newcomer, true).status()).isEqualTo(200);
         }

@@ -1,5 +1,6 @@
 package io.minos.node.runtime;
 
+import static io.minos.node.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -27,18 +28,6 @@ class V2NodeTest {
     private static String watchers(V2Wire wire) throws Exception {
         String stats = wire.ask("GET", "/v2/stats/store", "").body();
         return stats.substring(stats.indexOf("\"watchers\":"));
-    }
-
-    private interface Question {
-        boolean isSo() throws Exception;
-    }
-
-    private static void await(Question question) throws Exception {
-        long deadline = System.nanoTime() + LocalCluster.DEADLINE.toNanos();
-        while (!question.isSo()) {
-            assertThat(System.nanoTime()).as("in time").isLessThan(deadline);
-            Thread.sleep(20);
-        }
     }
 
     @Test
@@ -128,7 +117,7 @@ class V2NodeTest {
                     assertThat(watch.head().status()).isEqualTo(200);
                     assertThat(watchers(wire)).isEqualTo("\"watchers\":1}");
                 }
-                await(() -> watchers(wire).equals("\"watchers\":0}"));
+                await().until(() -> watchers(wire).equals("\"watchers\":0}"));
             }
         }
     }
@@ -140,7 +129,7 @@ class V2NodeTest {
             try (V2Wire.Open watch = wire.open("GET", "/v2/keys/a?wait=true&stream=true", "")) {
                 watch.head();
                 String large = "value=" + "x".repeat(200_000);
-                await(() -> {
+                await().until(() -> {
                     wire.ask("PUT", "/v2/keys/a", large);
                     return watchers(wire).equals("\"watchers\":0}");
                 });

@@ -1,5 +1,6 @@
 package io.minos.node.transport;
 
+import static io.minos.node.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -32,7 +33,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -102,16 +102,6 @@ class HttpPeerTransportTest {
         return relay;
     }
 
-    private static void await(BooleanSupplier condition) throws TimeoutException, InterruptedException {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > end) {
-                throw new TimeoutException("waited for 10 s");
-            }
-            TimeUnit.MILLISECONDS.sleep(1);
-        }
-    }
-
     private static Message read(long number) {
         return new Message.ReadIndex(1, 2, 1, number);
     }
@@ -127,7 +117,7 @@ class HttpPeerTransportTest {
     /** Sends until one arrives: a message may be lost while a connection is made anew. */
     private static void sendUntilOneArrives(Member from, Member to) throws Exception {
         to.received.clear();
-        await(() -> {
+        await().until(() -> {
             from.transport.send(read(0));
             return !to.received.isEmpty();
         });
@@ -194,7 +184,7 @@ class HttpPeerTransportTest {
         for (int i = 0; i < 100; i++) {
             a.transport.send(read(i));
         }
-        await(() -> a.transport.status().stream().anyMatch(s -> s.lane().equals("MESSAGES") && s.droppedMessages() > 0 && !s.connected()));
+        await().until(() -> a.transport.status().stream().anyMatch(s -> s.lane().equals("MESSAGES") && s.droppedMessages() > 0 && !s.connected()));
         // it comes up, and is reached
         Member b = new Member(2, CLUSTER, nobody, new TreeMap<>());
         sendUntilOneArrives(a, b);
@@ -233,7 +223,7 @@ class HttpPeerTransportTest {
         sendUntilOneArrives(a, b);
         int connectionsBefore = relay.accepted;
         relay.blackholed = true;
-        await(() -> {
+        await().until(() -> {
             a.transport.send(read(1));
             return relay.accepted > connectionsBefore;
         });
@@ -264,7 +254,7 @@ class HttpPeerTransportTest {
         sendUntilOneArrives(a, b);
         TimeUnit.MILLISECONDS.sleep(3 * SILENCE.toMillis());
         a.transport.send(read(7));
-        await(() -> b.received.contains(read(7)));
+        await().until(() -> b.received.contains(read(7)));
         assertThat(relay.accepted).isEqualTo(1);
     }
 
@@ -275,7 +265,7 @@ class HttpPeerTransportTest {
         Member a = new Member(1, CLUSTER, 0, peer(2, relay.url()));
         sendUntilOneArrives(a, b);
         relay.cut();
-        await(() -> {
+        await().until(() -> {
             a.transport.send(read(0));
             return relay.accepted > 1;
         });
@@ -301,7 +291,7 @@ class HttpPeerTransportTest {
         PeerStatus lane = a.transport.status().get(0);
         held.countDown();
         assertThat(lane.droppedMessages()).isPositive();
-        await(() -> !b.received.isEmpty());
+        await().until(() -> !b.received.isEmpty());
         assertThat(b.received.size()).isLessThan(sent);
     }
 
@@ -312,7 +302,7 @@ class HttpPeerTransportTest {
         Member a = new Member(1, CLUSTER, 0, peer(2, relay.url()));
         a.transport.send(snapshotPart(1 << 20));
         a.transport.send(read(1));
-        await(() -> b.received.size() == 2);
+        await().until(() -> b.received.size() == 2);
         assertThat(relay.accepted).as("a connection for each lane").isEqualTo(2);
     }
 
@@ -323,9 +313,9 @@ class HttpPeerTransportTest {
         Member mistaken = new Member(1, CLUSTER, 0, peer(3, url(b.port())));
         stranger.transport.send(read(1));
         mistaken.transport.send(new Message.TimeoutNow(1, 3, 1));
-        await(() -> stranger.transport.status().get(0).sentMessages() == 1 && mistaken.transport.status().get(0).sentMessages() == 1);
+        await().until(() -> stranger.transport.status().get(0).sentMessages() == 1 && mistaken.transport.status().get(0).sentMessages() == 1);
         Member good = new Member(1, CLUSTER, 0, peer(2, url(b.port())));
-        await(() -> {
+        await().until(() -> {
             good.transport.send(read(0));
             return b.received.contains(read(0));
         });
@@ -342,7 +332,7 @@ class HttpPeerTransportTest {
         Member b = alone(2);
         Member a = new Member(1, CLUSTER, 0, peer(2, url(b.port())));
         a.transport.send(new Message.TimeoutNow(77, 2, 1));
-        await(() -> a.transport.status().get(0).sentMessages() == 1 && !a.transport.status().get(0).connected());
+        await().until(() -> a.transport.status().get(0).sentMessages() == 1 && !a.transport.status().get(0).connected());
         sendUntilOneArrives(a, b);
         assertThat(b.received).containsOnly(read(0));
     }
