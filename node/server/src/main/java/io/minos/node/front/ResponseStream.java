@@ -85,6 +85,11 @@ public final class ResponseStream implements Callback, ReaderWatch.Watched {
         kick();
     }
 
+    /** Returns the size of the messages that are not encoded yet. */
+    public synchronized long waitingBytes() {
+        return waitingBytes;
+    }
+
     public synchronized boolean isReady() {
         boolean ready = state == State.OPEN && waitingBytes < READY_BYTES;
         saidNotReady |= !ready;

@@ -18,7 +18,7 @@ final class EffectExecutor implements Consumer<Effects> {
     private final SnapshotWork snapshots;
     private final Consumer<Effects> replies;
 
-    /** @param replies tells callers and watchers, on a thread of its own */
+    /** @param replies tells callers and watchers, after the step */
     EffectExecutor(String name, PeerTransport transport, PeerStats peerStats, Heartbeats heartbeats, WalThread wal, SnapshotWork snapshots, Consumer<Effects> replies) {
         this.name = name;
         this.transport = transport;

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Whether a leader sends to each follower in time: etcd's sign of one that is overloaded. The loop's thread alone. */
+/** Whether a leader sends to each follower in time: etcd's sign of one that is overloaded. Used only within a step. */
 final class Heartbeats {
     private final long nanosMax;
     private final Runnable late;

@@ -181,11 +181,17 @@ public final class Node implements AutoCloseable {
         SnapshotWork snapshotWork = new SnapshotWork(config.name(), self.memberId(), snapshots, transport, workers.snapshots, this::post, metrics);
         walThread = new WalThread(wal, transport, this::post, snapshotWork::prune, this::fail, metrics);
         Heartbeats heartbeats = new Heartbeats(config.heartbeatInterval().multipliedBy(2).toNanos(), metrics::heartbeatLate);
-        return new EffectExecutor(config.name(), transport, peerStats, heartbeats, walThread, snapshotWork, step -> workers.replies.execute(() -> {
+        return new EffectExecutor(config.name(), transport, peerStats, heartbeats, walThread, snapshotWork, new Deliveries(workers.replies, this::deliver));
+    }
+
+    private void deliver(Effects step) {
+        try {
             calls.complete(step.replies());
             streams.send(step.watches());
             v2Watches.tell(step.v2Watches());
-        }));
+        } catch (Throwable broken) {
+            fail(broken);
+        }
     }
 
     private ReplicaCalls ways() {

@@ -6,6 +6,7 @@ import io.minos.node.raft.Entry;
 import io.minos.node.raft.SnapshotMark;
 import io.minos.node.replica.Effects.Persist;
 import io.minos.node.replica.Event;
+import io.minos.node.rounds.Round;
 import io.minos.node.transport.PeerTransport;
 import io.minos.node.wal.NoSpaceException;
 import io.minos.node.wal.Wal;
@@ -50,6 +51,7 @@ final class WalThread extends Thread {
     // the thread's own
     private final ArrayDeque<Job> batch = new ArrayDeque<>();
     private final List<Persist> written = new ArrayList<>();
+    private final Round round = new Round();
     private boolean fullReported;
 
     WalThread(Wal wal, PeerTransport transport, Consumer<Event> events, Consumer<SnapshotMark> released, Consumer<Throwable> failed, Metrics metrics) {
@@ -160,11 +162,13 @@ final class WalThread extends Thread {
             wal.sync();
             metrics.walSynced(System.nanoTime() - start);
         }
+        round.begin();
         for (Persist persist : written) {
             persist.afterwards().forEach(transport::send);
             events.accept(new Event.Persisted(persist.ticket()));
         }
         written.clear();
+        round.end();
     }
 
     /** Deleting old segments is what makes room: it may overtake the writes that wait for it. */

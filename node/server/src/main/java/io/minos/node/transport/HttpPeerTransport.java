@@ -301,10 +301,10 @@ public final class HttpPeerTransport implements PeerTransport {
         ServerConnector connector;
         if (url.getScheme().equals("https")) {
             Tls tls = options.tls().orElseThrow(() -> new IllegalArgumentException("an https URL without a certificate"));
-            connector = new ServerConnector(server, 0, 1, new SslConnectionFactory(tls.server(), cleartext.getProtocol()), cleartext);
+            connector = new RoundConnector(server, new SslConnectionFactory(tls.server(), cleartext.getProtocol()), cleartext);
             connector.addBean(tls.doorkeeper());
         } else {
-            connector = new ServerConnector(server, 0, 1, cleartext);
+            connector = new RoundConnector(server, cleartext);
         }
         String host = url.getHost();
         connector.setHost(host.startsWith("[") ? host.substring(1, host.length() - 1) : host);

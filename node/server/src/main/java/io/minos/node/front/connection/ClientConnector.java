@@ -1,5 +1,6 @@
 package io.minos.node.front.connection;
 
+import io.minos.node.transport.RoundConnector;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
@@ -10,14 +11,13 @@ import org.eclipse.jetty.io.ManagedSelector;
 import org.eclipse.jetty.io.SocketChannelEndPoint;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.Server;
-import org.eclipse.jetty.server.ServerConnector;
 
 /** Listens for clients, and takes them as they are, see {@link AuthorityScheme}. */
-final class ClientConnector extends ServerConnector {
+final class ClientConnector extends RoundConnector {
     private static final int PROBE_SECONDS = 30;
 
     ClientConnector(Server server, ConnectionFactory... protocols) {
-        super(server, 0, 1, protocols);
+        super(server, protocols);
     }
 
     /** As etcd does (pkg/transport/keepalive_listener.go): a machine that is gone without a word is noticed within minutes. */

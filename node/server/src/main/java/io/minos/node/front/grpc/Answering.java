@@ -1,5 +1,6 @@
 package io.minos.node.front.grpc;
 
+import io.minos.node.rounds.Round;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
@@ -15,6 +16,7 @@ final class Answering implements Executor {
     private static final String ATTRIBUTE = Answering.class.getName();
     /** At a time, while what was written before waits for its end. */
     private static final int TASKS_MAX = 64;
+    private static final int SMALL_BYTES_MAX = 16 << 10;
 
     private final Executor threads;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
@@ -38,8 +40,17 @@ final class Answering implements Executor {
     @Override
     public void execute(Runnable task) {
         tasks.add(task);
-        if (coming.compareAndSet(false, true)) {
+        if (coming.compareAndSet(false, true) && !Round.defer(this::comeForAll)) {
             threads.execute(this::comeForAll);
+        }
+    }
+
+    /** Called by a task that is about to encode so many bytes. Much is left to the pool, since the task may be on a selector's thread. */
+    void encode(long bytes, Runnable encoding) {
+        if (bytes <= SMALL_BYTES_MAX) {
+            encoding.run();
+        } else {
+            threads.execute(encoding);
         }
     }
 

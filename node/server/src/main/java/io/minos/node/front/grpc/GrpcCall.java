@@ -50,7 +50,11 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements OpenStreams.Liste
         this.method = method;
         this.streams = !method.getType().serverSendsOneMessage();
         this.in = new MessageReader(exchange.request(), encoding, serving.limits(), sequence, this);
-        this.out = serving.streams().open(exchange, new GrpcForm(encoding), streams ? answering : AT_ONCE, this, stream -> stop());
+        this.out = serving.streams().open(exchange, new GrpcForm(encoding), streams ? this::writeLater : AT_ONCE, this, stream -> stop());
+    }
+
+    private void writeLater(Runnable write) {
+        answering.execute(() -> answering.encode(out.waitingBytes(), write));
     }
 
     static <Q, R> void start(Serving serving, Answering answering, Exchange exchange, Observed traffic, CallHeaders headers, ServerMethodDefinition<Q, R> method) {

@@ -1,5 +1,6 @@
 package io.minos.node.front.grpc;
 
+import com.google.protobuf.Message;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.minos.node.front.RpcException;
@@ -19,7 +20,7 @@ final class Reply {
         ((ServerCallStreamObserver<A>) out).setOnCancelHandler(() -> answer.cancel(false));
         answer.whenCompleteAsync((message, failure) -> {
             if (!answer.isCancelled()) {
-                give(message, failure, out);
+                answering.encode(message instanceof Message known ? known.getSerializedSize() : 0, () -> give(message, failure, out));
             }
         }, answering);
     }
