@@ -245,7 +245,7 @@ class CheckCommandTest {
                 Arguments.of("FILE --model register --jobs 0", "--jobs must be positive, not 0"),
                 Arguments.of("FILE --model register --memory much", "--memory must be a size such as 512MiB, not \"much\""),
                 Arguments.of("FILE --model register --memory 4000GiB", "--memory 4000GiB is more than the heap of "),
-                Arguments.of("FILE --model register --time-limit soon", "\"soon\" is not a duration; write 500ms, 10s or 2m"),
+                Arguments.of("FILE --model register --time-limit soon", "--time-limit: \"soon\" is not a duration; write 500ms, 10s or 2m"),
                 Arguments.of("FILE --model register --cross-check knossos --knossos-classpath /no/such.jar", "The class path of Knossos names /no/such.jar, which does not exist."));
     }
 

@@ -128,7 +128,7 @@ final class HuntCommand extends Subcommand {
         Optional<Duration> time = timeLimit != null ? Optional.of(Overrides.duration(timeLimit))
                 : runs == null ? Optional.of(DEFAULT_TIME) : Optional.empty();
         return new HuntLimits(time, runs == null ? Suite.RUNS_MAX : runs,
-                shrink.matches("0+(ms|s|m|h)?") ? Duration.ZERO : Overrides.duration(shrink), failFast);
+                Overrides.durationOrZero(shrink), failFast);
     }
 
     private int hunt(DrawnRuns drawn, Shard part, HuntLimits limits) throws IOException, InterruptedException {

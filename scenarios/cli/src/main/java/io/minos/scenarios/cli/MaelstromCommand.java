@@ -128,7 +128,7 @@ final class MaelstromCommand extends Subcommand {
             if (rate == 0 || nodes < 1) {
                 throw new ScenarioException("nodes, concurrency and rate must be positive");
             }
-            var weather = new Weather(latency == null ? Duration.ZERO : Overrides.duration(latency), loss, duplication);
+            var weather = new Weather(latency == null ? Duration.ZERO : Overrides.durationOrZero(latency), loss, duplication);
             var program = new MaelstromProgram(line, Template.words(line), Path.of("").toAbsolutePath(), MaelstromProgram.numbered(0, nodes), weather,
                     Overrides.duration(recovery), test);
             return new MaelstromFront(program, concurrency == null ? 2 * nodes : concurrency, rate, Overrides.duration(timeLimit), Overrides.duration(timeout),

@@ -137,8 +137,16 @@ public final class Main implements Runnable {
         return code;
     }
 
+    /** Puts the option's name before a complaint that begins by quoting the value of exactly one option. */
+    private static String withOption(String complaint, CommandLine command) {
+        List<String> options = command.getCommandSpec().options().stream()
+                .filter(option -> option.originalStringValues().stream().anyMatch(value -> complaint.startsWith("\"" + value + "\" ")))
+                .map(CommandLine.Model.OptionSpec::longestName).toList();
+        return options.size() == 1 ? options.get(0) + ": " + complaint : complaint;
+    }
+
     private static int failed(Throwable e, CommandLine command) {
-        return e instanceof ScenarioException ? ended(command, e.getMessage(), USAGE)
+        return e instanceof ScenarioException ? ended(command, withOption(e.getMessage(), command), USAGE)
                 : ended(command, (e instanceof HarnessFailure ? "" : "the harness failed: ") + FailureLog.line(e), HARNESS_FAILED);
     }
 

@@ -63,14 +63,19 @@ public record Overrides(Optional<String> target, Optional<Integer> nodes, Option
 
     /** {@code 500ms}, {@code 10s}, {@code 2m}; a bare number is seconds. */
     public static Duration duration(String text) {
-        try {
-            Duration duration = Fields.parseDuration(text.matches("\\d+(\\.\\d+)?") ? text + "s" : text);
-            if (!duration.isZero()) {
-                return duration;
-            }
-        } catch (IllegalArgumentException e) {
-            // the complaint below serves both
+        Duration duration = durationOrZero(text);
+        if (duration.isZero()) {
+            throw new ScenarioException("\"" + text + "\" is not a duration above zero; write 500ms, 10s or 2m");
         }
-        throw new ScenarioException("\"" + text + "\" is not a duration; write 500ms, 10s or 2m");
+        return duration;
+    }
+
+    /** As {@link #duration}, for an option that may be zero. */
+    public static Duration durationOrZero(String text) {
+        try {
+            return Fields.parseDuration(text.matches("\\d+(\\.\\d+)?") ? text + "s" : text);
+        } catch (IllegalArgumentException e) {
+            throw new ScenarioException("\"" + text + "\" is not a duration; write 500ms, 10s or 2m");
+        }
     }
 }
