@@ -5,6 +5,7 @@ import io.minos.checker.history.Quantity;
 import io.minos.checker.interop.Recorded;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.model.named.Datum;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 /** Money moves between accounts, and the sum stays the same: in every read, whatever moves meanwhile. */
 final class Bank implements Promise {
     private record Read(long operation, SortedMap<String, Long> balances) {
-        long total() {
-            return balances.values().stream().mapToLong(Long::longValue).sum();
+        BigInteger total() {
+            return balances.values().stream().map(BigInteger::valueOf).reduce(BigInteger.ZERO, BigInteger::add);
         }
     }
 
@@ -69,10 +70,10 @@ final class Bank implements Promise {
     }
 
     private void compare(Ruling ruling) {
-        long total = terms.total() != null ? terms.total() : usual();
-        ruling.fact("total", total);
-        if (terms.total() == null && total == 0 && !terms.overdrafts() && !transfers.isEmpty()) {
-            Read empty = reads.stream().filter(read -> read.total() == 0).findFirst().orElseThrow();
+        BigInteger total = terms.total() != null ? BigInteger.valueOf(terms.total()) : usual();
+        if (total.bitLength() < Long.SIZE) ruling.fact("total", total.longValue());
+        if (terms.total() == null && total.signum() == 0 && !terms.overdrafts() && !transfers.isEmpty()) {
+            Read empty = reads.stream().filter(read -> read.total().signum() == 0).findFirst().orElseThrow();
             ruling.anomaly("wrong-total", "#" + empty.operation() + " read a total of 0, although #" + transfers.get(0)
                     + " moved money and no account may be overdrawn.", null,
                     Stream.of(empty.operation(), transfers.get(0)).sorted().toList(), List.of());
@@ -84,7 +85,7 @@ final class Bank implements Promise {
         findUnknownAccounts(ruling);
         for (Read read : reads) {
             String saw = "#" + read.operation() + " read ";
-            if (read.total() != total) {
+            if (!read.total().equals(total)) {
                 String wrong = saw + "a total of " + read.total() + ", where the accounts hold " + total + ".";
                 ruling.anomaly("wrong-total", wrong, null, List.of(read.operation()), List.of(saw + read.balances()));
             }
@@ -107,11 +108,11 @@ final class Bank implements Promise {
     }
 
     /** What most reads saw; of several the first. */
-    private long usual() {
-        Map<Long, Integer> seen = new LinkedHashMap<>();
+    private BigInteger usual() {
+        Map<BigInteger, Integer> seen = new LinkedHashMap<>();
         for (Read read : reads) seen.merge(read.total(), 1, Integer::sum);
-        long usual = reads.get(0).total();
-        for (Map.Entry<Long, Integer> total : seen.entrySet()) if (total.getValue() > seen.get(usual)) usual = total.getKey();
+        BigInteger usual = reads.get(0).total();
+        for (Map.Entry<BigInteger, Integer> total : seen.entrySet()) if (total.getValue() > seen.get(usual)) usual = total.getKey();
         return usual;
     }
 }

@@ -83,7 +83,7 @@ public sealed interface Datum {
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException notOne) {
-            throw new IllegalArgumentException(text + " is not a whole number");
+            throw new IllegalArgumentException(text + (text.matches("[-+]?\\d+") ? " does not fit in 64 bits" : " is not a whole number"));
         }
     }
 

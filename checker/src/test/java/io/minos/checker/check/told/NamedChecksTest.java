@@ -36,6 +36,7 @@ class NamedChecksTest {
     @CsvSource(delimiter = ';', value = {
         "bank; VALID; read -> {0 50, 1 50} | ~transfer {:from 0 :to 1 :amount 20} | read -> {0 50, 1 50} | read -> {0 30, 1 70}",
         "bank; wrong-total; read -> {0 50, 1 50} | read -> {0 30, 1 50} | read -> {0 30, 1 70}",
+        "bank; wrong-total; read -> {0 50, 1 50, 2 0} | read -> {0 9223372036854775807, 1 9223372036854775807, 2 102}",
         "bank; overdrawn; read -> {0 110, 1 -10}",
         "bank; UNKNOWN; transfer {:from 0 :to 1 :amount 20}",
         "counter; UNKNOWN; add 1 | ~add 2 | read -> 1 | read -> 3",
@@ -104,6 +105,7 @@ class NamedChecksTest {
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
         "counter; add x; x is not a whole number",
+        "counter; add 18446744073709551617; 18446744073709551617 does not fit in 64 bits",
         "unique-ids; read -> 5; read is not an operation of this model",
         "kafka; poll [[:jump]]; [jump] is not part of an operation on logs: it is [send key value] or [poll]",
     })
