@@ -157,7 +157,8 @@ final class Edn implements Closeable {
         while (goesOn('}', begun)) {
             String name = next().toString();
             if (!goesOn('}', begun)) throw broken("the field " + name + " of a map has no value");
-            fields.put(name, next());
+            // Deeper maps may be ones that no check reads, with keys such as :a and "a" that only look alike here.
+            if (fields.put(name, next()) != null && depth <= 2) throw broken("a map has the key " + name + " twice");
         }
         return new Datum.Fields(fields);
     }

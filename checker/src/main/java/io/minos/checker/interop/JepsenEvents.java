@@ -25,7 +25,7 @@ final class JepsenEvents {
                 pairs.nemesis(time.matches("\\d{1,18}") ? Long.parseLong(time) : 0, event.field("f").toString(), event.field("value").toString());
                 return;
             }
-            pairs.accept(new Line(line, event.field("index").number(-1), process, need(event, "type"), f(event), event.field("key").text(), event.field("value"), event.field("error"),
+            pairs.acceptTimed(new Line(line, event.field("index").number(-1), process, need(event, "type"), f(event), event.field("key").text(), event.field("value"), event.field("error"),
                     event.field("time").number(0), event.field("node") instanceof Datum.Scalar node ? node.text() : null, isFinal(event)));
         } catch (IllegalArgumentException e) {
             throw pairs.wrong(line, e.getMessage());

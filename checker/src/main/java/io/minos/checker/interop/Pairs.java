@@ -101,6 +101,19 @@ final class Pairs {
         }
     }
 
+    /**
+     * Like {@link #accept}, for times from one clock. An event may be written a little after its time was taken, but
+     * no operation can end before something that was written ahead of its invocation.
+     */
+    void acceptTimed(Line line) {
+        Open begun = open.get(line.process() == null ? UNNAMED : line.process());
+        if (begun != null && line.type().matches("ok|fail") && line.nanos() > 0 && line.nanos() < begun.nanos()) {
+            throw wrong(line.line(), "the operation ends at time " + line.nanos() + ", but the events up to its invocation in line "
+                    + begun.line().line() + " reach time " + begun.nanos() + "; sort the events by time, or remove the times");
+        }
+        accept(line);
+    }
+
     private void invoke(String process, Line line) {
         Optional<Line> loose = completions.first();
         if (loose.isPresent()) throw neverBegan(loose.get());
