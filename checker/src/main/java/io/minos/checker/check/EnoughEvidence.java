@@ -5,6 +5,7 @@ import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.AuthCall;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
+import io.minos.checker.history.Kv;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.linear.Budget;
@@ -30,6 +31,8 @@ public final class EnoughEvidence implements Check {
     public static final String WORKLOADS = "workloadPrefixes";
     /** A few requests of a rare kind may all meet a fault by chance. */
     private static final int UNANSWERED_MAX = 9;
+    /** So many comparisons do not all fail by chance. */
+    private static final int REFUSED_MIN = 40;
     private static final Set<String> CONDITIONAL = Set.of(F.CAS, F.GUARDED_TXN);
 
     @Override
@@ -61,6 +64,7 @@ public final class EnoughEvidence implements Check {
         if (!ofRegisters.isEmpty()) {
             need("register read", ofRegisters.stream().filter(operation -> operation.action() instanceof Action.Read), ruling);
             need("register change", ofRegisters.stream().filter(LoadRequests::wrote), ruling);
+            observed("register", Workloads.of(history).registers(), ruling);
         }
         if (load.stream().anyMatch(operation -> operation.f().equals(F.ADD))) {
             need("set add", load.stream().filter(operation -> operation.f().equals(F.ADD)), ruling);
@@ -70,7 +74,24 @@ public final class EnoughEvidence implements Check {
         if (!txns.isEmpty()) {
             need("writing txn", txns.stream().filter(LoadRequests::wrote), ruling);
             need("reading txn", txns.stream().filter(LoadRequests::read), ruling);
+            observed("transaction", Workloads.of(history).txns(), ruling);
         }
+    }
+
+    /** A store that acknowledges writes and drops them is only found by a response that depends on one. */
+    private static void observed(String what, Workloads.Workload workload, Ruling ruling) {
+        List<Kv> shown = new ArrayList<>();
+        long writes = 0;
+        for (Operation operation : workload.operations()) {
+            if (!operation.ok()) continue;
+            Changes.shown(operation, shown::add);
+            if (shown.stream().anyMatch(kv -> workload.keys().contains(kv.key()))) return;
+            shown.clear();
+            if (!LoadRequests.wrote(operation)) continue;
+            if (operation.action() instanceof Action.Cas cas && cas.expect() != null) return;
+            writes++;
+        }
+        if (writes > UNANSWERED_MAX) ruling.doubt("no response shows a written value, of " + writes + " " + what + " writes");
     }
 
     private static void need(String what, Stream<Operation> operations, Ruling ruling) {
@@ -106,6 +127,8 @@ public final class EnoughEvidence implements Check {
         if (errors > UNANSWERED_MAX && errors < conditional.size()) {
             ruling.doubt("none of " + conditional.size() + " " + what + " wrote"
                     + (sent.get(0).action() instanceof ApiCall ? " after a comparison that held" : "") + ", and " + errors + " ended in an error");
+        } else if (conditional.stream().filter(request -> request.ok() && !(request.action() instanceof ApiCall)).count() >= REFUSED_MIN) {
+            ruling.doubt("none of " + conditional.size() + " " + what + " wrote, because every comparison failed");
         }
     }
 

@@ -11,6 +11,8 @@ import io.minos.checker.history.WatchStream;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import java.util.Iterator;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Checks what must hold of every response under any consistency model: it answers its own request, agrees with itself, shows
@@ -18,6 +20,7 @@ import java.util.Iterator;
  */
 public final class Responses implements Check {
     public static final String NAME = "responses";
+    private static final int KINDS_SHOWN = 5;
 
     @Override
     public String name() {
@@ -47,10 +50,12 @@ public final class Responses implements Check {
         new ListedAttributes(history, ruling).check();
         new MaintenanceResponses(history, ruling).check();
         ruling.fact("responses", responses);
-        long unknown = history.operations(Action.Other.class).size();
+        List<Operation> unknown = history.operations(Action.Other.class);
+        String kinds = unknown.stream().map(Operation::f).distinct().limit(KINDS_SHOWN).collect(Collectors.joining(", "));
         if (responses == 0) ruling.doubt("no request was answered");
+        else if (unknown.stream().filter(Operation::ok).count() > responses) ruling.doubt("most answered operations are of kinds that Minos does not know: " + kinds);
         return ruling.result(Quantity.of(responses, "response") + ", each consistent with its request and with itself"
-                + (unknown == 0 ? "" : "; " + Quantity.of(unknown, "operation") + " of other kinds not checked"));
+                + (unknown.isEmpty() ? "" : "; " + Quantity.of(unknown.size(), "operation") + " of other kinds not checked: " + kinds));
     }
 
     /** An operation holds its arguments as the response repeats them, so they are compared with the invocation here. */

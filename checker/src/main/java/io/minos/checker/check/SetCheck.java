@@ -52,7 +52,7 @@ public final class SetCheck implements Check {
         for (int i = 0; i < reads.size(); i++) contents(i, reads.get(i), elements, workloads, ruling);
         Presence presence = new Presence(reads, ruling);
         for (String key : keys) presence.judge(key, Objects.requireNonNull(elements.get(key)));
-        boolean judged = reads.stream().anyMatch(read -> !read.action().serializable());
+        boolean judged = reads.stream().anyMatch(read -> read.action() instanceof Action.Range && !read.action().serializable());
 
         long acknowledged = elements.values().stream().filter(element -> element.adds.stream().anyMatch(Operation::ok)).count();
         ruling.fact("elements", elements.size());
@@ -91,17 +91,17 @@ public final class SetCheck implements Check {
     }
 
     private static boolean reads(Operation operation) {
-        return operation.ok() && operation.action() instanceof Action.Range range && range.kvs() != null;
-    }
-
-    private static Action.Range range(Operation read) {
-        return (Action.Range) read.action();
+        return operation.ok() && (operation.action() instanceof Action.Range range && range.kvs() != null
+                || operation.action() instanceof Action.Read read && read.seen() != null);
     }
 
     /** What a read contains must have been added, and be there once. */
     private static void contents(int number, Operation read, Map<String, Element> elements, Workloads workloads, Ruling ruling) {
-        List<Kv> kvs = Objects.requireNonNull(range(read).kvs());
-        if (range(read).count() != kvs.size()) ruling.anomaly("count", "A read answered a count of " + range(read).count() + " with " + Quantity.of(kvs.size(), "key") + ".", null, read);
+        List<Kv> kvs = new ArrayList<>();
+        Changes.shown(read, kvs::add);
+        if (read.action() instanceof Action.Range range && range.count() != kvs.size()) {
+            ruling.anomaly("count", "A read answered a count of " + range.count() + " with " + Quantity.of(kvs.size(), "key") + ".", null, read);
+        }
         Set<String> othersSeen = new HashSet<>();
         boolean ofSet = read.f().equals(F.MEMBERS);
         for (Kv kv : kvs) {
@@ -135,13 +135,18 @@ public final class SetCheck implements Check {
         private final Ruling ruling;
         /** By prefix: which of the reads are linearizable. */
         private final Map<String, BitSet> linearizable = new TreeMap<>();
+        /** By key: the linearizable reads of that one element. */
+        private final Map<String, List<Integer>> single = new HashMap<>();
         private long unread;
 
         Presence(List<Operation> reads, Ruling ruling) {
             this.reads = reads;
             this.ruling = ruling;
             for (int i = 0; i < reads.size(); i++) {
-                if (!reads.get(i).action().serializable()) linearizable.computeIfAbsent(range(reads.get(i)).prefix(), absent -> new BitSet()).set(i);
+                Action read = reads.get(i).action();
+                if (read.serializable()) continue;
+                if (read instanceof Action.Range range) linearizable.computeIfAbsent(range.prefix(), absent -> new BitSet()).set(i);
+                else single.computeIfAbsent(read.firstKey(), absent -> new ArrayList<>()).add(i);
             }
         }
 
@@ -165,6 +170,7 @@ public final class SetCheck implements Check {
             linearizable.forEach((prefix, ofPrefix) -> {
                 if (key.startsWith(prefix)) due.or(ofPrefix);
             });
+            single.getOrDefault(key, List.of()).forEach(due::set);
             due.clear(0, Sorted.firstNotBelow(proof.completed(), reads, Operation::index));
             return due;
         }

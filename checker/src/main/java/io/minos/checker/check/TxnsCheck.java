@@ -69,7 +69,11 @@ public final class TxnsCheck implements Check {
         SerializableTxn.tell(report, ruling);
         List<TxnAnomaly> breaches = report.anomalies().stream().filter(anomaly -> forbidden(anomaly.kind())).toList();
         breaches.forEach(breach -> SerializableTxn.tell(breach, ruling));
-        if (breaches.isEmpty() && !byOrder(ruling, budget) && recording != null) new ImpossibleReads(recording, forbidden(Phenomenon.G1A), ruling).judge();
+        if (breaches.isEmpty() && !byOrder(ruling, budget) && recording != null) {
+            new ImpossibleReads(recording, forbidden(Phenomenon.G1A), ruling).judge();
+            // Elle's table, which the report follows, lets weak levels pass such reads.
+            if (ruling.hasAnomalies()) ruling.fact("models", "The store violated " + models + ".");
+        }
         String allowed = report.anomalies().stream().map(TxnAnomaly::kind).filter(kind -> !forbidden(kind)).map(Object::toString).distinct().collect(Collectors.joining(", "));
         String dependencies = Quantity.of(report.transactions(), "transaction") + ", " + models;
         return ruling.result(dependencies + (allowed.isEmpty() ? "" : ", which allows the observed " + allowed));

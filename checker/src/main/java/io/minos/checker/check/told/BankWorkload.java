@@ -14,6 +14,8 @@ import io.minos.checker.linear.Budget;
 import io.minos.checker.model.named.Datum;
 import io.minos.checker.verdict.CheckResult;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,24 +37,14 @@ final class BankWorkload extends WorkloadCheck {
     CheckResult judge(WorkloadOperations operations, History history, Ruling ruling, Budget budget) {
         Guarantees guarantees = Guarantees.of(history);
         boolean strict = guarantees.isStrictlySerializable();
-        FinalValues finals = FinalValues.of(history);
-        Map<String, List<Performed>> banks = new TreeMap<>();
-        for (Performed one : operations.banks()) {
-            String name = WorkloadOperations.group(one.action().firstKey());
-            List<Performed> bank = banks.get(name);
-            if (one.action() instanceof ObjectAction.OpenAccounts) {
-                if (one.operation().ok()) banks.put(name, new ArrayList<>(List.of(one)));
-            } else if (bank != null && concerns(one, bank.get(0), strict, finals)) {
-                bank.add(one);
-            }
-        }
+        Map<String, List<Performed>> banks = banks(operations, strict, FinalValues.of(history), ruling);
         for (List<Performed> bank : banks.values()) {
             judge(bank, guarantees, ruling);
             if (!strict) FinalBalances.judge(bank.stream().filter(one -> !isRefusal(one)).toList(), history, ruling);
         }
         List<Performed> all = banks.values().stream().flatMap(List::stream).toList();
         long transfers = requireWrites(all, ObjectAction.Transfer.class, "transfer", ruling);
-        long reads = requireReads(all, ruling);
+        long reads = requireReads(operations, all, ruling);
         ruling.fact("banks", banks.size());
         ruling.fact("transfers", transfers);
         ruling.fact("reads", reads);
@@ -60,6 +52,33 @@ final class BankWorkload extends WorkloadCheck {
                 + Quantity.of(transfers, "transfer")
                 + (guarantees.hasSnapshots() ? ", each with the right total" : "; only the final reads are checked")
                 + (strict ? "" : ", and the final balances show every acknowledged transfer"));
+    }
+
+    /** Returns each bank's opening, and then its transfers and reads. */
+    private static Map<String, List<Performed>> banks(WorkloadOperations operations, boolean strict, FinalValues finals,
+            Ruling ruling) {
+        Map<String, List<Performed>> banks = new TreeMap<>();
+        Map<String, String> bankOf = new HashMap<>();
+        for (Performed one : operations.banks()) {
+            List<String> accounts = one.action().keys();
+            if (one.action() instanceof ObjectAction.OpenAccounts) {
+                if (!one.operation().ok() || accounts.isEmpty()) continue;
+                String name = Collections.min(accounts);
+                banks.put(name, new ArrayList<>(List.of(one)));
+                accounts.forEach(account -> bankOf.put(account, name));
+                continue;
+            }
+            List<String> names = accounts.stream().map(bankOf::get).distinct().toList();
+            List<Performed> bank = names.size() == 1 && names.get(0) != null ? banks.get(names.get(0)) : null;
+            if (bank != null) {
+                if (concerns(one, bank.get(0), strict, finals)) bank.add(one);
+            } else if (!operations.planned() && !one.operation().failed()) {
+                // Without this operation the balances of the others would seem wrong.
+                ruling.doubt("#" + one.operation().index() + " uses accounts that no earlier open-accounts opened together");
+                return Map.of();
+            }
+        }
+        return banks;
     }
 
     /** A read must ask for all accounts. Without real-time order it may show a time before they all existed. */

@@ -37,7 +37,7 @@ final class CounterWorkload extends WorkloadCheck {
         List<Recording> counters = WorkloadOperations.recording(recorded, List.of()).objects();
         counters.forEach(counter -> (current ? new Counter(counter) : new EventualCounter(counter)).judge(ruling));
         long additions = requireWrites(performed, ObjectAction.CounterAdd.class, "addition", ruling);
-        long reads = requireReads(performed, ruling);
+        long reads = requireReads(operations, performed, ruling);
         ruling.fact("counters", counters.size());
         ruling.fact("additions", additions);
         ruling.fact("reads", reads);

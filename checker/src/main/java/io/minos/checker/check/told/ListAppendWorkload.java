@@ -44,7 +44,7 @@ final class ListAppendWorkload extends WorkloadCheck {
         if (isolation.verdict() == Verdict.INVALID) return isolation;
         findLostAppends(performed, ruling);
         requireWrites(performed, ObjectAction.ListTxn.class, "appending transaction", ruling);
-        requireReads(performed, ruling);
+        requireReads(operations, performed, ruling);
         CheckResult rest = ruling.result("");
         return rest.verdict() == Verdict.VALID ? isolation : rest;
     }

@@ -12,7 +12,6 @@ import io.minos.checker.model.named.Datum;
 import io.minos.checker.txn.Phenomenon;
 import io.minos.checker.verdict.CheckResult;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The check of a generated workload, with the workload's name. It translates the workload's operations, and hands them
@@ -53,19 +52,18 @@ public abstract class WorkloadCheck implements Check {
 
     @Override
     public final boolean concerns(History history) {
-        return WorkloadOperations.prefix(history, name).isPresent();
+        return WorkloadOperations.occurIn(history, name);
     }
 
     @Override
     public final CheckResult check(History history, Budget budget) {
         Ruling ruling = new Ruling(name, guarantee, history);
-        Optional<String> prefix = WorkloadOperations.prefix(history, name);
-        if (prefix.isEmpty()) {
+        if (!concerns(history)) {
             ruling.doubt("the run has no workload " + name);
             return ruling.result("");
         }
         try {
-            return judge(new WorkloadOperations(history, prefix.get()), history, ruling, budget);
+            return judge(new WorkloadOperations(history, name), history, ruling, budget);
         } catch (NumberFormatException e) {
             // The checks of keys name the response that shows a value which was never written.
             ruling.doubt("a key of the workload holds something other than a number");
@@ -83,11 +81,11 @@ public abstract class WorkloadCheck implements Check {
         return successes;
     }
 
-    /** Requires enough reads during the load, and a final read. Returns the number of all reads. */
-    static long requireReads(List<Performed> performed, Ruling ruling) {
+    /** Requires enough reads during the load, and a final read of a planned workload. Returns the number of all reads. */
+    static long requireReads(WorkloadOperations operations, List<Performed> performed, Ruling ruling) {
         List<Performed> reads = performed.stream().filter(one -> one.operation().ok() && one.action().reads()).toList();
         require(reads.stream().filter(read -> !read.isFinalRead()).count(), "read", ruling);
-        if (reads.stream().noneMatch(Performed::isFinalRead)) ruling.doubt("no final read was answered");
+        if (operations.planned() && reads.stream().noneMatch(Performed::isFinalRead)) ruling.doubt("no final read was answered");
         return reads.size();
     }
 

@@ -17,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -45,13 +44,16 @@ final class WorkloadOperations {
         }
     }
 
+    private final boolean planned;
     private final List<Operation> operations;
     private final Set<String> keys = new TreeSet<>();
 
-    /** @param prefix of the workload's keys */
-    WorkloadOperations(History history, String prefix) {
+    WorkloadOperations(History history, String kind) {
+        List<String> prefixes = prefixes(history, kind);
+        planned = !prefixes.isEmpty();
         operations = history.operations(Action.Txn.class, ObjectAction.class, Action.Range.class).stream()
-                .filter(operation -> operation.action().firstKey().startsWith(prefix))
+                .filter(operation -> operation.action() instanceof ObjectAction object ? kindOf(object).equals(kind)
+                        : prefixes.stream().anyMatch(operation.action().firstKey()::startsWith))
                 .filter(operation -> !operation.action().serializable())
                 .filter(operation -> operation.ok() || !operation.action().readOnly()).toList();
         for (Operation operation : operations) {
@@ -60,10 +62,25 @@ final class WorkloadOperations {
         }
     }
 
-    /** Returns the prefix that the run's first line gives to a kind of workload. */
-    static Optional<String> prefix(History history, String kind) {
+    /** Returns whether the run's first line plans a kind of workload, or the history has one of its operations. */
+    static boolean occurIn(History history, String kind) {
+        return !prefixes(history, kind).isEmpty() || history.operations(ObjectAction.class).stream()
+                .anyMatch(operation -> kindOf((ObjectAction) operation.action()).equals(kind));
+    }
+
+    private static List<String> prefixes(History history, String kind) {
         return history.run().path(EnoughEvidence.WORKLOADS).properties().stream()
-                .filter(workload -> workload.getValue().asText().equals(kind)).map(Map.Entry::getKey).findFirst();
+                .filter(workload -> workload.getValue().asText().equals(kind)).map(Map.Entry::getKey).toList();
+    }
+
+    private static String kindOf(ObjectAction action) {
+        if (action instanceof ObjectAction.ListTxn) return "list-append";
+        return action instanceof ObjectAction.CounterAdd || action instanceof ObjectAction.CounterRead ? "counter" : "bank";
+    }
+
+    /** Returns whether the run's first line plans the workload, which then ends with final reads. */
+    boolean planned() {
+        return planned;
     }
 
     static Recorded recorded(Operation operation, String f, @Nullable String object, Datum request, Datum response) {
