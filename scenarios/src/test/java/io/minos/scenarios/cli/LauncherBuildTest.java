@@ -79,6 +79,19 @@ class LauncherBuildTest {
     }
 
     @Test
+    void a_user_without_a_home_in_the_password_file_builds_in_HOME() throws Exception {
+        Path maven = checkout.home().resolve("bin/mvn");
+        Path options = directory.resolve("options");
+        Files.writeString(maven, Files.readString(maven).replaceFirst("\n", "\necho \\$MAVEN_OPTS >'" + options + "'\n"));
+        Path getent = Files.writeString(checkout.home().resolve("bin/getent"), "#!/bin/sh\nexit 2\n");
+        assertThat(getent.toFile().setExecutable(true)).isTrue();
+        Files.writeString(checkout.home().resolve("pom.xml"), MadeUpCheckout.POM + "changed");
+
+        assertThat(checkout.run("exit 100", "run").code()).isZero();
+        assertThat(options).content().contains("-Duser.home=/");
+    }
+
+    @Test
     void a_deleted_file_is_a_change() throws Exception {
         Files.delete(checkout.home().resolve("node/server/src/main/Some.java"));
 
