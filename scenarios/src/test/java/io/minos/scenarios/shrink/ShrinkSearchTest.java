@@ -182,6 +182,19 @@ class ShrinkSearchTest {
     }
 
     @Test
+    void small_cuts_leave_time_to_repeat_the_violation() {
+        Scenario small = new FlakyStore(1, Duration.ofMinutes(10), scenario -> 1).shrink().scenario();
+        for (int tenths = 10; tenths <= 30; tenths++) {
+            Duration budget = small.duration().plus(OVERHEAD).multipliedBy(tenths).dividedBy(10);
+            var store = new FlakyStore(1, budget, scenario -> 1);
+
+            new ShrinkSearch<>(small, new FakeFailure(small), store).search();
+
+            assertThat(store.performed.stream().anyMatch(Performed::failed)).as("repeated within " + budget).isTrue();
+        }
+    }
+
+    @Test
     void without_time_for_a_run_the_original_is_the_result() {
         var store = new FlakyStore(1, Duration.ofSeconds(5), scenario -> 1);
         assertThat(store.shrink()).isEqualTo(new State<>(LARGE, new FakeFailure(LARGE), RepeatRate.NONE, false, false));

@@ -159,6 +159,7 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
         Optional<Candidate> next = worthwhile.stream()
                 .filter(candidate -> fits(candidate.scenario(), reserve(candidate.scenario()).plus(
                         unconfirmed && repeated ? length(candidate.scenario()) : Duration.ZERO)))
+                .filter(candidate -> !takesLastChance(candidate))
                 .max(Comparator.comparingDouble(candidate -> chance(candidate) * candidate.gain()));
         boolean inDoubt = missesInRow >= MISSES_BEFORE_CONTROL && best.record.failed() < MISSES_BEFORE_CONTROL;
         if ((next.isEmpty() ? unconfirmed : inDoubt) && best.record.runs() < CONTROLS_MAX
@@ -168,6 +169,13 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
         next.ifPresent(this::attempt);
         finished = worthwhile.isEmpty();
         return next.isPresent();
+    }
+
+    /** Returns whether a candidate that is not much quicker would use up the time to repeat the original run. */
+    private boolean takesLastChance(Candidate candidate) {
+        Duration length = length(candidate.scenario());
+        return !repeated && length.multipliedBy(2).compareTo(length(best().scenario)) > 0
+                && fits(best().scenario, Duration.ZERO) && !fits(best().scenario, length);
     }
 
     /** Returns how likely the candidate has the violation's cause, given the runs of it that did not show it. */
