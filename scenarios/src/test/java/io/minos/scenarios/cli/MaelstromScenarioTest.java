@@ -70,7 +70,7 @@ class MaelstromScenarioTest {
         assertThat(minos("run", counter("--in-memory", KILL), "--out", directory.resolve("run")))
                 .as(out.toString()).isOne();
 
-        assertThat(out.toString()).contains("where the sum of all additions is");
+        assertThat(out.toString()).containsPattern("where (the sum of all additions is|what was added makes) ");
     }
 
     @Test
