@@ -42,6 +42,18 @@ class OwnClientHistoriesTest {
     }
 
     @Test
+    void lists_that_stay_empty_do_not_pass_without_real_time_order() {
+        String promises = "'promises':{'reads':'linearizable','isolation':'serializable','durable':true,'settleMillis':0}";
+        lines.set(0, lines.get(0).replace("'historyVersion':1", "'historyVersion':1," + promises));
+        for (int element = 1; element <= 10; element++) {
+            ok("list-txn", "'ops':[{'key':'l','append':'" + element + "'}]", ",'lists':[]");
+            ok("list-txn", "'ops':[{'key':'l','append':null}]", ",'lists':[{'elements':[]}]");
+        }
+
+        assertOnly("list-append", Verdict.UNKNOWN, "a lost append would not show");
+    }
+
+    @Test
     void a_bank_is_the_accounts_that_were_opened_together_whatever_their_names() {
         ok("open-accounts", "'accounts':['a/x','b/y'],'balance':20", "");
         ok("open-accounts", "'accounts':['a/z'],'balance':7", "");

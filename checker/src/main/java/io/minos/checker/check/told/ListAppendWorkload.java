@@ -45,6 +45,9 @@ final class ListAppendWorkload extends WorkloadCheck {
         findLostAppends(performed, ruling);
         requireWrites(performed, ObjectAction.ListTxn.class, "appending transaction", ruling);
         requireReads(operations, performed, ruling);
+        if (!operations.planned() && !guarantees.isStrictlySerializable()) {
+            ruling.doubt("without real-time order and final reads, a lost append would not show");
+        }
         CheckResult rest = ruling.result("");
         return rest.verdict() == Verdict.VALID ? isolation : rest;
     }
