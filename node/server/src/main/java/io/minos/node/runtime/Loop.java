@@ -32,7 +32,7 @@ final class Loop extends Thread {
     private final Consumer<Throwable> failed;
     private final LinkedBlockingQueue<Event> arrived = new LinkedBlockingQueue<>();
     private final Runnable stepInRound = this::stepInRound;
-    /** Guards the replica and {@link #events}. Whoever unlocks it looks for new events afterwards. */
+    /** Guards the replica and {@link #events}. A thread that releases it must then check for new events. */
     private final ReentrantLock stepping = new ReentrantLock();
     private final List<Event> events = new ArrayList<>();
     private volatile long nextTick;
