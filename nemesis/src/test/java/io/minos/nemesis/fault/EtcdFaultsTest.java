@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.minos.nemesis.disk.NodeDisks;
 import io.minos.nemesis.fault.Evidence.Weight;
 import io.minos.nemesis.network.Fabric;
+import io.minos.nemesis.network.Way;
 import io.minos.nemesis.testkit.EtcdCluster;
 import io.minos.nemesis.testkit.ListRecorder;
 import io.minos.nemesis.testkit.Prerequisites;
@@ -61,9 +62,8 @@ final class EtcdFaultsTest {
         }
     }
 
-    private String awaitLeaderOtherThan(String old) {
+    private void awaitLeaderOtherThan(String old) {
         await("a leader other than " + old, () -> cluster.leader().filter(now -> !now.equals(old)).isPresent());
-        return cluster.leader().orElseThrow();
     }
 
     private void awaitAllAgree() {
@@ -85,10 +85,17 @@ final class EtcdFaultsTest {
         nemesis.healAll();
     }
 
+    /** Dropped connections prove nothing here: a member that hangs up or is killed before it is identified causes one. */
+    @Test
+    void the_gates_identify_every_member_that_dials() {
+        for (Way way : Way.fromTo(cluster.nodes(), cluster.nodes())) {
+            await("a connection " + way, () -> fabric.dials(List.of(way)) > 0 && fabric.traffic(way).delivered() > 0);
+        }
+    }
+
     @Test
     void a_partitioned_leader_is_replaced_and_comes_back() {
         awaitAllAgree();
-        assertThat(fabric.droppedConnections()).isZero();
         ActiveFault fault = nemesis.inject(FaultSpec.of(FaultKind.PARTITION, new Target.Leader()));
         awaitLeaderOtherThan(fault.targets().get(0));
         nemesis.observe();
