@@ -91,7 +91,7 @@ public final class EnoughEvidence implements Check {
             if (operation.action() instanceof Action.Cas cas && cas.expect() != null) return;
             writes++;
         }
-        if (writes > UNANSWERED_MAX) ruling.doubt("no response shows a written value, of " + writes + " " + what + " writes");
+        if (writes > 0) ruling.doubt("no response shows a written value, of " + Quantity.of(writes, what + " write"));
     }
 
     private static void need(String what, Stream<Operation> operations, Ruling ruling) {

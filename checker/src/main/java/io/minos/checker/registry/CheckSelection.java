@@ -40,6 +40,7 @@ public record CheckSelection(List<Check> checks, List<SkippedCheck> skipped) {
     public static final String PLANNED_FAULTS = "plannedFaults";
 
     private static final String NO_BASIS = "this store or cluster does not provide what the check needs";
+    private static final String NOT_LISTED = "the scenario does not list it under checks";
 
     /**
      * What is known before a run.
@@ -115,8 +116,16 @@ public record CheckSelection(List<Check> checks, List<SkippedCheck> skipped) {
         if (!history.run().path(PLANNED_FAULTS).isEmpty()) {
             wanted.add(new FaultsEffective().name()); // a nemesis that did nothing must not pass
         }
-        List<String> notJudged = named.isEmpty() ? texts(history.run().path(NOT_JUDGED)) : List.of();
-        return choose(history, context, check -> wanted.contains(check.name()), notJudged);
+        List<String> notJudged = texts(history.run().path(NOT_JUDGED));
+        if (named.isEmpty()) return choose(history, context, check -> wanted.contains(check.name()), notJudged);
+        CheckSelection chosen = choose(history, context, check -> wanted.contains(check.name()), List.of());
+        // The reader of a VALID must see which checks the scenario turned off.
+        List<SkippedCheck> skipped = new ArrayList<>(chosen.skipped());
+        Set<String> unlisted = concerning(history, context);
+        unlisted.removeAll(wanted);
+        choose(history, context, check -> unlisted.contains(check.name()), notJudged).checks()
+                .forEach(check -> skipped.add(new SkippedCheck(check.name(), NOT_LISTED)));
+        return new CheckSelection(chosen.checks(), skipped);
     }
 
     /** Chooses for a simulation. A check that the scenario names is chosen even if the history does not concern it. */

@@ -9,12 +9,15 @@ import io.minos.checker.linear.Budget;
 import io.minos.checker.registry.CheckContext;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;
 import java.io.ByteArrayInputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A user's own client plans no workloads in the run event, and its operations must be checked all the same. */
 class OwnClientHistoriesTest {
@@ -43,8 +46,7 @@ class OwnClientHistoriesTest {
 
     @Test
     void lists_that_stay_empty_do_not_pass_without_real_time_order() {
-        String promises = "'promises':{'reads':'linearizable','isolation':'serializable','durable':true,'settleMillis':0}";
-        lines.set(0, lines.get(0).replace("'historyVersion':1", "'historyVersion':1," + promises));
+        guarantee("serializable");
         for (int element = 1; element <= 10; element++) {
             ok("list-txn", "'ops':[{'key':'l','append':'" + element + "'}]", ",'lists':[]");
             ok("list-txn", "'ops':[{'key':'l','append':null}]", ",'lists':[{'elements':[]}]");
@@ -66,6 +68,30 @@ class OwnClientHistoriesTest {
 
         balances(30, 11);
         assertOnly("bank", Verdict.INVALID, "");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"strict-serializable, 29, only 30 was possible", "serializable, -1, read -1 in account a/x",
+        "serializable, 41, a total of 41 in some of the accounts"})
+    void a_read_of_some_accounts_is_checked(String isolation, int balance, String reason) {
+        guarantee(isolation);
+        ok("open-accounts", "'accounts':['a/x','b/y'],'balance':20", "");
+        ok("transfer", "'from':'b/y','to':'a/x','amount':10", ",'succeeded':true");
+        balanceOfX(30);
+        assertOnly("bank", Verdict.UNKNOWN, "no read of the accounts was answered");
+
+        balanceOfX(balance);
+        assertOnly("bank", Verdict.INVALID, reason);
+    }
+
+    @Test
+    void checks_that_the_scenario_does_not_list_are_reported_as_skipped() {
+        lines.set(0, lines.get(0).replace("'historyVersion':1", "'historyVersion':1,'checks':['responses']"));
+        writeAndRead();
+
+        assertThat(CheckSelection.forRun(history(), CheckContext.NONE).skipped())
+                .contains(new SkippedCheck("linearizable-register", "the scenario does not list it under checks"))
+                .extracting(SkippedCheck::check).doesNotContain("responses", "evidence", "watch");
     }
 
     @Test
@@ -92,8 +118,8 @@ class OwnClientHistoriesTest {
     @Test
     void writes_that_no_response_shows_are_unknown() {
         ok("read", "'key':'a'", ",'kv':null");
-        for (int value = 1; value <= 10; value++) ok("write", "'key':'a','value':'" + value + "'", "");
-        assertOnly("evidence", Verdict.UNKNOWN, "no response shows a written value, of 10 register writes");
+        ok("write", "'key':'a','value':'10'", "");
+        assertOnly("evidence", Verdict.UNKNOWN, "no response shows a written value, of 1 register write");
 
         ok("read", "'key':'a'", ",'kv':{'key':'a','value':'10'}");
         assertThat(notValid()).isEmpty();
@@ -120,6 +146,15 @@ class OwnClientHistoriesTest {
         assertOnly("responses", Verdict.UNKNOWN, "kinds that Minos does not know: Read");
     }
 
+    private void guarantee(String isolation) {
+        String promises = "{'reads':'linearizable','isolation':'" + isolation + "','durable':true,'settleMillis':0}";
+        lines.set(0, lines.get(0).replace("'historyVersion':1", "'historyVersion':1,'promises':" + promises));
+    }
+
+    private void balanceOfX(int x) {
+        ok("balances", "'accounts':['a/x']", ",'balances':[{'account':'a/x','balance':" + x + "}]");
+    }
+
     private void writeAndRead() {
         ok("write", "'key':'a','value':'1'", "");
         ok("read", "'key':'a'", ",'kv':{'key':'a','value':'1'}");
@@ -144,9 +179,13 @@ class OwnClientHistoriesTest {
         });
     }
 
-    private List<CheckResult> notValid() {
+    private History history() {
         byte[] text = (String.join("\n", lines).replace('\'', '"') + "\n").getBytes(UTF_8);
-        History history = HistoryReader.read(Path.of("history.jsonl"), new ByteArrayInputStream(text));
+        return HistoryReader.read(Path.of("history.jsonl"), new ByteArrayInputStream(text));
+    }
+
+    private List<CheckResult> notValid() {
+        History history = history();
         return CheckSelection.forRun(history, CheckContext.NONE).checks().stream()
                 .map(check -> check.check(history, Budget.unlimited()))
                 .filter(result -> result.verdict() != Verdict.VALID).toList();

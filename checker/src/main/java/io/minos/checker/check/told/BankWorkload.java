@@ -13,12 +13,14 @@ import io.minos.checker.interop.Recording;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.model.named.Datum;
 import io.minos.checker.verdict.CheckResult;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongBinaryOperator;
 
@@ -40,6 +42,9 @@ final class BankWorkload extends WorkloadCheck {
         Map<String, List<Performed>> banks = banks(operations, strict, FinalValues.of(history), ruling);
         for (List<Performed> bank : banks.values()) {
             judge(bank, guarantees, ruling);
+            // A read of some accounts cannot show a wrong total, so it is no evidence that the total is right.
+            Performed opening = bank.get(0);
+            bank.removeIf(one -> isPartialRead(one, opening));
             if (!strict) FinalBalances.judge(bank.stream().filter(one -> !isRefusal(one)).toList(), history, ruling);
         }
         List<Performed> all = banks.values().stream().flatMap(List::stream).toList();
@@ -81,13 +86,17 @@ final class BankWorkload extends WorkloadCheck {
         return banks;
     }
 
-    /** A read must ask for all accounts. Without real-time order it may show a time before they all existed. */
+    /** Without real-time order a read may show a time before the accounts existed. */
     private static boolean concerns(Performed one, Performed opening, boolean strict, FinalValues finals) {
         if (!(one.action() instanceof ObjectAction.Balances read)) return one.action().writes() || isRefusal(one);
-        int accounts = opening.action().keys().size();
-        return read.keys().size() == accounts && one.operation().index() > opening.operation().completed()
-                && (strict || balances(read).size() >= accounts
+        return one.operation().index() > opening.operation().completed()
+                && (strict || balances(read).size() >= Set.copyOf(read.keys()).size()
                         || one.isFinalRead() && finals.isDue(opening.operation(), one.operation()));
+    }
+
+    private static boolean isPartialRead(Performed one, Performed opening) {
+        return one.action() instanceof ObjectAction.Balances read
+                && !Set.copyOf(read.keys()).containsAll(opening.action().keys());
     }
 
     /** A guarded transaction that fails says nothing of the funds, so only a store's own transfers count. */
@@ -98,6 +107,7 @@ final class BankWorkload extends WorkloadCheck {
 
     private static void judge(List<Performed> bank, Guarantees guarantees, Ruling ruling) {
         ObjectAction.OpenAccounts opened = (ObjectAction.OpenAccounts) bank.get(0).action();
+        long total = opened.balance() * opened.keys().size();
         List<Recorded> ofBank = new ArrayList<>();
         List<Recorded> ofAccounts = new ArrayList<>();
         for (String account : opened.keys()) ofAccounts.add(add(bank.get(0), account, opened.balance()));
@@ -109,14 +119,18 @@ final class BankWorkload extends WorkloadCheck {
                 ofAccounts.add(add(one, transfer.to(), transfer.amount()));
             } else if (one.action() instanceof ObjectAction.Balances read) {
                 Map<String, Datum> balances = balances(read);
-                ofBank.add(one.recorded("read", null, Datum.NIL, new Datum.Fields(balances)));
+                if (!isPartialRead(one, bank.get(0))) {
+                    ofBank.add(one.recorded("read", null, Datum.NIL, new Datum.Fields(balances)));
+                } else if (guarantees.hasSnapshots()) {
+                    judgePartialRead(one.operation(), read, total, ruling);
+                }
                 balances.forEach((account, balance) ->
                         ofAccounts.add(one.recorded("read", account, Datum.NIL, balance)));
-                opened.keys().stream().filter(account -> !balances.containsKey(account))
+                read.keys().stream().filter(account -> !balances.containsKey(account))
                         .forEach(account -> missing(account, bank.get(0).operation(), one.operation(), ruling));
             }
         }
-        var terms = new NamedCheck.Terms(opened.balance() * opened.keys().size(), false);
+        var terms = new NamedCheck.Terms(total, false);
         if (guarantees.hasSnapshots()) new Bank(WorkloadOperations.recording(ofBank, List.of()), terms).judge(ruling);
         if (!guarantees.isStrictlySerializable()) return;
         for (Recording account : WorkloadOperations.recording(ofAccounts, List.of()).objects()) {
@@ -126,6 +140,23 @@ final class BankWorkload extends WorkloadCheck {
             bank.stream().filter(BankWorkload::isRefusal)
                     .filter(one -> one.action().firstKey().equals(account.operations().get(0).key()))
                     .forEach(one -> judgeRefusal(one.operation(), least, ruling));
+        }
+    }
+
+    /** No account is overdrawn, so some of the accounts cannot hold more than all of them. */
+    private static void judgePartialRead(Operation operation, ObjectAction.Balances read, long total, Ruling ruling) {
+        List<Long> involved = List.of(operation.index());
+        List<String> explanation = List.of(operation.describe() + ".");
+        BigInteger sum = BigInteger.ZERO;
+        for (ObjectAction.Balance shown : Objects.requireNonNull(read.balances())) {
+            sum = sum.add(BigInteger.valueOf(shown.balance()));
+            if (shown.balance() >= 0) continue;
+            ruling.anomaly("overdrawn", "#" + operation.index() + " read " + shown.balance() + " in account "
+                    + shown.account() + ".", shown.account(), involved, explanation);
+        }
+        if (sum.compareTo(BigInteger.valueOf(total)) > 0) {
+            ruling.anomaly("wrong-total", "#" + operation.index() + " read a total of " + sum
+                    + " in some of the accounts, where all of them hold " + total + ".", null, involved, explanation);
         }
     }
 
