@@ -32,6 +32,12 @@ public final class DurableWrites implements Check {
         return Guarantees.of(history).stated() && FinalReads.areDue(history) && !writes(history).isEmpty();
     }
 
+    /** Returns whether the history guarantees durable writes, and has no final reads to check that by. */
+    public static boolean lacksFinalReads(History history) {
+        Guarantees guarantees = Guarantees.of(history);
+        return guarantees.stated() && guarantees.durable() && !FinalReads.areDue(history) && !writes(history).isEmpty();
+    }
+
     @Override
     public CheckResult check(History history, Budget budget) {
         Ruling ruling = new Ruling(NAME, "No acknowledged write is lost: the final reads show it or a value that can"

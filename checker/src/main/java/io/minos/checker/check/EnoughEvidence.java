@@ -9,6 +9,7 @@ import io.minos.checker.history.Kv;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.txn.Phenomenon;
 import io.minos.checker.verdict.CheckResult;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -50,6 +51,7 @@ public final class EnoughEvidence implements Check {
         byKeys(history, load.all(), ruling);
         load.byWorkload().forEach((workload, requests) -> planned(workload, requests, ruling));
         byKind("", load.all(), ruling);
+        uncheckable(history, load.all(), ruling);
         String duringFaults = new FaultCoverage(history, load.all(), ruling).check();
         boolean readInTheEnd = FinalReads.areDue(history);
         if (readInTheEnd) finalReads(history, ruling);
@@ -76,6 +78,22 @@ public final class EnoughEvidence implements Check {
             need("reading txn", txns.stream().filter(LoadRequests::read), ruling);
             observed("transaction", Workloads.of(history).txns(), ruling);
         }
+    }
+
+    /** No workload sends these requests under weaker guarantees, but a user's own client may. */
+    private static void uncheckable(History history, List<Operation> load, Ruling ruling) {
+        Guarantees guarantees = Guarantees.of(history);
+        if (guarantees.isStrictlySerializable()) return;
+        if (!guarantees.isolation().forbids(Phenomenon.LOST_UPDATE)
+                && load.stream().anyMatch(operation -> operation.f().equals(F.TRANSFER))) {
+            ruling.doubt("transfers cannot be checked at an isolation level that allows lost updates");
+        }
+        if (guarantees.reads() == Guarantees.Reads.EVENTUAL || history.run().has(WORKLOADS)) return;
+        Workloads.of(history).txns().operations().stream()
+                .filter(read -> read.ok() && !read.action().serializable() && !read.f().equals(F.FINAL_READ))
+                .filter(read -> read.action() instanceof Action.Read || read.action() instanceof Action.Range)
+                .findFirst().ifPresent(read -> ruling.doubt("#" + read.index() + " reads a key of transactions outside"
+                        + " a transaction, which cannot be checked below strict serializability"));
     }
 
     /** A store that acknowledges writes and drops them is only found by a response that depends on one. */

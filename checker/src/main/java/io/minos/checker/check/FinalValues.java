@@ -54,7 +54,11 @@ public final class FinalValues {
 
     /** Returns whether the store had to show the write by the time of the read. */
     public boolean isDue(Operation write, Operation read) {
-        if (guarantees.hasLinearizableReads()) return write.completed() < read.index();
+        return guarantees.hasLinearizableReads() ? write.completed() < read.index() : isSettled(write, read);
+    }
+
+    /** Returns whether the read began at least the settling time after the write and after the last heal. */
+    public boolean isSettled(Operation write, Operation read) {
         return healedNanos != Long.MAX_VALUE
                 && read.invokedNanos() - Math.max(healedNanos, write.completedNanos()) >= guarantees.settle().toNanos();
     }

@@ -1,6 +1,7 @@
 package io.minos.checker.check;
 
 import io.minos.checker.history.Action;
+import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Seen;
@@ -35,6 +36,25 @@ record RegisterAccess(Operation operation, String key, Condition condition, @Nul
             }
             return new ByKey(accesses);
         }).accesses();
+    }
+
+    /** Returns what ranges other than final reads observed of each register, as a read of each key under the prefix. */
+    static Map<String, List<RegisterAccess>> ofRanges(History history) {
+        Workloads.Workload registers = Workloads.of(history).registers();
+        Map<String, List<RegisterAccess>> accesses = new HashMap<>();
+        for (Operation operation : registers.operations()) {
+            if (!(operation.action() instanceof Action.Range range) || range.kvs() == null || range.serializable()
+                    || operation.f().equals(F.FINAL_READ)) {
+                continue;
+            }
+            Map<String, String> values = new HashMap<>();
+            range.kvs().forEach(kv -> values.put(kv.key(), kv.value()));
+            for (String key : registers.keys().under(range.prefix())) {
+                accesses.computeIfAbsent(key, absent -> new ArrayList<>())
+                        .add(new RegisterAccess(operation, key, Condition.EQUAL, values.get(key), false, null));
+            }
+        }
+        return accesses;
     }
 
     static Optional<RegisterAccess> of(Operation operation) {

@@ -94,7 +94,7 @@ public final class Ruling {
         doubts.add(reason);
     }
 
-    boolean hasAnomalies() {
+    public boolean hasAnomalies() {
         return anomalyCount > 0;
     }
 

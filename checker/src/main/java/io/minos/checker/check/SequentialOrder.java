@@ -49,7 +49,7 @@ final class SequentialOrder {
         }
     }
 
-    private static List<RegisterAccess> merged(List<List<RegisterAccess>> keys) {
+    static List<RegisterAccess> merged(List<List<RegisterAccess>> keys) {
         return keys.stream().flatMap(List::stream)
                 .sorted(Comparator.comparingLong(access -> access.operation().index())).toList();
     }

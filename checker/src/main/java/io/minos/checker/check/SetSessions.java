@@ -38,7 +38,9 @@ final class SetSessions {
                 acknowledged.add(operation);
                 if (level != Reads.EVENTUAL) knownTo(operation).putIfAbsent(add.key(), operation);
             } else if (operation.action() instanceof Action.Range range && range.kvs() != null) {
-                read(operation, range.prefix(), range.kvs(), history);
+                read(operation, key -> key.startsWith(range.prefix()), history);
+            } else if (operation.action() instanceof Action.Read single && single.seen() != null) {
+                read(operation, single.key()::equals, history);
             }
         }
     }
@@ -59,7 +61,9 @@ final class SetSessions {
         return known.computeIfAbsent(operation.process(), absent -> new LinkedHashMap<>());
     }
 
-    private void read(Operation read, String prefix, List<Kv> kvs, History history) {
+    private void read(Operation read, Predicate<String> requested, History history) {
+        List<Kv> kvs = new ArrayList<>();
+        Changes.shown(read, kvs::add);
         Keys elements = Workloads.of(history).sets().keys();
         WrittenValues written = WrittenValues.of(history);
         Map<String, Operation> due = knownTo(read);
@@ -72,7 +76,7 @@ final class SetSessions {
             if (!written.mayBeWrittenBy(kv, read.completed())) WeakReads.unwritten(read, kv.key(), kv.value(), ruling);
             if (level == Reads.SEQUENTIAL) due.putIfAbsent(kv.key(), read);
         }
-        Predicate<String> missing = key -> key.startsWith(prefix) && !shown.contains(key);
+        Predicate<String> missing = key -> requested.test(key) && !shown.contains(key);
         for (String key : due.keySet().stream().filter(missing).toList()) {
             Operation since = Objects.requireNonNull(due.remove(key));
             boolean own = since.action() instanceof Action.Write;

@@ -54,12 +54,17 @@ public final class WeakReads implements Check {
         long reads = 0;
         long stale = 0;
         List<OwnWrites> sessions = new ArrayList<>();
-        for (List<RegisterAccess> accesses : RegisterAccess.byKey(history).values()) {
+        List<List<RegisterAccess>> keysWithRanges = new ArrayList<>();
+        Map<String, List<RegisterAccess>> ranges = RegisterAccess.ofRanges(history);
+        for (List<RegisterAccess> single : RegisterAccess.byKey(history).values()) {
+            List<RegisterAccess> accesses =
+                    SequentialOrder.merged(List.of(single, ranges.getOrDefault(single.get(0).key(), List.of())));
             Optional<Map<String, RegisterAccess>> writers = RegisterAccess.writers(accesses);
             if (writers.isEmpty()) {
                 ruling.doubt("a value was written twice to " + accesses.get(0).key() + ", so its reads are ambiguous");
             } else if (showOnlyWrittenValues(accesses, writers.get(), ruling)) {
-                keys.add(accesses);
+                keys.add(single);
+                if (accesses.size() > single.size()) keysWithRanges.add(accesses);
                 reads += accesses.stream().filter(RegisterAccess::observes).count();
                 stale += staleReads(accesses);
                 if (level != Reads.EVENTUAL) sessions.add(new OwnWrites(accesses, writers.get()));
@@ -71,6 +76,10 @@ public final class WeakReads implements Check {
         sessions.forEach(own -> own.judge(ruling));
         // What a single process shows is quicker to find, and easier to read, than the lack of an order.
         if (level == Reads.SEQUENTIAL && !ruling.hasAnomalies()) SequentialOrder.judge(keys, ruling, budget);
+        // A range need not be atomic, so it orders the accesses to each of its keys and not those across keys.
+        for (List<RegisterAccess> key : keysWithRanges) {
+            if (level == Reads.SEQUENTIAL && !ruling.hasAnomalies()) SequentialOrder.judge(List.of(key), ruling, budget);
+        }
         long afterOwnWrite = sessions.stream().mapToLong(OwnWrites::readsAfterOwnWrite).sum();
         if (level == Reads.EVENTUAL) compareFinalValues(history, ruling);
         if (reads == 0) {

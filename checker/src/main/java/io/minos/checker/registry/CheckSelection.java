@@ -3,6 +3,7 @@ package io.minos.checker.registry;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.check.Check;
 import io.minos.checker.check.Convergence;
+import io.minos.checker.check.DurableWrites;
 import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.check.FailedStart;
 import io.minos.checker.check.FaultsEffective;
@@ -38,9 +39,10 @@ public record CheckSelection(List<Check> checks, List<SkippedCheck> skipped) {
     public static final String NOT_JUDGED = "notJudged";
     /** The field of the run event with the kinds of the scenario's faults. */
     public static final String PLANNED_FAULTS = "plannedFaults";
+    /** The reason for skipping a check that applies to the history, if the scenario's own list omits it. */
+    public static final String NOT_LISTED = "the scenario does not list it under checks";
 
     private static final String NO_BASIS = "this store or cluster does not provide what the check needs";
-    private static final String NOT_LISTED = "the scenario does not list it under checks";
 
     /**
      * What is known before a run.
@@ -117,14 +119,19 @@ public record CheckSelection(List<Check> checks, List<SkippedCheck> skipped) {
             wanted.add(new FaultsEffective().name()); // a nemesis that did nothing must not pass
         }
         List<String> notJudged = texts(history.run().path(NOT_JUDGED));
-        if (named.isEmpty()) return choose(history, context, check -> wanted.contains(check.name()), notJudged);
-        CheckSelection chosen = choose(history, context, check -> wanted.contains(check.name()), List.of());
-        // The reader of a VALID must see which checks the scenario turned off.
+        CheckSelection chosen = choose(history, context, check -> wanted.contains(check.name()),
+                named.isEmpty() ? notJudged : List.of());
+        // The reader of a VALID must see what it does not cover.
         List<SkippedCheck> skipped = new ArrayList<>(chosen.skipped());
-        Set<String> unlisted = concerning(history, context);
-        unlisted.removeAll(wanted);
-        choose(history, context, check -> unlisted.contains(check.name()), notJudged).checks()
-                .forEach(check -> skipped.add(new SkippedCheck(check.name(), NOT_LISTED)));
+        if (DurableWrites.lacksFinalReads(history) && !wanted.contains(DurableWrites.NAME)) {
+            skipped.add(new SkippedCheck(DurableWrites.NAME, "the history has no final-read, so a lost write may not show"));
+        }
+        if (!named.isEmpty()) {
+            Set<String> unlisted = concerning(history, context);
+            unlisted.removeAll(wanted);
+            choose(history, context, check -> unlisted.contains(check.name()), notJudged).checks()
+                    .forEach(check -> skipped.add(new SkippedCheck(check.name(), NOT_LISTED)));
+        }
         return new CheckSelection(chosen.checks(), skipped);
     }
 

@@ -3,6 +3,7 @@ package io.minos.checker.check;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.check.told.WorkloadCheck;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.linear.Budget;
@@ -23,13 +24,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OwnClientHistoriesTest {
     private final List<String> lines = new ArrayList<>(List.of(
             "{'index':0,'time':0,'process':'runner','type':'info','f':'run','value':{'historyVersion':1}}"));
+    private long nanos;
+    private int process;
 
     @Test
     void a_counter_is_checked() {
-        for (int sum = 1; sum <= 10; sum++) {
-            ok("counter-add", "'key':'c','delta':1", "");
-            ok("counter-read", "'key':'c'", ",'value':" + sum);
-        }
+        countToTen();
         assertThat(notValid()).isEmpty();
 
         ok("counter-read", "'key':'c'", ",'value':9");
@@ -46,24 +46,24 @@ class OwnClientHistoriesTest {
 
     @Test
     void lists_that_stay_empty_do_not_pass_without_real_time_order() {
-        guarantee("serializable");
+        guarantee("linearizable", "serializable");
         for (int element = 1; element <= 10; element++) {
             ok("list-txn", "'ops':[{'key':'l','append':'" + element + "'}]", ",'lists':[]");
             ok("list-txn", "'ops':[{'key':'l','append':null}]", ",'lists':[{'elements':[]}]");
         }
 
         assertOnly("list-append", Verdict.UNKNOWN, "a lost append would not show");
+
+        settle();
+        ok("list-txn", "'ops':[{'key':'l','append':null}]", ",'lists':[{'elements':[]}]");
+        assertOnly("list-append", Verdict.INVALID, "the final read #41 does not show it");
     }
 
     @Test
     void a_bank_is_the_accounts_that_were_opened_together_whatever_their_names() {
-        ok("open-accounts", "'accounts':['a/x','b/y'],'balance':20", "");
         ok("open-accounts", "'accounts':['a/z'],'balance':7", "");
         ok("balances", "'accounts':['a/z']", ",'balances':[{'account':'a/z','balance':7}]");
-        for (int moved = 1; moved <= 10; moved++) {
-            ok("transfer", "'from':'b/y','to':'a/x','amount':1", ",'succeeded':true");
-            balances(20 + moved, 20 - moved);
-        }
+        openAndMoveTen();
         assertThat(notValid()).isEmpty();
 
         balances(30, 11);
@@ -74,7 +74,7 @@ class OwnClientHistoriesTest {
     @CsvSource({"strict-serializable, 29, only 30 was possible", "serializable, -1, read -1 in account a/x",
         "serializable, 41, a total of 41 in some of the accounts"})
     void a_read_of_some_accounts_is_checked(String isolation, int balance, String reason) {
-        guarantee(isolation);
+        guarantee("linearizable", isolation);
         ok("open-accounts", "'accounts':['a/x','b/y'],'balance':20", "");
         ok("transfer", "'from':'b/y','to':'a/x','amount':10", ",'succeeded':true");
         balanceOfX(30);
@@ -146,8 +146,172 @@ class OwnClientHistoriesTest {
         assertOnly("responses", Verdict.UNKNOWN, "kinds that Minos does not know: Read");
     }
 
-    private void guarantee(String isolation) {
-        String promises = "{'reads':'linearizable','isolation':'" + isolation + "','durable':true,'settleMillis':0}";
+    @ParameterizedTest
+    @CsvSource({"15, 10", "10, 12"})
+    void a_counter_neither_goes_back_nor_shows_part_of_an_addition(int possible, int impossible) {
+        countToTen();
+        indeterminate("counter-add", "'key':'c','delta':5");
+        counter(possible);
+        assertThat(notValid()).isEmpty();
+
+        counter(impossible);
+        assertOnly("counter", Verdict.INVALID, "No order of the operations on c");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"35, 30", "30, 32"})
+    void a_transfer_is_neither_undone_nor_applied_in_part(int possible, int impossible) {
+        openAndMoveTen();
+        indeterminate("transfer", "'from':'b/y','to':'a/x','amount':5");
+        balances(possible, 40 - possible);
+        assertThat(notValid()).isEmpty();
+
+        balances(impossible, 40 - impossible);
+        assertOnly("bank", Verdict.INVALID, "No order of the operations on a/x");
+    }
+
+    @Test
+    void an_overdraft_is_found_although_no_read_shows_it() {
+        openAndMoveTen();
+        ok("transfer", "'from':'b/y','to':'a/x','amount':11", ",'succeeded':false");
+        assertThat(notValid()).isEmpty();
+
+        ok("transfer", "'from':'b/y','to':'a/x','amount':11", ",'succeeded':true");
+        ok("transfer", "'from':'a/x','to':'b/y','amount':11", ",'succeeded':true");
+        balances(30, 10);
+        assertOnly("bank", Verdict.INVALID, "No order");
+    }
+
+    @Test
+    void a_search_that_gives_up_says_so() {
+        countToTen();
+
+        assertThat(WorkloadCheck.counter().check(history(), Budget.unlimited()).reason()).endsWith("; linearizable");
+        assertThat(WorkloadCheck.counter().check(history(), Budget.ofSteps(1, 1)).reason()).contains("gave up on 1 of 1");
+    }
+
+    @Test
+    void opening_accounts_again_does_not_hide_what_came_before() {
+        openAndMoveTen();
+        balances(99, 99);
+        openAndMoveTen();
+
+        assertOnly("bank", Verdict.UNKNOWN, "opens an account a second time");
+    }
+
+    @Test
+    void a_counter_may_lag_until_the_store_has_settled() {
+        guarantee("eventual", "read-uncommitted");
+        countToTen();
+        counter(9);
+        assertOnly("counter", Verdict.UNKNOWN, "no final read of c came after the store had to settle");
+
+        settle();
+        process++;
+        counter(10);
+        assertThat(notValid()).isEmpty();
+
+        counter(9);
+        assertOnly("counter", Verdict.INVALID, "the sum of all additions is 10");
+    }
+
+    @Test
+    void a_client_reads_its_own_additions() {
+        guarantee("read-your-writes", "read-uncommitted");
+        countToTen();
+        process = 1;
+        counter(9);
+        assertOnly("counter", Verdict.UNKNOWN, "no final read");
+
+        process = 0;
+        counter(9);
+        assertOnly("counter", Verdict.INVALID, "allow 10 to 10");
+    }
+
+    @Test
+    void balances_that_are_read_after_the_store_has_settled_are_final() {
+        guarantee("linearizable", "snapshot-isolation");
+        openAndMoveTen();
+        balances(29, 11);
+        settle();
+        balances(30, 10);
+        assertThat(notValid()).isEmpty();
+
+        balances(29, 11);
+        assertOnly("bank", Verdict.INVALID, "where the transfers leave 30");
+    }
+
+    @Test
+    void a_bank_that_no_check_covers_is_unknown() {
+        guarantee("linearizable", "read-committed");
+        openAndMoveTen();
+
+        assertOnly("evidence", Verdict.UNKNOWN, "transfers cannot be checked");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"sequential, sequential-reads, 0", "sequential, sequential-reads, 1",
+        "read-your-writes, read-your-writes, 0"})
+    void a_range_has_the_guaranteed_level_of_reads(String reads, String check, int reader) {
+        guarantee(reads, "read-uncommitted");
+        writeAndRead();
+        process = reader;
+        ok("range", "'prefix':'a'", ",'kvs':[{'key':'a','value':'1'}],'count':1");
+        assertThat(notValid()).isEmpty();
+
+        ok("range", "'prefix':'a'", ",'kvs':[],'count':0");
+        assertOnly(check, Verdict.INVALID, "");
+    }
+
+    @Test
+    void a_client_finds_its_own_element_by_a_single_read() {
+        guarantee("read-your-writes", "read-uncommitted");
+        ok("add", "'key':'s/1','value':'1'", "");
+        ok("members", "'prefix':'s/'", ",'kvs':[{'key':'s/1','value':'1'}],'count':1");
+        ok("read", "'key':'s/1'", ",'kv':null");
+
+        assertOnly("read-your-writes", Verdict.INVALID, "added s/1, and its later read misses it");
+    }
+
+    @Test
+    void a_plain_read_among_weakly_isolated_transactions_is_unknown() {
+        guarantee("linearizable", "snapshot-isolation");
+        ok("txn", "'ops':[['r','a',null],['w','a','0']]", "");
+        writeAndRead();
+
+        assertThat(notValid()).anyMatch(result -> result.reason().contains("#5 reads a key of transactions outside"));
+    }
+
+    @Test
+    void durability_is_reported_as_skipped_without_final_reads() {
+        guarantee("sequential", "read-uncommitted");
+        writeAndRead();
+
+        assertThat(CheckSelection.forRun(history(), CheckContext.NONE).skipped())
+                .extracting(SkippedCheck::check).contains("durable-writes");
+    }
+
+    private void countToTen() {
+        for (int sum = 1; sum <= 10; sum++) {
+            ok("counter-add", "'key':'c','delta':1", "");
+            counter(sum);
+        }
+    }
+
+    private void counter(int value) {
+        ok("counter-read", "'key':'c'", ",'value':" + value);
+    }
+
+    private void openAndMoveTen() {
+        ok("open-accounts", "'accounts':['a/x','b/y'],'balance':20", "");
+        for (int moved = 1; moved <= 10; moved++) {
+            ok("transfer", "'from':'b/y','to':'a/x','amount':1", ",'succeeded':true");
+            balances(20 + moved, 20 - moved);
+        }
+    }
+
+    private void guarantee(String reads, String isolation) {
+        String promises = "{'reads':'" + reads + "','isolation':'" + isolation + "','durable':true,'settleMillis':1}";
         lines.set(0, lines.get(0).replace("'historyVersion':1", "'historyVersion':1,'promises':" + promises));
     }
 
@@ -166,9 +330,23 @@ class OwnClientHistoriesTest {
     }
 
     private void ok(String f, String arguments, String response) {
-        String event = "{'index':%1$d,'time':%1$d,'process':'0','type':'%2$s','f':'%3$s','value':{%4$s}}";
-        lines.add(event.formatted(lines.size(), "invoke", f, arguments));
-        lines.add(event.formatted(lines.size(), "ok", f, arguments + response));
+        event("invoke", f, arguments);
+        event("ok", f, arguments + response);
+    }
+
+    private void indeterminate(String f, String arguments) {
+        event("invoke", f, arguments);
+        event("info", f, arguments);
+        process++;
+    }
+
+    private void settle() {
+        nanos += 1_000_000;
+    }
+
+    private void event(String type, String f, String value) {
+        lines.add("{'index':%d,'time':%d,'process':'%d','type':'%s','f':'%s','value':{%s}}"
+                .formatted(lines.size(), ++nanos, process, type, f, value));
     }
 
     private void assertOnly(String check, Verdict verdict, String reason) {

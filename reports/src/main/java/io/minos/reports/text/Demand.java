@@ -81,6 +81,8 @@ public final class Demand {
             case "api", "held-back-requests" -> anomaly.kind().equals("wrong-refusal")
                     ? "A request must be refused only with an error that applies to it."
                     : "A response must be exactly what etcd's rules give for the keys at its revision.";
+            case "bank", "counter" -> anomaly.kind().equals("nonlinearizable")
+                    ? "Every operation must take effect atomically between its invocation and its response." : check.promise();
             case "durability" -> STAYS;
             case "set" -> anomaly.kind().equals("lost") ? STAYS : check.promise();
             default -> check.promise();

@@ -40,10 +40,14 @@ final class BankWorkload extends WorkloadCheck {
         Guarantees guarantees = Guarantees.of(history);
         boolean strict = guarantees.isStrictlySerializable();
         Map<String, List<Performed>> banks = banks(operations, strict, FinalValues.of(history), ruling);
+        // The check linearizable-txn orders the transfers that are built from transactions.
+        boolean searched = strict && !operations.usesGuards();
+        LedgerSearch search = new LedgerSearch(ruling, budget);
         for (List<Performed> bank : banks.values()) {
-            judge(bank, guarantees, ruling);
-            // A read of some accounts cannot show a wrong total, so it is no evidence that the total is right.
             Performed opening = bank.get(0);
+            judge(bank, guarantees, ruling);
+            if (searched) search.judge(openingBalances(opening), bank.subList(1, bank.size()));
+            // A read of some accounts cannot show a wrong total, so it is no evidence that the total is right.
             bank.removeIf(one -> isPartialRead(one, opening));
             if (!strict) FinalBalances.judge(bank.stream().filter(one -> !isRefusal(one)).toList(), history, ruling);
         }
@@ -56,7 +60,14 @@ final class BankWorkload extends WorkloadCheck {
         return ruling.result(Quantity.of(reads, "read") + " of " + Quantity.of(banks.size(), "bank") + " with "
                 + Quantity.of(transfers, "transfer")
                 + (guarantees.hasSnapshots() ? ", each with the right total" : "; only the final reads are checked")
-                + (strict ? "" : ", and the final balances show every acknowledged transfer"));
+                + (strict ? search.summary() : ", and the final balances show every acknowledged transfer"));
+    }
+
+    private static Map<String, Long> openingBalances(Performed opening) {
+        ObjectAction.OpenAccounts opened = (ObjectAction.OpenAccounts) opening.action();
+        Map<String, Long> balances = new TreeMap<>();
+        opened.keys().forEach(account -> balances.put(account, opened.balance()));
+        return balances;
     }
 
     /** Returns each bank's opening, and then its transfers and reads. */
@@ -68,6 +79,10 @@ final class BankWorkload extends WorkloadCheck {
             List<String> accounts = one.action().keys();
             if (one.action() instanceof ObjectAction.OpenAccounts) {
                 if (!one.operation().ok() || accounts.isEmpty()) continue;
+                if (!operations.planned() && accounts.stream().anyMatch(bankOf::containsKey)) {
+                    ruling.doubt("#" + one.operation().index() + " opens an account a second time");
+                    return Map.of();
+                }
                 String name = Collections.min(accounts);
                 banks.put(name, new ArrayList<>(List.of(one)));
                 accounts.forEach(account -> bankOf.put(account, name));

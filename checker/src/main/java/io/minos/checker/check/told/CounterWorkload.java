@@ -6,6 +6,7 @@ import io.minos.checker.check.told.WorkloadOperations.Performed;
 import io.minos.checker.history.History;
 import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.interop.FinalReadSelection;
 import io.minos.checker.interop.Recorded;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.linear.Budget;
@@ -13,6 +14,9 @@ import io.minos.checker.model.named.Datum;
 import io.minos.checker.verdict.CheckResult;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Judges the workload {@code counter} with {@link Counter}, or with {@link EventualCounter} if reads may be stale. */
 final class CounterWorkload extends WorkloadCheck {
@@ -35,7 +39,17 @@ final class CounterWorkload extends WorkloadCheck {
         }
         boolean current = guarantees.hasLinearizableReads();
         List<Recording> counters = WorkloadOperations.recording(recorded, List.of()).objects();
-        counters.forEach(counter -> (current ? new Counter(counter) : new EventualCounter(counter)).judge(ruling));
+        // Reads that are built from transactions have the isolation level, and the checks of transactions order them.
+        boolean ofStore = !operations.usesGuards();
+        boolean ownWrites = ofStore && guarantees.reads() != Guarantees.Reads.EVENTUAL;
+        for (Recording counter : counters) {
+            (current ? new Counter(counter) : new EventualCounter(counter, finalReads(counter), ownWrites)).judge(ruling);
+        }
+        LedgerSearch search = new LedgerSearch(ruling, budget);
+        if (current && ofStore) {
+            performed.stream().collect(Collectors.groupingBy(one -> one.action().firstKey(), TreeMap::new, Collectors.toList()))
+                    .forEach((key, ofCounter) -> search.judge(Map.of(key, 0L), ofCounter));
+        }
         long additions = requireWrites(performed, ObjectAction.CounterAdd.class, "addition", ruling);
         long reads = requireReads(operations, performed, ruling);
         ruling.fact("counters", counters.size());
@@ -43,6 +57,14 @@ final class CounterWorkload extends WorkloadCheck {
         ruling.fact("reads", reads);
         return ruling.result(Quantity.of(reads, "read") + " of " + Quantity.of(counters.size(), "counter") + " with "
                 + Quantity.of(additions, "addition")
-                + (current ? ", each within its bounds" : "; none is too high, and the final reads show the sum"));
+                + (current ? ", each within its bounds" + search.summary()
+                        : "; none is too high, and the final reads show the sum"));
+    }
+
+    /** The last read of a process is not final for being the last, because the store may still be catching up. */
+    private static FinalReadSelection finalReads(Recording counter) {
+        return counter.operations().stream().anyMatch(Recorded::finalPhase) ? FinalReadSelection.of(counter, true)
+                : new FinalReadSelection(List.of(), List.of("no final read of " + counter.operations().get(0).key()
+                        + " came after the store had to settle"));
     }
 }

@@ -5,9 +5,12 @@ import io.minos.checker.history.Quantity;
 import io.minos.checker.interop.FinalReadSelection;
 import io.minos.checker.interop.Recorded;
 import io.minos.checker.interop.Recording;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -22,11 +25,18 @@ final class EventualCounter implements Promise {
     private final List<Addition> additions;
     private final List<Reading> readings;
     private final FinalReadSelection finals;
+    /** The process of each operation, if a read must show the additions of its own process; otherwise empty. */
+    private final Map<Long, String> processes = new HashMap<>();
 
     EventualCounter(Recording recording) {
+        this(recording, FinalReadSelection.of(recording, true), false);
+    }
+
+    EventualCounter(Recording recording, FinalReadSelection finals, boolean readsOwnWrites) {
         additions = Addition.of(recording);
         readings = Reading.of(recording);
-        finals = FinalReadSelection.of(recording, true);
+        this.finals = finals;
+        if (readsOwnWrites) recording.operations().forEach(one -> processes.put(one.index(), one.process()));
     }
 
     @Override
@@ -56,13 +66,25 @@ final class EventualCounter implements Promise {
     private void judgeBounds(List<Reading> earlier, Ruling ruling) {
         Counter.Sums up = Counter.Sums.of(additions, Addition::invoked, 1);
         Counter.Sums down = Counter.Sums.of(additions, Addition::invoked, -1);
+        ToLongFunction<Reading> ownUp = ownAdditions(1);
+        ToLongFunction<Reading> ownDown = ownAdditions(-1);
         for (Reading read : earlier) {
-            long least = down.before(read.returned());
-            long most = up.before(read.returned());
+            long least = down.before(read.returned()) + ownUp.applyAsLong(read);
+            long most = up.before(read.returned()) + ownDown.applyAsLong(read);
             if (read.value() >= least && read.value() <= most) continue;
-            ruling.anomaly("out-of-bounds", "#" + read.operation() + " read " + read.value() + ", where the additions requested by then allow " + least + " to " + most + ".",
+            ruling.anomaly("out-of-bounds", "#" + read.operation() + " read " + read.value() + ", where the additions requested by then"
+                    + (processes.isEmpty() ? "" : ", with all of its own process's,") + " allow " + least + " to " + most + ".",
                     null, List.of(read.operation()), List.of());
         }
+    }
+
+    /** Returns the sum of the additions of one sign that a read must show because its process made them. */
+    private ToLongFunction<Reading> ownAdditions(int sign) {
+        if (processes.isEmpty()) return read -> 0;
+        Map<String, Counter.Sums> sums = new HashMap<>();
+        additions.stream().collect(Collectors.groupingBy(addition -> processes.get(addition.operation())))
+                .forEach((process, own) -> sums.put(process, Counter.Sums.of(own, Addition::returned, sign)));
+        return read -> sums.containsKey(read.process()) ? sums.get(read.process()).before(read.invoked()) : 0;
     }
 
     /** Stops at more than {@link #SUMS_MAX}. */

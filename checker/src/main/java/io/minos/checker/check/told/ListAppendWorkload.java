@@ -45,11 +45,17 @@ final class ListAppendWorkload extends WorkloadCheck {
         findLostAppends(performed, ruling);
         requireWrites(performed, ObjectAction.ListTxn.class, "appending transaction", ruling);
         requireReads(operations, performed, ruling);
-        if (!operations.planned() && !guarantees.isStrictlySerializable()) {
+        if (!operations.planned() && !guarantees.isStrictlySerializable() && !allHaveFinalReads(performed)) {
             ruling.doubt("without real-time order and final reads, a lost append would not show");
         }
         CheckResult rest = ruling.result("");
         return rest.verdict() == Verdict.VALID ? isolation : rest;
+    }
+
+    private static boolean allHaveFinalReads(List<Performed> performed) {
+        Set<String> read = new HashSet<>();
+        performed.stream().filter(Performed::isFinalRead).forEach(one -> read.addAll(one.action().keys()));
+        return performed.stream().allMatch(one -> read.containsAll(one.action().keys()));
     }
 
     private static Datum micros(Performed one, boolean ofResponse) {

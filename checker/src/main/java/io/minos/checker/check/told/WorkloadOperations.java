@@ -1,6 +1,8 @@
 package io.minos.checker.check.told;
 
 import io.minos.checker.check.EnoughEvidence;
+import io.minos.checker.check.FinalValues;
+import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
@@ -13,6 +15,7 @@ import io.minos.checker.interop.Recorded;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.model.named.Datum;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,20 +37,17 @@ final class WorkloadOperations {
      *
      * @param action a read-only one only if it was answered
      */
-    record Performed(Operation operation, ObjectAction action) {
-        boolean isFinalRead() {
-            return operation.f().equals(F.FINAL_READ);
-        }
-
+    record Performed(Operation operation, ObjectAction action, boolean isFinalRead) {
         /** @param object the counter or bank that it belongs to; null if all are judged together */
         Recorded recorded(String f, @Nullable String object, Datum request, Datum response) {
-            return WorkloadOperations.recorded(operation, f, object, request, response);
+            return WorkloadOperations.recorded(operation, f, object, request, response, isFinalRead);
         }
     }
 
     private final boolean planned;
     private final List<Operation> operations;
     private final Set<String> keys = new TreeSet<>();
+    private final Predicate<Operation> settled;
 
     WorkloadOperations(History history, String kind) {
         List<String> prefixes = prefixes(history, kind);
@@ -56,10 +57,21 @@ final class WorkloadOperations {
                         : prefixes.stream().anyMatch(operation.action().firstKey()::startsWith))
                 .filter(operation -> !operation.action().serializable())
                 .filter(operation -> operation.ok() || !operation.action().readOnly()).toList();
+        settled = planned ? read -> false : settledReads(history, operations);
         for (Operation operation : operations) {
             if (operation.action() instanceof ObjectAction object) keys.addAll(object.keys());
             if (operation.action() instanceof Action.Txn txn) txn.micros().forEach(micro -> keys.add(micro.key()));
         }
+    }
+
+    /** A user's own client marks no final reads. Under weaker guarantees, those after the settling time count as such. */
+    private static Predicate<Operation> settledReads(History history, List<Operation> operations) {
+        Guarantees guarantees = Guarantees.of(history);
+        Operation last = operations.stream().filter(operation -> operation.ok() && !operation.action().readOnly())
+                .max(Comparator.comparingLong(Operation::completed)).orElse(null);
+        if (last == null || guarantees.isStrictlySerializable()) return read -> false;
+        FinalValues finals = FinalValues.of(history);
+        return read -> read.action().readOnly() && read.index() > last.completed() && finals.isSettled(last, read);
     }
 
     /** Returns whether the run's first line plans a kind of workload, or the history has one of its operations. */
@@ -84,10 +96,15 @@ final class WorkloadOperations {
     }
 
     static Recorded recorded(Operation operation, String f, @Nullable String object, Datum request, Datum response) {
+        return recorded(operation, f, object, request, response, operation.f().equals(F.FINAL_READ));
+    }
+
+    private static Recorded recorded(Operation operation, String f, @Nullable String object, Datum request,
+            Datum response, boolean isFinalRead) {
         return new Recorded(operation.index(), 0, operation.process(), f, object, request,
                 operation.ok() ? response : Datum.NIL, operation.outcome(), Datum.NIL, operation.index(),
                 operation.completed(), operation.invokedNanos(), operation.completedNanos(), operation.node(),
-                operation.f().equals(F.FINAL_READ), null);
+                isFinalRead, null);
     }
 
     static Recording recording(List<Recorded> operations, List<String> nodes) {
@@ -137,7 +154,8 @@ final class WorkloadOperations {
             Action action = operation.action();
             List<ObjectAction> actions = action instanceof ObjectAction object ? List.of(object)
                     : meaning.apply(action instanceof Action.Range range ? reads(range) : (Action.Txn) action);
-            actions.forEach(one -> all.add(new Performed(operation, one)));
+            boolean isFinalRead = operation.f().equals(F.FINAL_READ) || settled.test(operation);
+            actions.forEach(one -> all.add(new Performed(operation, one, isFinalRead)));
         }
         return all;
     }
