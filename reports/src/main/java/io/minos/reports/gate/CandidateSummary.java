@@ -47,6 +47,9 @@ public record CandidateSummary(Candidate candidate, String files, Optional<Perio
         runs.counted().stream().filter(run -> !run.provenance().skippedFaults().isEmpty())
                 .map(run -> run.run().scenario() + " ran without these faults, which the cluster cannot have: "
                         + run.provenance().skippedFaults() + ".").distinct().forEach(notes::add);
+        runs.counted().stream().filter(run -> !run.unlistedChecks().isEmpty())
+                .map(run -> run.run().scenario() + " ran without these checks, which its scenario does not list: "
+                        + String.join(", ", run.unlistedChecks()) + ".").distinct().forEach(notes::add);
         if (!runs.counted().isEmpty() && coverage.faults().isEmpty()) {
             notes.add("No counted run had a fault that took effect.");
         }

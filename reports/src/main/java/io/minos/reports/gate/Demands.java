@@ -3,6 +3,7 @@ package io.minos.reports.gate;
 import static java.util.stream.Collectors.joining;
 
 import io.minos.checker.judge.Judge;
+import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.verdict.Distribution;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Measure;
@@ -190,7 +191,8 @@ final class Demands {
     private String whySkipped(String check) {
         List<String> reasons = counted.stream().flatMap(run -> run.whySkipped(check).stream()).toList();
         return reasons.isEmpty() ? "" : " It could not be applied in " + Units.count(reasons.size(), "run") + ": "
-                + reasons.get(0) + ". If it never can on this store, remove it from the policy's checks.";
+                + reasons.get(0) + (reasons.get(0).equals(CheckSelection.NOT_LISTED) ? ". Add it there."
+                        : ". If it never can on this store, remove it from the policy's checks.");
     }
 
     /** @param hint sentences that are added if there are too few */

@@ -1,6 +1,7 @@
 package io.minos.reports.gate;
 
 import io.minos.checker.judge.Judge;
+import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Experiment.Abort;
 import io.minos.checker.verdict.Fingerprint;
@@ -71,6 +72,12 @@ record WeighedRun(RecordedRun run, Verdict verdict, List<Violation> violations, 
     List<String> checks() {
         return run.judgement().checks().stream().filter(check -> !isUnknown(check) && !sawNoLog(check))
                 .map(CheckResult::check).toList();
+    }
+
+    /** Returns the checks that applied to the run, and that its scenario turned off. */
+    List<String> unlistedChecks() {
+        return run.judgement().skipped().stream().filter(skipped -> skipped.reason().equals(CheckSelection.NOT_LISTED))
+                .map(SkippedCheck::check).toList();
     }
 
     /** Returns nothing if the run did not skip this check. */

@@ -4,6 +4,8 @@ import static java.util.function.UnaryOperator.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.checker.registry.CheckSelection;
+import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
@@ -151,6 +153,17 @@ class GateCandidateTest extends GateFixture {
         assertThat(gate("scenarios: [mine]", "runs")).isEqualTo(NOT_ENOUGH);
         assertThat(gate("scenarios: [mine@abababababab]", "runs")).isEqualTo(SHIP);
         assertThat(report("gate.html")).contains("mine ran without these faults, which the cluster cannot have: power-cut");
+    }
+
+    @Test
+    void the_gate_names_the_checks_that_a_scenario_turned_off() throws IOException {
+        run("kills", 1).skipping(new SkippedCheck("set", CheckSelection.NOT_LISTED),
+                new SkippedCheck("raft-log", "the logs cannot be read")).in("runs/a");
+
+        assertThat(gate("scenarios: [kills]", "runs")).isEqualTo(SHIP);
+        assertThat(printed).contains("kills ran without these checks, which its scenario does not list: set.");
+        assertThat(gate("{scenarios: [kills], checks: [set]}", "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(report("gate.html")).contains("does not list it under checks. Add it there.");
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.minos.checker.verdict.Judgement.Counts;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Judgement.Window;
 import io.minos.checker.verdict.Performance;
+import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.files.Sha256;
@@ -64,6 +65,7 @@ abstract class GateFixture {
         private Verdict verdict = Verdict.VALID;
         private Experiment experiment = Experiment.NONE;
         private ApiCoverage coverage = ApiCoverage.NONE;
+        private List<SkippedCheck> skipped = List.of();
         private long operations = 1000;
         private long outageSeconds = 2;
 
@@ -104,6 +106,11 @@ abstract class GateFixture {
             return this;
         }
 
+        FakeRun skipping(SkippedCheck... checks) {
+            skipped = List.of(checks);
+            return this;
+        }
+
         FakeRun aborted() {
             experiment = new Experiment(null, new Experiment.Abort(SECOND, "too many errors"), null, null);
             return this;
@@ -128,7 +135,7 @@ abstract class GateFixture {
                     List.of(new CheckResult("watch", "In order.", verdict, "a reason", List.of(), 0, Map.of(), 1)),
                     faults, new Availability(outages, List.of(), List.of()),
                     new Counts(operations, operations, 0, 0, Map.of()),
-                    List.of(new Performance("write", 200, 200, 0, 0, 50, 1000, 2000, 3000)), experiment, List.of(),
+                    List.of(new Performance("write", 200, 200, 0, 0, 50, 1000, 2000, 3000)), experiment, skipped,
                     coverage);
             write(place.resolve("result.json"), JudgementFile.toJson(judgement));
             return this;
