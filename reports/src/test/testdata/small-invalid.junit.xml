@@ -17,9 +17,9 @@ nonlinearizable on key x: A read returned x = 1 after the write of 2 had been ac
 process 1  ├─ #8 write x=3 ───────────────────────▶
 process 0   ├─ #9 write x=2 ─┤
 process 2                     ├─ #11 read x → 1 ─┤
-(▶ not answered: may take effect at any later time, or never)
+(▶ indeterminate: may take effect at any later time, or never)
 
-#8 process 1 on n1: write x=3, outcome unknown, 0.120 s
+#8 process 1 on n1: write x=3, indeterminate, 0.120 s
 #9 process 0 on n1: write x=2, ok at revision 111, 0.130 s to 0.134 s
 #11 process 2 on n3: read x → x=1 (mod 2), ok at revision 113, 0.140 s to 0.143 s
 

@@ -36,7 +36,7 @@ public record Headline(Verdict verdict, String sentence) {
         int faults = judgement.faults().size();
         long effective = judgement.faults().stream().filter(Judgement.FaultRecord::effective).count();
         if (faults == 0) {
-            return "Every checked guarantee held; " + (new RunFacts(judgement.run(), "").isForeign() ? "Minos knows of no fault in this history." : "no fault was injected.");
+            return "Every checked guarantee held; " + (new RunFacts(judgement.run(), "").isForeign() ? "the history records no injected fault." : "no fault was injected.");
         }
         if (effective < faults) {
             return "Every checked guarantee held, but only " + effective + " of " + faults + " faults took effect.";

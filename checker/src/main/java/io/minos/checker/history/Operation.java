@@ -76,7 +76,7 @@ public record Operation(
         StringBuilder line = new StringBuilder("#").append(index).append(" process ").append(process);
         if (node != null) line.append(" on ").append(node);
         if (redirected()) line.append(", answered by ").append(answeredBy);
-        line.append(": ").append(says()).append(", ").append(ok() ? "ok" : failed() ? "failed" : "outcome unknown");
+        line.append(": ").append(says()).append(", ").append(ok() ? "ok" : failed() ? "failed" : "indeterminate");
         if (revision() > 0) line.append(" at revision ").append(revision());
         return line.toString();
     }

@@ -141,8 +141,8 @@ public record Register(String key) implements Model<Cell, Register.Action> {
     @Override
     public String describeAction(Action action) {
         if (action instanceof Action.Read read) return "read " + key + " → " + read.seen();
-        if (action instanceof Action.Write write) return "write " + key + "=" + write.value() + (write.prev() == null ? "" : ", before it " + write.prev());
-        if (action instanceof Action.Delete delete) return "delete " + key + (delete.removed() == null ? "" : delete.removed() ? " → deleted" : " → nothing there") + (delete.prev() == null ? "" : ", before it " + delete.prev());
+        if (action instanceof Action.Write write) return "write " + key + "=" + write.value() + (write.prev() == null ? "" : ", replacing " + write.prev());
+        if (action instanceof Action.Delete delete) return "delete " + key + (delete.removed() == null ? "" : delete.removed() ? " → deleted" : " → not found") + (delete.prev() == null ? "" : ", replacing " + delete.prev());
         Action.Cas cas = (Action.Cas) action;
         return "cas " + key + " " + (cas.expect() == null ? "missing" : cas.expect()) + "→" + cas.value()
                 + (cas.succeeded() == null ? "" : cas.succeeded() ? " → succeeded" : " → refused") + (cas.seen() == null ? "" : ", was " + cas.seen());

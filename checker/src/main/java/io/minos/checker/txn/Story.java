@@ -88,6 +88,6 @@ final class Story {
     private String end(int txn) {
         String revision = txns.revision(txn) > 0 ? " at revision " + txns.revision(txn) : "";
         if (txns.outcome(txn) == Outcome.OK) return revision.isEmpty() ? "" : ", answered" + revision;
-        return txns.outcome(txn) == Outcome.FAIL ? ", and failed" : ", outcome unknown";
+        return txns.outcome(txn) == Outcome.FAIL ? ", and failed" : ", indeterminate";
     }
 }

@@ -13,9 +13,9 @@ class HistoryTest {
         assertThat(history.operations()).extracting(Operation::describe).containsExactly(
                 "#0 process 0 on n1: write x=1, ok at revision 5",
                 "#1 process 1 on n1: read x → missing, ok",
-                "#4 process 2 on n1: write x=2, outcome unknown",
+                "#4 process 2 on n1: write x=2, indeterminate",
                 "#6 process 3 on n1: write x=3, failed",
-                "#8 process 4 on n1: read x, outcome unknown");
+                "#8 process 4 on n1: read x, indeterminate");
         assertThat(history.operations().get(0).completed()).isEqualTo(3);
         assertThat(history.operations().get(2).completed()).isEqualTo(Operation.NEVER);
         assertThat(history.operations().get(4).completed()).isEqualTo(Operation.NEVER);

@@ -88,11 +88,11 @@ class TxnWordsTest {
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource(delimiter = ';', textBlock = """
             0? x+1 x=2 | 3 x?7 x=- @9;    T1 is #1 of process 3: read x as 7, deleted x, answered at revision 9.
-            0? x+1 @4;                    T1 is #0 of process 0: appended 1 to x, outcome unknown.
+            0? x+1 @4;                    T1 is #0 of process 0: appended 1 to x, indeterminate.
             0! x=1;                       T1 is #0 of process 0: wrote x=1, and failed.
             0 x?[1 2];                    T1 is #0 of process 0: read x as [1 2].
             0 x?-;                        T1 is #0 of process 0: read x as missing.
-            0? x?1;                       T1 is #0 of process 0: nothing, outcome unknown.
+            0? x?1;                       T1 is #0 of process 0: nothing, indeterminate.
             """)
     void everybody_concerned_is_introduced(String line, String words) {
         Txns txns = TxnNotation.txns(line);

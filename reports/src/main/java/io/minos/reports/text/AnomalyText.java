@@ -109,7 +109,7 @@ public final class AnomalyText {
 
     private Optional<String> legend(List<Call> shown) {
         List<String> marks = new ArrayList<>();
-        if (shown.stream().anyMatch(call -> call.outcome() == Call.Outcome.INFO)) marks.add("▶ not answered: may take effect at any later time, or never");
+        if (shown.stream().anyMatch(call -> call.outcome() == Call.Outcome.INFO)) marks.add("▶ indeterminate: may take effect at any later time, or never");
         if (shown.stream().anyMatch(call -> call.outcome() == Call.Outcome.FAIL)) marks.add("✗ failed: definitely did not happen");
         if (shown.stream().anyMatch(this::answerPlaysNoPart)) marks.add("┄ the violation holds even without this response");
         return marks.isEmpty() ? Optional.empty() : Optional.of("(" + String.join("; ", marks) + ")");
@@ -121,7 +121,7 @@ public final class AnomalyText {
     }
 
     private static String described(Call call) {
-        String outcome = call.outcome() == Call.Outcome.OK ? "ok" : call.outcome() == Call.Outcome.FAIL ? "failed" : "outcome unknown";
+        String outcome = call.outcome() == Call.Outcome.OK ? "ok" : call.outcome() == Call.Outcome.FAIL ? "failed" : "indeterminate";
         return number(call.index()) + " process " + line(call.process()) + (call.node().isEmpty() ? "" : " on " + line(call.node())) + ": " + line(call.says()) + ", " + outcome
                 + (call.revision() == 0 ? "" : " at revision " + call.revision());
     }

@@ -31,10 +31,10 @@ class AnomalyTextTest {
                            0.001 s          0.004 s            0.006 s
                 process 0  ├┄ #1 write x=1 ┄┤├─ #5 read x → 1 ─┤
                 process 2   ├─ #2 write x=2 ────────────────────▶
-                (▶ not answered: may take effect at any later time, or never; ┄ the violation holds even without this response)
+                (▶ indeterminate: may take effect at any later time, or never; ┄ the violation holds even without this response)
 
                 #1 process 0 on n1: write x=1, ok at revision 4, 0.001 s to 0.004 s
-                #2 process 2 on n1: write x=2, outcome unknown, 0.002 s
+                #2 process 2 on n1: write x=2, indeterminate, 0.002 s
                 #5 process 0 on n1: read x → x=1 (mod 4), ok at revision 6, 0.005 s to 0.006 s
 
                 A longest linearizable prefix: #1, #2.

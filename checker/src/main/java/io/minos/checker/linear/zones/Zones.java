@@ -45,7 +45,7 @@ final class Zones {
         Span<A> second = after.lastToCall();
         if (second == null) return;
         String earlier = first == null ? "the initial value precedes all writes" : "#" + first.id() + " (" + words.apply(first) + ") had returned before it was called";
-        if (first != null) into.add(new Finding.Blocked(first.id(), words.apply(first) + " returned before #" + second.id() + " (" + words.apply(second) + ") was called, so its value was there before; others show the opposite"));
+        if (first != null) into.add(new Finding.Blocked(first.id(), words.apply(first) + " returned before #" + second.id() + " (" + words.apply(second) + ") was invoked, which orders their values; other operations require the opposite order"));
         into.add(new Finding.Blocked(second.id(), words.apply(second) + " comes too late: " + earlier + ", and its value was gone by then"));
     }
 

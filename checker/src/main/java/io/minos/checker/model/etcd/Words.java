@@ -58,7 +58,7 @@ final class Words {
         String revision = answer.revision() == 0 ? "" : " at revision " + answer.revision();
         if (answer instanceof Answer.Refused refused) return refused.error().text();
         if (answer instanceof Answer.Range range) return range.kvs() + (range.more() ? " and more" : "") + ", " + range.count() + " in all" + revision;
-        if (answer instanceof Answer.Put put) return "done" + (put.prev() == null ? "" : ", before it " + put.prev()) + revision;
+        if (answer instanceof Answer.Put put) return "done" + (put.prev() == null ? "" : ", replacing " + put.prev()) + revision;
         if (answer instanceof Answer.DeleteRange delete) return delete.deleted() + " deleted" + (delete.prevs().isEmpty() ? "" : " " + delete.prevs()) + revision;
         if (answer instanceof Answer.LeaseGrant grant) return "lease " + grant.id() + " for " + grant.ttlSeconds() + " s" + revision;
         if (!(answer instanceof Answer.Txn txn)) return "done" + revision;

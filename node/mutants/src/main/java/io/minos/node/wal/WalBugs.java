@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 
 /** What goes wrong between a log and its disk. */
 public final class WalBugs implements Bugs {
-    @Plants(in = RecordCodec.class, method = "putHardState", bug = "a vote is told, but never written: after a restart the member votes again")
+    @Plants(in = RecordCodec.class, method = "putHardState", bug = "a vote is sent, but never written: after a restart the member votes again")
     static void voteIsNotDurable(HardState state, ByteBuffer out) {
         out.putLong(state.term()).putLong(0).putLong(state.commit());
     }

@@ -61,7 +61,7 @@ final class Beginning {
         Decision decision = decide(peers);
         if (decision == Decision.REFUSE_KNOWN) {
             throw new StartException("member " + self.member() + " has already been bootstrapped: its peers know it, but "
-                    + config.dataDir() + " is empty. What it promised is lost with its data; restore that, or remove the member and add a new one");
+                    + config.dataDir() + " is empty. Its votes and its log are lost; restore its data, or remove the member and add a new one");
         } else if (decision == Decision.REFUSE_NO_MEMBER) {
             throw new StartException(MemberRemovedException.text(self) + "; add a new one, with a data directory of its own");
         }

@@ -13,22 +13,22 @@ import java.util.function.Consumer;
 public final class EventLog {
     /** What happens, and the names of its details. */
     public enum What {
-        START("a life begins", "life", "snapshot", "last", "term", "vote"),
-        REFUSE("it does not start: its disk is damaged, or empty where it must not be", "life"),
-        ASK("its disk is empty: it asks the others whether it may begin", "life", "members"),
-        DIE("its life ends; power=1: what was not synced is lost, kept or torn", "life", "power"),
-        PAUSE("it sleeps, its clocks go on", "life"),
-        RESUME("it wakes", "life"),
-        SEND("a message leaves, whether it will arrive or not", "to", "message", "term", "index", "more", "commit"),
-        RECV("a message is there; the loop will see it at its next step", "from", "message", "term", "index", "more", "commit"),
+        START("the member starts; life counts its starts", "life", "snapshot", "last", "term", "vote"),
+        REFUSE("it refuses to start, because its disk is damaged or unexpectedly empty", "life"),
+        ASK("its disk is empty, so it asks its peers whether it may bootstrap", "life", "members"),
+        DIE("it crashes; with power=1, unsynced data is lost, kept or torn", "life", "power"),
+        PAUSE("it is paused, and its clocks keep running", "life"),
+        RESUME("it resumes", "life"),
+        SEND("it sends a message, which may be lost", "to", "message", "term", "index", "more", "commit"),
+        RECV("a message arrives, for the next step", "from", "message", "term", "index", "more", "commit"),
         ROLE("its role, term or leader changed", "role", "term", "leader"),
         COMMIT("it knows that the log is committed up to here", "index", "last", "term"),
         WRITE("handed to the disk; entries from first on replace what was there; snapshot: one that replaces the log", "ticket", "first", "entries", "term", "vote", "snapshot"),
-        SYNC("the disk has all up to this ticket, and what waited for it leaves", "ticket"),
+        SYNC("writes up to this ticket are durable, and the messages that waited are sent", "ticket"),
         FULL("no space for the log, it waits", "ticket"),
         SNAP("a snapshot of its own (1), one received and read back (2), or one that failed (3)", "which", "index", "term"),
-        CALL("a client's call is there", "call"),
-        REPLY("and is answered: 0 done, 1 refused, 2 a read granted, 3 ask the leader", "call", "outcome"),
+        CALL("a client's request arrives", "call"),
+        REPLY("it responds: 0 done, 1 refused, 2 a read granted, 3 ask the leader", "call", "outcome"),
         FAULT("a fault of the schedule begins, aimed at this member among others; healing=1: it ends", "number", "kind", "healing");
 
         private final String meaning;

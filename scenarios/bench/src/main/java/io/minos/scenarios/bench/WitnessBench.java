@@ -104,7 +104,7 @@ public final class WitnessBench {
     }
 
     private static String said(Testimony testimony, Columns columns) {
-        if (testimony instanceof Testimony.Explained explained) return "valid, " + explained.placed() + " of " + columns.indefinite() + " unknown outcomes placed";
+        if (testimony instanceof Testimony.Explained explained) return "valid, " + explained.placed() + " of " + columns.indefinite() + " indeterminate writes placed";
         if (testimony instanceof Testimony.Contradicted contradicted) return "INVALID: " + contradicted.summary();
         return "UNKNOWN: " + ((Testimony.Undecided) testimony).reason();
     }

@@ -58,7 +58,7 @@ import picocli.CommandLine.Parameters;
         },
         footer = {
             "  minos check history.edn --model cas-register",
-            "  minos check history.jsonl     # Minos's format: run all applicable checks",
+            "  minos check history.jsonl     # Minos's format: the same checks as in a run",
             "  minos check store/latest      # a Minos, Maelstrom or etcd robustness run",
             "  minos check store/*/history.edn.gz --model list-append",
             "  minos check history.edn --model register --out report    # write HTML reports",

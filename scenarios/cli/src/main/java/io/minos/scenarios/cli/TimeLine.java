@@ -44,7 +44,7 @@ final class TimeLine {
         line(out, YamlText.duration(scenario.duration()), "the load ends; faults are healed, everything is read back and checked");
         experiment(out, scenario);
         List<String> checks = scenario.checks();
-        out.println("  checks: " + (checks.isEmpty() ? "all that concern what was recorded" : String.join(", ", checks)));
+        out.println("  checks: " + (checks.isEmpty() ? "all that apply to the history" : String.join(", ", checks)));
         plan.limitsOfVerdict().forEach(sentence -> out.println("  " + sentence));
         if (scenario.cluster().hosts().filter(hosts -> !hosts.areNamespaces()).isPresent()) {
             out.println("  the hosts were not contacted; the run asks them for what its faults need before it starts");

@@ -27,7 +27,7 @@ public record Access(SSLContext tls, String user, String password) {
             Map.entry("subject alternative|No name matching",
                     "use a name that the member's certificate has, or --insecure-skip-tls-verify"),
             Map.entry("certificate_required|bad_certificate|unknown_ca",
-                    "it wants a client certificate that it trusts, by --cert and --key"),
+                    "it requires a trusted client certificate, given by --cert and --key"),
             Map.entry("CommonName of client", "use a certificate without a common name, and --user"));
 
     /** Returns the error for a message, with the option that helps if there is one. */

@@ -153,7 +153,7 @@ public final class AuthPromise {
             boolean isWrong = error == EtcdError.PERMISSION_DENIED && !needs.isEmpty() && needs.areSufficient() && !isStale() && !any(moment -> !moment.permits(user, needs))
                     || error == EtcdError.USER_EMPTY && !isStale() && !any(AuthMoment::enabled);
             if (isWrong) {
-                throw new BrokenPromise("auth-denied", what() + " is told '" + error.text() + "', but was permitted all the time" + since());
+                throw new BrokenPromise("auth-denied", what() + " receives '" + error.text() + "', but was permitted all the time" + since());
             }
         }
 

@@ -55,7 +55,7 @@ public final class WatchPromise {
 
     private void created(WatchResponse response) {
         if (asked.isEmpty()) {
-            throw new BrokenPromise("watch-is-asked-for", client + " is told of a watcher " + response.getWatchId() + " it never asked for");
+            throw new BrokenPromise("watch-is-asked-for", client + " receives a response for a watch " + response.getWatchId() + " it never asked for");
         }
         WatchCreateRequest request = asked.remove();
         if (!response.getCanceled()) {

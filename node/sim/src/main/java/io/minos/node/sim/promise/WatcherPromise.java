@@ -61,7 +61,7 @@ final class WatcherPromise {
     private void delivered(List<Event> events) {
         long last = events.get(events.size() - 1).getKv().getModRevision();
         if (last > history.newest()) {
-            throw new BrokenPromise("watch-is-true", who + " is told of revision " + last + "; the newest made is " + history.newest());
+            throw new BrokenPromise("watch-is-true", who + " receives revision " + last + "; the newest made is " + history.newest());
         }
         int position = 0;
         for (long revision = next; revision <= last; revision++) {
@@ -92,13 +92,13 @@ final class WatcherPromise {
         if (instead.filter(event -> event.getKv().getModRevision() < next).isPresent()) {
             return superfluous(instead.get());
         }
-        return new BrokenPromise("watch-is-complete", who + ", told up to " + (next - 1) + ", misses " + AppliedHistory.text(change.kv())
+        return new BrokenPromise("watch-is-complete", who + ", which is at revision " + (next - 1) + ", misses " + AppliedHistory.text(change.kv())
                 + instead.map(event -> " and gets " + AppliedHistory.text(event.getKv())).orElse(": its revision comes in part"));
     }
 
     private BrokenPromise superfluous(Event event) {
         boolean again = event.getKv().getModRevision() < next;
-        return new BrokenPromise(again ? "watch-in-order" : "watch-is-true", who + ", told up to " + (next - 1) + ", gets " + AppliedHistory.text(event.getKv())
+        return new BrokenPromise(again ? "watch-in-order" : "watch-is-true", who + ", which is at revision " + (next - 1) + ", gets " + AppliedHistory.text(event.getKv())
                 + (again ? ", again or late" : ", which it does not watch, or which never was"));
     }
 
@@ -109,7 +109,7 @@ final class WatcherPromise {
         KeyValue expected = wantsPrevious && !creates ? change.previous() : KeyValue.getDefaultInstance();
         boolean mayMiss = history.compactRevision() > change.revision() - 1;
         if (!event.getPrevKv().equals(expected) && (event.hasPrevKv() || !mayMiss)) {
-            throw new BrokenPromise("watch-tells-previous", who + " is told that " + AppliedHistory.text(change.kv()) + " was " + AppliedHistory.text(event.getPrevKv())
+            throw new BrokenPromise("watch-tells-previous", who + " receives an event in which " + AppliedHistory.text(change.kv()) + " was " + AppliedHistory.text(event.getPrevKv())
                     + " before; it was " + AppliedHistory.text(expected));
         }
     }
@@ -117,7 +117,7 @@ final class WatcherPromise {
     /** @param revision up to which, the member says, everything has been delivered */
     void progressed(long revision) {
         if (revision < next - 1) {
-            throw new BrokenPromise("watch-progress", who + ", to be told from " + next + " on, gets progress at " + revision);
+            throw new BrokenPromise("watch-progress", who + ", which awaits revision " + next + ", gets progress at " + revision);
         }
         checkNothingUpTo(revision, "watch-progress", "gets progress at " + revision);
         next = Math.max(next, revision + 1);
@@ -132,7 +132,7 @@ final class WatcherPromise {
             throw new BrokenPromise(promise, who + " " + what + "; the newest made is " + history.newest());
         }
         untold(to).ifPresent(change -> {
-            throw new BrokenPromise(promise, who + ", told up to " + (next - 1) + ", " + what + " without " + AppliedHistory.text(change.kv()));
+            throw new BrokenPromise(promise, who + ", which is at revision " + (next - 1) + ", " + what + " without " + AppliedHistory.text(change.kv()));
         });
     }
 
@@ -150,7 +150,7 @@ final class WatcherPromise {
 
     void compacted(long compactRevision) {
         if (compactRevision > history.compactRevision() || next >= compactRevision) {
-            throw new BrokenPromise("watch-compacted", who + ", told up to " + (next - 1) + ", is cancelled as compacted at " + compactRevision
+            throw new BrokenPromise("watch-compacted", who + ", which is at revision " + (next - 1) + ", is cancelled as compacted at " + compactRevision
                     + "; the newest compaction is at " + history.compactRevision());
         }
     }
