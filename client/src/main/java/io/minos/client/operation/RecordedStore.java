@@ -36,6 +36,16 @@ public final class RecordedStore {
         return store.mayBlock();
     }
 
+    /** As {@link Store#keepSession}. */
+    public void keepSession() {
+        store.keepSession();
+    }
+
+    /** As {@link Store#lostSession}. */
+    public boolean lostSession() {
+        return store.lostSession();
+    }
+
     /** As {@link Store#disconnect}. */
     public void disconnect() {
         store.disconnect();

@@ -32,6 +32,17 @@ public interface Store {
         return spec;
     }
 
+    /**
+     * Makes this client use one session until {@link #disconnect}, in a store whose clients otherwise share a pool.
+     * Guarantees such as read-your-writes hold only within a session.
+     */
+    default void keepSession() {}
+
+    /** Returns whether the kept session was lost, so that further requests must be those of a new process. */
+    default boolean lostSession() {
+        return false;
+    }
+
     /** Releases this client's connections, when it has nothing under way and will not be used again. */
     default void disconnect() {}
 

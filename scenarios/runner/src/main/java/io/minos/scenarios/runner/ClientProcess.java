@@ -57,7 +57,9 @@ final class ClientProcess implements AutoCloseable {
     }
 
     private List<RecordedStore> connected() {
-        return nodes.stream().map(node -> new RecordedStore(recorder, connect.apply(node), node)).toList();
+        List<RecordedStore> clients = nodes.stream().map(node -> new RecordedStore(recorder, connect.apply(node), node)).toList();
+        clients.forEach(RecordedStore::keepSession);
+        return clients;
     }
 
     /** Only while it has nothing to do. */
@@ -72,7 +74,7 @@ final class ClientProcess implements AutoCloseable {
     private void send(Operation operation) {
         long startNanos = System.nanoTime();
         try {
-            if (indeterminate) {
+            if (indeterminate || stores.stream().anyMatch(RecordedStore::lostSession)) {
                 stores.forEach(RecordedStore::disconnect);
                 process = ids.next();
                 stores = connected();

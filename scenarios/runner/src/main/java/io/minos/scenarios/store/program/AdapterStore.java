@@ -30,8 +30,9 @@ final class AdapterStore implements Store {
     private final NodePlace node;
     private final InetSocketAddress entrance;
     private final Duration timeout;
-    /** Started before the first operation, whose time it would take. */
-    private final AtomicReference<@Nullable Adapter> first = new AtomicReference<>();
+    /** Started before the first operation, whose time it would take; in a session, also held between operations. */
+    private final AtomicReference<@Nullable Adapter> held = new AtomicReference<>();
+    private volatile boolean keepsSession;
 
     AdapterStore(Programs programs, Adapters adapters, Written written, NodePlace node, InetSocketAddress entrance, Duration timeout) {
         this.programs = programs;
@@ -41,7 +42,7 @@ final class AdapterStore implements Store {
         this.entrance = entrance;
         this.timeout = timeout;
         try {
-            first.set(adapters.take(node, entrance));
+            held.set(adapters.take(node, entrance));
         } catch (IOException e) {
             // tried again by the first operation, which tells
         }
@@ -66,6 +67,26 @@ final class AdapterStore implements Store {
         return watch;
     }
 
+    @Override
+    public void keepSession() {
+        keepsSession = true;
+    }
+
+    @Override
+    public boolean lostSession() {
+        Adapter adapter = held.get();
+        return keepsSession && adapter != null && !adapter.isUsable();
+    }
+
+    @Override
+    public void disconnect() {
+        keepsSession = false;
+        Adapter adapter = held.getAndSet(null);
+        if (adapter != null) {
+            adapters.giveBack(entrance, adapter);
+        }
+    }
+
     private WatchEnd follow(AdapterWatch watch, String prefix) {
         try {
             Adapter adapter = take();
@@ -80,7 +101,7 @@ final class AdapterStore implements Store {
     }
 
     private Adapter take() throws IOException {
-        Adapter begun = first.getAndSet(null);
+        Adapter begun = held.getAndSet(null);
         return begun == null ? adapters.take(node, entrance) : begun;
     }
 
@@ -98,7 +119,11 @@ final class AdapterStore implements Store {
             CallError error = e.error();
             return Outcome.of(operation.readOnly() ? new CallError(error.name(), true, error.detail()) : error);
         } finally {
-            adapters.giveBack(entrance, adapter);
+            if (!keepsSession || !held.compareAndSet(null, adapter)) {
+                adapters.giveBack(entrance, adapter);
+            } else if (!adapter.isUsable()) {
+                adapters.end(adapter);
+            }
         }
     }
 }

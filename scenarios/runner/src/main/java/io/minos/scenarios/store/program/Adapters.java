@@ -83,6 +83,9 @@ final class Adapters implements Closeable {
     }
 
     void end(Adapter adapter) {
+        if (!all.contains(adapter)) {
+            return;
+        }
         try {
             adapter.close();
             all.remove(adapter);

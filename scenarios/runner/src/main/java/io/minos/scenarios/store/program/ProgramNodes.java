@@ -111,6 +111,21 @@ final class ProgramNodes implements StoreNodes {
             }
 
             @Override
+            public void keepSession() {
+                store.keepSession();
+            }
+
+            @Override
+            public boolean lostSession() {
+                return store.lostSession();
+            }
+
+            @Override
+            public void disconnect() {
+                store.disconnect();
+            }
+
+            @Override
             public WatchedStream watch(String watch, WatchSpec spec, WatchSink sink) {
                 return store.watch(watch, spec, sink);
             }

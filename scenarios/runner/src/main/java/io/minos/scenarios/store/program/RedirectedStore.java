@@ -27,6 +27,21 @@ record RedirectedStore(String node, Store own, Supplier<List<String>> candidates
         return ErrorCode.TEMPORARILY_UNAVAILABLE.is(error);
     }
 
+    @Override
+    public void keepSession() {
+        own.keepSession();
+    }
+
+    @Override
+    public boolean lostSession() {
+        return own.lostSession();
+    }
+
+    @Override
+    public void disconnect() {
+        own.disconnect();
+    }
+
     /** A watcher whose node refuses goes on to the next node by itself. */
     @Override
     public WatchedStream watch(String watch, WatchSpec spec, WatchSink sink) {
