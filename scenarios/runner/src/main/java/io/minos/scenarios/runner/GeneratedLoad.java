@@ -45,8 +45,9 @@ final class GeneratedLoad implements TimedLoad {
         }
     }
 
-    private static final int HELD_BACK_REQUESTS = 1_000;
-    private static final Duration HELD_BACK_WITHIN = Duration.ofSeconds(10);
+    /** About one drawn request in 400 makes an affected etcd diverge, so this many miss it in under one run of 1,000. */
+    private static final int HELD_BACK_REQUESTS = 3_000;
+    private static final Duration HELD_BACK_WITHIN = Duration.ofSeconds(15);
 
     private final Scenario scenario;
     private final SystemUnderTest system;
