@@ -73,7 +73,7 @@ final class Side implements AutoCloseable {
     /** Without what differs between any two servers: ids, sizes, Raft's numbers, the order of what is in no order. */
     private Message normal(Message response) {
         Message known = response;
-        if (response instanceof LeaseGrantResponse granted && granted.getID() > Symbols.CHOSEN_LEASE && granted.getID() != Long.MAX_VALUE) {
+        if (response instanceof LeaseGrantResponse granted && granted.getID() > Integer.MAX_VALUE && granted.getID() != Long.MAX_VALUE) {
             chosenLeases.add(granted.getID());
         } else if (response instanceof LeaseLeasesResponse leases) {
             known = leases.toBuilder().clearLeases().addAllLeases(leases.getLeasesList().stream()
