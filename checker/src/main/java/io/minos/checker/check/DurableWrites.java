@@ -29,13 +29,17 @@ public final class DurableWrites implements Check {
 
     @Override
     public boolean concerns(History history) {
-        return Guarantees.of(history).stated() && FinalReads.areDue(history) && !writes(history).isEmpty();
+        return Guarantees.of(history).stated() && hasFinalReads(history) && !writes(history).isEmpty();
     }
 
     /** Returns whether the history guarantees durable writes, and has no final reads to check that by. */
     public static boolean lacksFinalReads(History history) {
         Guarantees guarantees = Guarantees.of(history);
-        return guarantees.stated() && guarantees.durable() && !FinalReads.areDue(history) && !writes(history).isEmpty();
+        return guarantees.stated() && guarantees.durable() && !hasFinalReads(history) && !writes(history).isEmpty();
+    }
+
+    private static boolean hasFinalReads(History history) {
+        return FinalReads.areDue(history) || FinalValues.of(history).hasSettledReads();
     }
 
     @Override
@@ -43,12 +47,16 @@ public final class DurableWrites implements Check {
         Ruling ruling = new Ruling(NAME, "No acknowledged write is lost: the final reads show it or a value that can"
                 + " have come after it.", history);
         long judged = 0;
+        long unread = 0;
         for (List<Changes.Change> writes : writes(history).values()) {
-            if (writes.stream().anyMatch(write -> write.operation().ok()) && judge(writes, history, ruling)) judged++;
+            if (writes.stream().noneMatch(write -> write.operation().ok())) continue;
+            if (judge(writes, history, ruling)) judged++;
+            else unread++;
         }
         ruling.fact("keys", judged);
         if (judged == 0) ruling.doubt("no final read covers a key with an acknowledged write");
-        return ruling.result(Quantity.of(judged, "key") + " with acknowledged writes, and the final reads show no loss");
+        return ruling.result(Quantity.of(judged, "key") + " with acknowledged writes, and the final reads show no loss"
+                + (unread == 0 ? "" : "; not checked: " + Quantity.of(unread, "key") + " that no final read covers"));
     }
 
     /** Returns the writes to registers, sets and the keys of transactions, by key. */

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What each node showed of a key in its last final read. */
+/** What each node showed of a key in its last final read, or else what the {@link SettledReads} showed. */
 public final class FinalValues {
     /** @param value null: the key was missing */
     record Shown(Operation read, @Nullable String value) {}
@@ -19,6 +19,7 @@ public final class FinalValues {
     private record Read(Operation operation, String prefix, Map<String, String> values) {}
 
     private final List<Read> reads;
+    private final Map<String, List<Shown>> settled;
     private final Guarantees guarantees;
     private final long healedNanos;
 
@@ -38,6 +39,8 @@ public final class FinalValues {
             }
         }
         reads = last.values().stream().map(FinalValues::read).toList();
+        boolean needsSettled = history.isWhole() && !guarantees.isStrictlySerializable() && !FinalReads.areDue(history);
+        settled = needsSettled ? SettledReads.byKey(history, this::isSettled) : Map.of();
     }
 
     private static Read read(Operation operation) {
@@ -47,7 +50,12 @@ public final class FinalValues {
         return new Read(operation, range.prefix(), values);
     }
 
+    boolean hasSettledReads() {
+        return !settled.isEmpty();
+    }
+
     List<Shown> of(String key) {
+        if (hasSettledReads()) return settled.getOrDefault(key, List.of());
         return reads.stream().filter(read -> key.startsWith(read.prefix()))
                 .map(read -> new Shown(read.operation(), read.values().get(key))).toList();
     }

@@ -291,6 +291,124 @@ class OwnClientHistoriesTest {
                 .extracting(SkippedCheck::check).contains("durable-writes");
     }
 
+    @ParameterizedTest
+    @CsvSource({"sequential", "read-your-writes", "eventual"})
+    void a_write_that_is_missing_after_the_store_has_settled_is_lost(String reads) {
+        guarantee(reads, "read-uncommitted");
+        writeAndRead();
+        ok("write", "'key':'a','value':'2'", "");
+        process++;
+        read("1");
+        assertThat(notValid()).noneMatch(result -> result.verdict() == Verdict.INVALID);
+
+        settle();
+        read("1");
+        assertOnly("durable-writes", Verdict.INVALID, "a is back at 1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"sequential, sequential-reads", "read-your-writes, read-your-writes", "eventual, eventual-reads"})
+    void clients_agree_after_the_store_has_settled(String reads, String check) {
+        guarantee(reads, "read-uncommitted");
+        writeAndRead();
+        settle();
+        read("1");
+        assertThat(notValid()).isEmpty();
+
+        process++;
+        ok("range", "'prefix':'a'", ",'kvs':[],'count':0");
+        assertOnly(check, Verdict.INVALID, "#5 and #7 differ on a");
+    }
+
+    @Test
+    void an_indeterminate_write_may_take_effect_after_the_store_has_settled() {
+        guarantee("sequential", "read-uncommitted");
+        writeAndRead();
+        indeterminate("write", "'key':'a','value':'2'");
+        settle();
+        read("1");
+        read("2");
+
+        assertThat(notValid()).isEmpty();
+    }
+
+    @Test
+    void a_transaction_that_is_missing_after_the_store_has_settled_is_lost() {
+        guarantee("linearizable", "serializable");
+        ok("txn", "'ops':[['w','a','1']]", "");
+        settle();
+        ok("txn", "'ops':[['r','a',null]]", "");
+
+        assertThat(notValid()).anyMatch(result -> result.reason().startsWith("A lost write"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"sequential, INVALID, must see at least 8", "read-your-writes, UNKNOWN, no final read"})
+    void only_sequential_reads_of_a_counter_keep_what_they_have_seen(String reads, Verdict verdict, String reason) {
+        guarantee(reads, "read-uncommitted");
+        countToTen();
+        process++;
+        counter(7);
+        ok("counter-add", "'key':'c','delta':1", "");
+        counter(7);
+
+        assertOnly("counter", verdict, reason);
+    }
+
+    @Test
+    void a_stale_counter_shows_whole_additions() {
+        guarantee("eventual", "read-uncommitted");
+        countToTen();
+        ok("counter-add", "'key':'c','delta':100", "");
+        counter(103);
+        assertOnly("counter", Verdict.UNKNOWN, "no final read");
+
+        counter(50);
+        assertOnly("counter", Verdict.INVALID, "read 50, which no combination");
+    }
+
+    @Test
+    void stale_balances_come_from_transfers_that_were_requested() {
+        guarantee("linearizable", "serializable");
+        openAndMoveTen();
+        balances(20, 20);
+        assertOnly("bank", Verdict.UNKNOWN, "no final read");
+
+        balances(19, 21);
+        assertOnly("bank", Verdict.INVALID, "read 19 in account a/x");
+    }
+
+    @Test
+    void a_final_read_of_some_accounts_shows_every_transfer() {
+        guarantee("linearizable", "serializable");
+        openAndMoveTen();
+        settle();
+        balanceOfX(30);
+        assertOnly("bank", Verdict.UNKNOWN, "no final read");
+
+        balances(30, 10);
+        balanceOfX(29);
+        assertOnly("bank", Verdict.INVALID, "where the transfers leave 30");
+    }
+
+    @Test
+    void a_failed_append_may_be_read_uncommitted_but_must_not_stay() {
+        guarantee("eventual", "read-uncommitted");
+        ok("list-txn", "'ops':[{'key':'l','append':'1'}]", ",'lists':[]");
+        event("invoke", "list-txn", "'ops':[{'key':'l','append':'2'}]");
+        event("fail", "list-txn", "'ops':[{'key':'l','append':'2'}]");
+        ok("list-txn", "'ops':[{'key':'l','append':null}]", ",'lists':[{'elements':['1','2']}]");
+        assertOnly("list-append", Verdict.UNKNOWN, "");
+
+        settle();
+        ok("list-txn", "'ops':[{'key':'l','append':null}]", ",'lists':[{'elements':['1','2']}]");
+        assertOnly("list-append", Verdict.INVALID, "#3 failed to append 2 to l");
+    }
+
+    private void read(String value) {
+        ok("read", "'key':'a'", ",'kv':{'key':'a','value':'" + value + "'}");
+    }
+
     private void countToTen() {
         for (int sum = 1; sum <= 10; sum++) {
             ok("counter-add", "'key':'c','delta':1", "");

@@ -20,6 +20,7 @@ public final class Demand {
             Map.entry("own-write", "A client must not read anything older than its own acknowledged write."),
             Map.entry("non-monotonic-read", "A client must keep seeing what it has seen."),
             Map.entry("lost-write", "A change that was acknowledged must be there for every later read."),
+            Map.entry("not-rolled-back", "A transaction that failed must leave no change behind."),
             Map.entry("real-time", "A response must reflect everything that was acknowledged before its request."),
             Map.entry("event-before-start", "A watch must not deliver what happened before the revision it starts from."),
             Map.entry("progress-before-start", "The progress of a watch must not be below the revision it starts from."),
@@ -81,8 +82,13 @@ public final class Demand {
             case "api", "held-back-requests" -> anomaly.kind().equals("wrong-refusal")
                     ? "A request must be refused only with an error that applies to it."
                     : "A response must be exactly what etcd's rules give for the keys at its revision.";
-            case "bank", "counter" -> anomaly.kind().equals("nonlinearizable")
-                    ? "Every operation must take effect atomically between its invocation and its response." : check.promise();
+            case "bank", "counter" -> switch (anomaly.kind()) {
+                case "nonlinearizable" -> "Every operation must take effect atomically between its invocation and its response.";
+                case "out-of-bounds", "impossible-sum" -> "A read must show a value that the writes before it can have left.";
+                case "wrong-refusal" -> "A transfer may be refused only if its account lacks the amount.";
+                case "wrong-balance" -> "The final balances must show every acknowledged transfer once.";
+                default -> check.promise();
+            };
             case "durability" -> STAYS;
             case "set" -> anomaly.kind().equals("lost") ? STAYS : check.promise();
             default -> check.promise();

@@ -27,7 +27,8 @@ import java.util.function.LongBinaryOperator;
 /**
  * Judges the workload {@code bank} with {@link Bank}. Under strict serializability each account is also a
  * {@link Counter}, which finds a transfer that was lost as a whole and so left the total unchanged, and a
- * refusal that the balance does not explain. Under weaker promises {@link FinalBalances} finds the lost transfer.
+ * refusal that the balance does not explain. Under weaker promises it is a {@link StaleCounter}, and
+ * {@link FinalBalances} finds the lost transfer.
  */
 final class BankWorkload extends WorkloadCheck {
     BankWorkload() {
@@ -47,9 +48,9 @@ final class BankWorkload extends WorkloadCheck {
             Performed opening = bank.get(0);
             judge(bank, guarantees, ruling);
             if (searched) search.judge(openingBalances(opening), bank.subList(1, bank.size()));
+            if (!strict) FinalBalances.judge(bank.stream().filter(one -> !isRefusal(one)).toList(), history, ruling);
             // A read of some accounts cannot show a wrong total, so it is no evidence that the total is right.
             bank.removeIf(one -> isPartialRead(one, opening));
-            if (!strict) FinalBalances.judge(bank.stream().filter(one -> !isRefusal(one)).toList(), history, ruling);
         }
         List<Performed> all = banks.values().stream().flatMap(List::stream).toList();
         long transfers = requireWrites(all, ObjectAction.Transfer.class, "transfer", ruling);
@@ -59,7 +60,7 @@ final class BankWorkload extends WorkloadCheck {
         ruling.fact("reads", reads);
         return ruling.result(Quantity.of(reads, "read") + " of " + Quantity.of(banks.size(), "bank") + " with "
                 + Quantity.of(transfers, "transfer")
-                + (guarantees.hasSnapshots() ? ", each with the right total" : "; only the final reads are checked")
+                + (guarantees.hasSnapshots() ? ", each with the right total" : ", whose totals are not checked")
                 + (strict ? search.summary() : ", and the final balances show every acknowledged transfer"));
     }
 
@@ -125,7 +126,8 @@ final class BankWorkload extends WorkloadCheck {
         long total = opened.balance() * opened.keys().size();
         List<Recorded> ofBank = new ArrayList<>();
         List<Recorded> ofAccounts = new ArrayList<>();
-        for (String account : opened.keys()) ofAccounts.add(add(bank.get(0), account, opened.balance()));
+        boolean strict = guarantees.isStrictlySerializable();
+        if (strict) opened.keys().forEach(account -> ofAccounts.add(add(bank.get(0), account, opened.balance())));
         for (Performed one : bank) {
             if (one.action() instanceof ObjectAction.Transfer transfer && transfer.writes()) {
                 ofBank.add(one.recorded("transfer", null, new Datum.Fields(Map.of("from", Datum.of(transfer.from()),
@@ -147,13 +149,18 @@ final class BankWorkload extends WorkloadCheck {
         }
         var terms = new NamedCheck.Terms(total, false);
         if (guarantees.hasSnapshots()) new Bank(WorkloadOperations.recording(ofBank, List.of()), terms).judge(ruling);
-        if (!guarantees.isStrictlySerializable()) return;
         for (Recording account : WorkloadOperations.recording(ofAccounts, List.of()).objects()) {
+            String name = account.operations().get(0).key();
+            if (!strict) {
+                new StaleCounter(account, " in account " + name, opened.balance(), Guarantees.Reads.EVENTUAL)
+                        .judge(Reading.of(account), ruling);
+                continue;
+            }
             Counter counter = new Counter(account);
             counter.judge(ruling);
             LongBinaryOperator least = counter.least();
             bank.stream().filter(BankWorkload::isRefusal)
-                    .filter(one -> one.action().firstKey().equals(account.operations().get(0).key()))
+                    .filter(one -> one.action().firstKey().equals(name))
                     .forEach(one -> judgeRefusal(one.operation(), least, ruling));
         }
     }

@@ -41,9 +41,9 @@ final class CounterWorkload extends WorkloadCheck {
         List<Recording> counters = WorkloadOperations.recording(recorded, List.of()).objects();
         // Reads that are built from transactions have the isolation level, and the checks of transactions order them.
         boolean ofStore = !operations.usesGuards();
-        boolean ownWrites = ofStore && guarantees.reads() != Guarantees.Reads.EVENTUAL;
+        Guarantees.Reads level = ofStore ? guarantees.reads() : Guarantees.Reads.EVENTUAL;
         for (Recording counter : counters) {
-            (current ? new Counter(counter) : new EventualCounter(counter, finalReads(counter), ownWrites)).judge(ruling);
+            (current ? new Counter(counter) : new EventualCounter(counter, finalReads(counter), level)).judge(ruling);
         }
         LedgerSearch search = new LedgerSearch(ruling, budget);
         if (current && ofStore) {

@@ -9,6 +9,7 @@ import io.minos.checker.history.Operation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeSet;
 
 /**
@@ -27,7 +28,9 @@ final class FinalBalances {
         FinalValues finals = FinalValues.of(history);
         List<Performed> due = bank.stream().filter(Performed::isFinalRead)
                 .filter(read -> writes.stream().allMatch(write -> finals.isDue(write, read.operation()))).toList();
-        if (due.isEmpty()) ruling.doubt("no final read of the balances came after the store had to settle");
+        if (due.stream().noneMatch(read -> Set.copyOf(read.action().keys()).containsAll(opened.keys()))) {
+            ruling.doubt("no final read of the balances came after the store had to settle");
+        }
         for (String account : opened.keys()) {
             TreeSet<Long> changes = EventualCounter.possibleSums(additions(bank, account));
             if (changes.size() > EventualCounter.SUMS_MAX) {

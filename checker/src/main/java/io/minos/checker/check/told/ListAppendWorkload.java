@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,7 +43,7 @@ final class ListAppendWorkload extends WorkloadCheck {
         CheckResult isolation = new TxnsCheck(name(), WorkloadOperations.recording(txns, nodes),
                 Transactions.Kind.LISTS, List.of(guarantees.isolation())).check(history, budget);
         if (isolation.verdict() == Verdict.INVALID) return isolation;
-        findLostAppends(performed, ruling);
+        compareFinalReads(performed, ruling);
         requireWrites(performed, ObjectAction.ListTxn.class, "appending transaction", ruling);
         requireReads(operations, performed, ruling);
         if (!operations.planned() && !guarantees.isStrictlySerializable() && !allHaveFinalReads(performed)) {
@@ -75,20 +76,45 @@ final class ListAppendWorkload extends WorkloadCheck {
         return Objects.requireNonNullElse(txn.lists(), List.<ObjectAction.Elements>of()).iterator();
     }
 
-    private static void findLostAppends(List<Performed> performed, Ruling ruling) {
+    private static void compareFinalReads(List<Performed> performed, Ruling ruling) {
+        Map<ObjectAction.ListOp, Operation> aborted = abortedAppends(performed);
         for (Performed read : performed) {
             if (!read.isFinalRead() || !(read.action() instanceof ObjectAction.ListTxn all)) continue;
             Iterator<ObjectAction.Elements> lists = lists(all);
             Map<String, Set<String>> found = new HashMap<>();
             all.ops().forEach(op -> found.put(op.key(), new HashSet<>(lists.next().elements())));
             for (Performed one : performed) {
-                boolean before = one.operation().ok() && one.operation().completed() < read.operation().index();
+                Operation request = one.operation();
+                boolean before = request.ok() && request.completed() < read.operation().index();
                 if (!before || !(one.action() instanceof ObjectAction.ListTxn txn)) continue;
                 txn.ops().stream().filter(op -> !op.isRead() && found.containsKey(op.key()))
                         .filter(op -> !found.get(op.key()).contains(op.append()))
-                        .forEach(op -> lost(op, one.operation(), read.operation(), ruling));
+                        .forEach(op -> lost(op, request, read.operation(), ruling));
             }
+            aborted.forEach((op, request) -> {
+                if (request.completed() < read.operation().index() && found.getOrDefault(op.key(), Set.of()).contains(op.append())) {
+                    notRolledBack(op, request, read.operation(), ruling);
+                }
+            });
         }
+    }
+
+    /** Returns the appends that only failed transactions made. Even where a read may show them, they must not stay. */
+    private static Map<ObjectAction.ListOp, Operation> abortedAppends(List<Performed> performed) {
+        Map<ObjectAction.ListOp, Operation> requests = new LinkedHashMap<>();
+        for (Performed one : performed) {
+            if (!(one.action() instanceof ObjectAction.ListTxn txn)) continue;
+            txn.ops().stream().filter(op -> !op.isRead())
+                    .forEach(op -> requests.merge(op, one.operation(), (first, next) -> first.failed() ? next : first));
+        }
+        requests.values().removeIf(request -> !request.failed());
+        return requests;
+    }
+
+    private static void notRolledBack(ObjectAction.ListOp append, Operation txn, Operation read, Ruling ruling) {
+        ruling.anomaly("not-rolled-back", "#" + txn.index() + " failed to append " + append.append() + " to " + append.key()
+                + ", and the final read #" + read.index() + " shows it.", append.key(),
+                List.of(txn.index(), read.index()), List.of(txn.describe() + ".", read.describe() + "."));
     }
 
     private static void lost(ObjectAction.ListOp append, Operation txn, Operation read, Ruling ruling) {
