@@ -50,6 +50,9 @@ public record CandidateSummary(Candidate candidate, String files, Optional<Perio
         runs.counted().stream().filter(run -> !run.unlistedChecks().isEmpty())
                 .map(run -> run.run().scenario() + " ran without these checks, which its scenario does not list: "
                         + String.join(", ", run.unlistedChecks()) + ".").distinct().forEach(notes::add);
+        runs.counted().stream().flatMap(run -> run.checksByBoundsOnly().stream()
+                .map(check -> "In " + run.run().scenario() + ", the check " + check
+                        + " gave up its search for a linearization, and passed by bounds alone.")).distinct().forEach(notes::add);
         if (!runs.counted().isEmpty() && coverage.faults().isEmpty()) {
             notes.add("No counted run had a fault that took effect.");
         }

@@ -80,6 +80,13 @@ record WeighedRun(RecordedRun run, Verdict verdict, List<Violation> violations, 
                 .map(SkippedCheck::check).toList();
     }
 
+    /** Returns the checks of banks and counters that passed although their search gave up on some object. */
+    List<String> checksByBoundsOnly() {
+        return run.judgement().checks().stream().filter(check -> check.verdict() == Verdict.VALID
+                && check.facts().get("boundsOnly") instanceof Number objects && objects.longValue() > 0)
+                .map(CheckResult::check).toList();
+    }
+
     /** Returns nothing if the run did not skip this check. */
     Optional<String> whySkipped(String check) {
         boolean sawNoLog = run.judgement().checks().stream()

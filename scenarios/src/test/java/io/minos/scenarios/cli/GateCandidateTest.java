@@ -167,6 +167,15 @@ class GateCandidateTest extends GateFixture {
     }
 
     @Test
+    void the_gate_names_a_check_that_passed_by_bounds_alone() {
+        run("kills", 1).withCheckFact("boundsOnly", 1).in("runs/a");
+        run("smoke", 1).withCheckFact("boundsOnly", 0).in("runs/b");
+
+        assertThat(gate("scenarios: [kills]", "runs")).isEqualTo(SHIP);
+        assertThat(printed).contains("In kills, the check watch gave up its search").doesNotContain("In smoke");
+    }
+
+    @Test
     void a_shortened_run_counts_unless_the_policy_demands_a_length() throws IOException {
         run("kills", 1).with("durationMillis", 8000).in("runs/a");
 

@@ -66,6 +66,7 @@ abstract class GateFixture {
         private Experiment experiment = Experiment.NONE;
         private ApiCoverage coverage = ApiCoverage.NONE;
         private List<SkippedCheck> skipped = List.of();
+        private Map<String, Object> checkFacts = Map.of();
         private long operations = 1000;
         private long outageSeconds = 2;
 
@@ -111,6 +112,11 @@ abstract class GateFixture {
             return this;
         }
 
+        FakeRun withCheckFact(String name, Object value) {
+            checkFacts = Map.of(name, value);
+            return this;
+        }
+
         FakeRun aborted() {
             experiment = new Experiment(null, new Experiment.Abort(SECOND, "too many errors"), null, null);
             return this;
@@ -132,7 +138,7 @@ abstract class GateFixture {
                     .toList();
             List<Window> outages = faults.isEmpty() ? List.of() : List.of(new Window(0, outageSeconds * SECOND));
             var judgement = new Judgement(Judgement.FORMAT_VERSION, verdict, "a reason", facts,
-                    List.of(new CheckResult("watch", "In order.", verdict, "a reason", List.of(), 0, Map.of(), 1)),
+                    List.of(new CheckResult("watch", "In order.", verdict, "a reason", List.of(), 0, checkFacts, 1)),
                     faults, new Availability(outages, List.of(), List.of()),
                     new Counts(operations, operations, 0, 0, Map.of()),
                     List.of(new Performance("write", 200, 200, 0, 0, 50, 1000, 2000, 3000)), experiment, skipped,
