@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,6 +90,36 @@ class LoadClientsTest {
             assertThat(connection.senders).singleElement()
                     .matches(sender -> sender.getName().startsWith("client-") == blocks);
         });
+    }
+
+    @Test
+    void a_client_is_a_new_process_after_it_lost_its_session() throws Exception {
+        var lost = new AtomicBoolean();
+        Store refusing = new Store() {
+            @Override
+            public CompletableFuture<Outcome<Answer>> perform(Operation operation) {
+                return CompletableFuture.completedFuture(Outcome.of(new CallError("refused", true, "")));
+            }
+
+            @Override
+            public boolean lostSession() {
+                return lost.get();
+            }
+        };
+        var completions = new LinkedBlockingQueue<ClientProcess.Completion>();
+        Path file = directory.resolve("history");
+        try (var history = HistoryWriter.create(file, JsonNodeFactory.instance.objectNode());
+                var client = new ClientProcess(List.of("n1"), history, new ProcessIds(), node -> refusing,
+                        completions::add)) {
+            for (boolean isLost : List.of(false, false, true)) {
+                lost.set(isLost);
+                client.perform(READ);
+                completions.take();
+            }
+        }
+
+        List<String> processes = HistoryReader.read(file).operations().stream().map(one -> one.process()).toList();
+        assertThat(processes.get(1)).isEqualTo(processes.get(0)).isNotEqualTo(processes.get(2));
     }
 
     @ParameterizedTest

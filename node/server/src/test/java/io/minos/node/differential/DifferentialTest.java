@@ -35,7 +35,7 @@ class DifferentialTest {
 
     @Test
     void the_node_answers_as_etcd_does_with_another_seed() throws Exception {
-        same(Long.getLong("minos.seed", 7));
+        same(Long.getLong("minos.seed", 249310));
     }
 
     private static void same(long seed) throws Exception {

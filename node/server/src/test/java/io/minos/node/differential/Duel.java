@@ -1,22 +1,23 @@
 package io.minos.node.differential;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.minos.etcd.api.CompactionRequest;
+import io.minos.etcd.api.Event;
 import io.minos.etcd.api.LeaseKeepAliveRequest;
 import io.minos.etcd.api.LeaseTimeToLiveResponse;
 import io.minos.etcd.api.RangeRequest;
+import io.minos.etcd.api.RangeResponse;
 import io.minos.etcd.api.ResponseHeader;
 import io.minos.etcd.api.WatchRequest;
 import io.minos.etcd.api.WatchResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
@@ -45,7 +46,8 @@ final class Duel implements AutoCloseable {
     /** As the answers of etcd have it. */
     private long current = 1;
     private long compacted;
-    private final Set<Long> everCompacted = new HashSet<>();
+    /** The keys that existed at each compacted revision. */
+    private final Map<Long, List<ByteString>> keysAtCompaction = new HashMap<>();
     /** By stream, the greatest revision that a watch there waits for. */
     private final Map<Integer, Long> awaited = new HashMap<>();
     /** Since etcd was waited for, a watch has been created from the past. */
@@ -127,9 +129,16 @@ final class Duel implements AutoCloseable {
         refused += isDone ? 0 : 1;
         if (isDone && theirs instanceof CompactionRequest compaction) {
             compacted = compaction.getRevision();
-            everCompacted.add(compacted);
+            keysAtCompaction.put(compacted, keysAt(compacted));
         }
         return difference;
+    }
+
+    private List<ByteString> keysAt(long revision) throws Exception {
+        ByteString zero = ByteString.copyFrom(new byte[1]);
+        RangeRequest all = RangeRequest.newBuilder().setKey(zero).setRangeEnd(zero).setRevision(revision).setKeysOnly(true).build();
+        RangeResponse response = (RangeResponse) etcd.call(Methods.path(all), List.of(all.toByteArray())).get().messages().get(0);
+        return response.getKvsList().stream().map(kv -> kv.getKey()).toList();
     }
 
     private Optional<String[]> raw(Step.Raw raw) throws Exception {
@@ -290,12 +299,18 @@ final class Duel implements AutoCloseable {
     private Map<Long, List<String>> comparable(Map<Long, List<WatchTape.Told>> told) {
         Map<Long, List<String>> comparable = new TreeMap<>();
         told.forEach((watch, tellings) -> {
-            List<String> texts = tellings.stream().filter(telling -> telling.deletedAt() == 0 || !everCompacted.contains(telling.deletedAt())).map(WatchTape.Told::text).toList();
+            List<String> texts = tellings.stream().filter(telling -> !isDeletedAtCompaction(telling.event())).map(WatchTape.Told::text).toList();
             if (!texts.isEmpty()) {
                 comparable.put(watch, texts);
             }
         });
         return comparable;
+    }
+
+    /** A transaction may put a key and then delete it. etcd's compaction at that revision drops the put too. */
+    private boolean isDeletedAtCompaction(Event event) {
+        List<ByteString> keys = keysAtCompaction.get(event.getKv().getModRevision());
+        return event.hasKv() && keys != null && (event.getType() == Event.EventType.DELETE || !keys.contains(event.getKv().getKey()));
     }
 
     @Override

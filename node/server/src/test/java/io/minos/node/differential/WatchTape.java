@@ -20,8 +20,8 @@ import java.util.function.Function;
  * put into responses, with the word that it is compacted.
  */
 final class WatchTape extends ClientCall.Listener<byte[]> {
-    /** @param deletedAt the revision of an event that is a deletion, else 0 */
-    record Told(String text, long deletedAt) {}
+    /** @param event empty for the notice of a compaction */
+    record Told(String text, Event event) {}
 
     private static final String EMPTY_RANGE = "mvcc: watcher range is empty";
     /** Always answered, and after what was asked before: watching nothing is refused. */
@@ -69,7 +69,7 @@ final class WatchTape extends ClientCall.Listener<byte[]> {
             List<Told> ofWatch = told.computeIfAbsent(response.getWatchId(), id -> new ArrayList<>());
             if (isCompacted) {
                 ofWatch.add(new Told("revision " + response.getHeader().getRevision() + ", canceled " + response.getCanceled()
-                        + ", compacted at " + response.getCompactRevision() + " " + response.getCancelReason(), 0));
+                        + ", compacted at " + response.getCompactRevision() + " " + response.getCancelReason(), Event.getDefaultInstance()));
             }
             response.getEventsList().forEach(event -> ofWatch.add(telling(response, event)));
         }
@@ -79,7 +79,7 @@ final class WatchTape extends ClientCall.Listener<byte[]> {
     private static Told telling(WatchResponse response, Event event) {
         boolean isEarly = response.getHeader().getRevision() < event.getKv().getModRevision();
         String text = (isEarly ? "in a response of revision " + response.getHeader().getRevision() + ": " : "") + Brief.of(event);
-        return new Told(text, event.getType() == Event.EventType.DELETE ? event.getKv().getModRevision() : 0);
+        return new Told(text, event);
     }
 
     @Override
