@@ -48,11 +48,12 @@ public final class Convergence implements Check {
 
     @Override
     public boolean concerns(History history) {
-        return FinalReads.areDue(history);
+        return FinalReads.areDue(history) || comparesSettledReads(history);
     }
 
     @Override
     public Optional<String> skipReason(History history) {
+        if (comparesSettledReads(history)) return Optional.empty();
         boolean alone = history.run().path("nodes").size() <= 1 && lastReads(history).values().stream().allMatch(byNode -> byNode.size() <= 1);
         if (alone) return Optional.of(ONE_MEMBER);
         // A prefix without keys gives nothing to compare, whichever nodes answered.
@@ -66,6 +67,7 @@ public final class Convergence implements Check {
     @Override
     public CheckResult check(History history, Budget budget) {
         Ruling ruling = new Ruling(name(), "After all faults are healed, all members hold the same keys, values and revisions, and list the same members, alarms and leases.", history);
+        if (comparesSettledReads(history)) return compareSettledReads(FinalValues.of(history), ruling);
         Map<String, Map<String, Operation>> reads = lastReads(history);
         Set<String> nodes = new TreeSet<>();
         history.run().path("nodes").forEach(node -> nodes.add(node.isObject() ? node.path("name").asText() : node.asText()));
@@ -90,6 +92,17 @@ public final class Convergence implements Check {
         String unseen = nodes.isEmpty() ? "" : "; not compared, since other nodes answered for them: " + String.join(", ", nodes);
         return ruling.result(answering.size() == 1 ? "there is one member's state, and nothing to compare it with"
                 : answering.size() + " members agree on " + Quantity.of(compared, "key") + unseen);
+    }
+
+    private static boolean comparesSettledReads(History history) {
+        return !FinalReads.areDue(history) && !FinalValues.of(history).keysReadTwice().isEmpty();
+    }
+
+    private static CheckResult compareSettledReads(FinalValues finals, Ruling ruling) {
+        List<String> keys = finals.keysReadTwice();
+        keys.forEach(key -> FinalAgreement.judge(key, finals.of(key), read -> true, ruling));
+        ruling.fact("keysCompared", keys.size());
+        return ruling.result("the reads after the settling time agree on " + Quantity.of(keys.size(), "key"));
     }
 
     /** Returns the latest of these reads for each node that answered one. A redirected read shows the leader's state. */

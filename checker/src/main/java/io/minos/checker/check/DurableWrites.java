@@ -7,10 +7,12 @@ import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -115,15 +117,39 @@ public final class DurableWrites implements Check {
                 firstObserved.putIfAbsent(access.operation().process(), access.operation().index());
             }
         }
+        Set<String> later = value != null && sources.size() == 1
+                ? observedAfter(sources.get(0), firstObserved, accesses, guarantees.reads()) : new HashSet<>();
         for (int i = writes.size() - 1; i >= 0; i--) {
             Operation write = writes.get(i).operation();
             if (!write.ok() || Objects.equals(writes.get(i).value(), value)) continue;
             if (firstObserved.getOrDefault(write.process(), Operation.NEVER) <= write.index()
+                    || later.contains(writes.get(i).value())
                     || sources.stream().allMatch(source -> source.completed() < write.index()
                             && (realTime || source.process().equals(write.process())))) {
                 return writes.get(i);
             }
         }
         return null;
+    }
+
+    /**
+     * Returns the values that a client's order puts after a write: those that the writer observed afterwards and, with
+     * sequential reads, those that any client observed after the written value.
+     */
+    private static Set<String> observedAfter(Operation write, Map<String, Long> firstObserved, List<RegisterAccess> accesses,
+            Guarantees.Reads level) {
+        Map<String, Long> knownSince = new HashMap<>(level == Guarantees.Reads.SEQUENTIAL ? firstObserved : Map.of());
+        if (level == Guarantees.Reads.SEQUENTIAL || level == Guarantees.Reads.READ_YOUR_WRITES) {
+            knownSince.merge(write.process(), write.completed(), Math::min);
+        }
+        Set<String> values = new HashSet<>();
+        for (RegisterAccess access : accesses) {
+            Operation read = access.operation();
+            if (access.observes() && access.expected() != null
+                    && knownSince.getOrDefault(read.process(), Operation.NEVER) < read.index()) {
+                values.add(access.expected());
+            }
+        }
+        return values;
     }
 }

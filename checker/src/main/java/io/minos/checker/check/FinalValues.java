@@ -54,6 +54,11 @@ public final class FinalValues {
         return !settled.isEmpty();
     }
 
+    /** Returns the keys that more than one of the settled reads show. */
+    List<String> keysReadTwice() {
+        return settled.entrySet().stream().filter(key -> key.getValue().size() > 1).map(Map.Entry::getKey).sorted().toList();
+    }
+
     List<Shown> of(String key) {
         if (hasSettledReads()) return settled.getOrDefault(key, List.of());
         return reads.stream().filter(read -> key.startsWith(read.prefix()))

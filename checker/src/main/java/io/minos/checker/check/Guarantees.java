@@ -164,6 +164,9 @@ public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durabl
             if (!value.path("durable").isBoolean() || !value.path("settleMillis").canConvertToInt()) {
                 throw new IllegalArgumentException("durable must be true or false, and settleMillis an integer");
             }
+            if (!value.has("reads") || !value.has("isolation")) {
+                throw new IllegalArgumentException("a history must state both reads and isolation");
+            }
             return new Guarantees(Reads.named(value.path("reads").asText()),
                     ConsistencyModel.named(value.path("isolation").asText()), value.get("durable").asBoolean(),
                     coverage(value), Duration.ofMillis(value.get("settleMillis").asLong()), true);

@@ -1,6 +1,7 @@
 package io.minos.checker.check;
 
 import io.minos.checker.interop.Accesses;
+import io.minos.checker.interop.Format;
 import io.minos.checker.interop.Recorded;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.model.named.Datum;
@@ -33,7 +34,7 @@ final class ImpossibleReads {
         this.ruling = ruling;
         this.forbidsAbortedReads = forbidsAbortedReads;
         // The order of a history that was written by hand, or merged from several logs, may mean nothing.
-        this.inRealTime = !recording.nodes().isEmpty();
+        this.inRealTime = !recording.nodes().isEmpty() || recording.format() == Format.MINOS;
     }
 
     void judge() {

@@ -1,7 +1,6 @@
 package io.minos.checker.check;
 
 import io.minos.checker.check.Guarantees.Reads;
-import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
@@ -11,7 +10,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -82,8 +80,7 @@ public final class WeakReads implements Check {
             if (level == Reads.SEQUENTIAL && !ruling.hasAnomalies()) SequentialOrder.judge(List.of(key), ruling, budget);
         }
         long afterOwnWrite = sessions.stream().mapToLong(OwnWrites::readsAfterOwnWrite).sum();
-        // At the stronger levels, the check convergence compares the reads that are marked as final.
-        if (level == Reads.EVENTUAL || FinalValues.of(history).hasSettledReads()) compareFinalValues(history, ruling);
+        if (level == Reads.EVENTUAL) compareFinalValues(history, ruling);
         if (reads == 0) {
             ruling.doubt("no read was answered");
         } else if (level == Reads.READ_YOUR_WRITES && afterOwnWrite + sets.readsAfterOwnAdd() == 0) {
@@ -119,7 +116,7 @@ public final class WeakReads implements Check {
                 && missed.by(access.operation(), access.expected()).findAny().isPresent()).count();
     }
 
-    private void compareFinalValues(History history, Ruling ruling) {
+    private static void compareFinalValues(History history, Ruling ruling) {
         Workloads workloads = Workloads.of(history);
         Map<String, Operation> lastWrites = new LinkedHashMap<>();
         for (Changes.Change change : Changes.of(history)) {
@@ -132,24 +129,10 @@ public final class WeakReads implements Check {
         lastWrites.forEach((key, write) -> {
             List<FinalValues.Shown> shown = finals.of(key);
             if (shown.isEmpty()) {
-                if (write.ok() && level == Reads.EVENTUAL) ruling.doubt("no final read covers " + key);
+                if (write.ok()) ruling.doubt("no final read covers " + key);
                 return;
             }
-            FinalValues.Shown one = shown.get(0);
-            shown.stream().filter(other -> !Objects.equals(one.value(), other.value())).findFirst().ifPresent(other -> {
-                String difference = source(one.read()) + " and " + source(other.read()) + " differ on " + key;
-                if (finals.isDue(write, one.read()) && finals.isDue(write, other.read())) {
-                    ruling.anomaly("diverged", "After the store had time to settle, " + difference + ": "
-                            + RegisterAccess.inWords(one.value()) + " and " + RegisterAccess.inWords(other.value())
-                            + ".", key, one.read(), other.read());
-                } else {
-                    ruling.doubt(difference + ", and the final reads came before the store had to settle");
-                }
-            });
+            FinalAgreement.judge(key, shown, read -> finals.isDue(write, read), ruling);
         });
-    }
-
-    private static String source(Operation read) {
-        return read.f().equals(F.FINAL_READ) && read.answeredBy() != null ? read.answeredBy() : "#" + read.index();
     }
 }

@@ -307,8 +307,8 @@ class OwnClientHistoriesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"sequential, sequential-reads", "read-your-writes, read-your-writes", "eventual, eventual-reads"})
-    void clients_agree_after_the_store_has_settled(String reads, String check) {
+    @CsvSource({"sequential", "read-your-writes"})
+    void clients_agree_after_the_store_has_settled(String reads) {
         guarantee(reads, "read-uncommitted");
         writeAndRead();
         settle();
@@ -317,7 +317,7 @@ class OwnClientHistoriesTest {
 
         process++;
         ok("range", "'prefix':'a'", ",'kvs':[],'count':0");
-        assertOnly(check, Verdict.INVALID, "#5 and #7 differ on a");
+        assertOnly("convergence", Verdict.INVALID, "#5 and #7 differ on a");
     }
 
     @Test
@@ -403,6 +403,34 @@ class OwnClientHistoriesTest {
         settle();
         ok("list-txn", "'ops':[{'key':'l','append':null}]", ",'lists':[{'elements':['1','2']}]");
         assertOnly("list-append", Verdict.INVALID, "#3 failed to append 2 to l");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"sequential, 0, true", "sequential, 2, true", "read-your-writes, 0, true", "read-your-writes, 2, false",
+        "eventual, 0, false"})
+    void the_order_in_which_a_client_saw_two_writes_decides_which_must_stay(String reads, int reader, boolean isLost) {
+        guarantee(reads, "read-uncommitted");
+        writeAndRead();
+        process = 1;
+        ok("write", "'key':'a','value':'2'", "");
+        process = reader;
+        read("1");
+        read("2");
+        settle();
+        process = 3;
+        read("1");
+
+        assertThat(notValid()).extracting(CheckResult::check).isEqualTo(isLost ? List.of("durable-writes") : List.of());
+    }
+
+    @Test
+    void no_isolation_level_shows_an_append_before_it_was_requested() {
+        guarantee("linearizable", "serializable");
+        ok("list-txn", "'ops':[{'key':'l','append':null}]", ",'lists':[{'elements':['1']}]");
+        process++;
+        ok("list-txn", "'ops':[{'key':'l','append':'1'}]", ",'lists':[]");
+
+        assertOnly("list-append", Verdict.INVALID, "before #3 wrote 1");
     }
 
     private void read(String value) {
