@@ -26,7 +26,8 @@ final class HuntSession {
      * @param grace how long a process has to finish a report, and to end after SIGTERM
      */
     record Timeouts(Duration poll, Duration silence, Duration grace) {
-        static final Timeouts DEFAULT = new Timeouts(Duration.ofMillis(500), Duration.ofMinutes(5), Duration.ofSeconds(30));
+        /** The silence outlasts a hunt's own deadline for a run, since a restarted hunt repeats the slow run. */
+        static final Timeouts DEFAULT = new Timeouts(Duration.ofMillis(500), Duration.ofMinutes(15), Duration.ofSeconds(30));
     }
 
     private final Path launcher;

@@ -8,7 +8,6 @@ import io.minos.nemesis.fault.Membership;
 import io.minos.scenarios.process.Pause;
 import io.minos.scenarios.store.Journal;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,12 +21,12 @@ import java.util.stream.Collectors;
  * might not survive, and any before all members have been connected for five seconds: then it is asked again.
  */
 final class MemberChanges implements Membership {
-    private static final Duration WITHIN = Duration.ofSeconds(60);
     private static final long REST_MILLIS = 250;
 
     private final EtcdNodes nodes;
     private final Journal journal;
     private final Map<String, String> peerUrls;
+    private final ChangeTimeout timeout = new ChangeTimeout();
 
     /** @param peerUrls by node */
     MemberChanges(EtcdNodes nodes, Journal journal, Map<String, String> peerUrls) {
@@ -69,11 +68,12 @@ final class MemberChanges implements Membership {
 
     /** @param change asked for until the members are so; not of this node itself */
     private List<Action.Member> reach(String node, Predicate<List<Action.Member>> goal, Operation change) throws IOException {
-        long deadline = System.nanoTime() + WITHIN.toNanos();
+        long startNanos = System.nanoTime();
         String problem = "no other member serves";
-        while (System.nanoTime() < deadline) {
+        while (System.nanoTime() - startNanos < timeout.current().toNanos()) {
             Optional<Member> asked = nodes.running().filter(member -> !member.name().equals(node) && nodes.serves(member.name())).findFirst();
             if (asked.isPresent()) {
+                timeout.memberServed();
                 Outcome<Answer> list = ask(asked.get(), Operation.of(new Action.Administration.MemberList()));
                 Optional<List<Action.Member>> members = list.success().map(answer -> ((Action.Administration.MemberList) answer.told()).members());
                 if (members.filter(goal).isPresent()) {
@@ -83,7 +83,7 @@ final class MemberChanges implements Membership {
             }
             Pause.millis(REST_MILLIS);
         }
-        throw new IOException(change.asked().says() + " did not complete within " + WITHIN.toSeconds() + " s: " + problem);
+        throw new IOException(change.asked().says() + " did not complete within " + timeout.expired().toSeconds() + " s: " + problem);
     }
 
     private Outcome<Answer> ask(Member member, Operation operation) {
