@@ -53,6 +53,8 @@ public final class EtcdClient implements Endpoint {
     private static final String JSON = "application/json";
     /** What a call may outlast its timeout by before the client itself is judged broken. */
     private static final Duration GRACE = Duration.ofSeconds(10);
+    /** How long after its timeout a request that Jetty has not ended counts as lost. */
+    private static final Duration LOST_AFTER = Duration.ofSeconds(2);
 
     private final Supplier<HttpTransport> http;
     private final @Nullable GrpcEndpoint grpc;
@@ -102,13 +104,23 @@ public final class EtcdClient implements Endpoint {
             return grpc.call(rpc, request);
         }
         var exchange = new Exchange<>(rpc, request);
-        post(rpc.path(), ProtoJson.write(request), owner)
+        Request sent = post(rpc.path(), ProtoJson.write(request), owner)
                 .timeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
                 .onRequestBegin(exchange.call)
                 .onResponseBegin(exchange.call)
-                .onResponseContent(exchange::onContent)
-                .send(exchange::onComplete);
-        return exchange.outcome;
+                .onResponseContent(exchange::onContent);
+        sent.send(exchange::onComplete);
+        return withDeadline(sent, exchange.outcome).exceptionally(lost ->
+                rpc.failed(request, new Failure.Broken(Failure.Stage.SENT, Failure.Cause.TIMEOUT, "no response in time")));
+    }
+
+    /** Jetty can lose a request together with its timeout if the connection closes just as the request is sent. */
+    private <T> CompletableFuture<T> withDeadline(Request request, CompletableFuture<T> result) {
+        return result.orTimeout(timeout.plus(LOST_AFTER).toNanos(), TimeUnit.NANOSECONDS).whenComplete((value, failure) -> {
+            if (failure != null) {
+                request.abort(failure);
+            }
+        });
     }
 
     @Override
@@ -234,7 +246,8 @@ public final class EtcdClient implements Endpoint {
     /** Returns a page such as {@code /version}; empty if the member does not send it within the timeout. */
     public CompletableFuture<String> page(String path) {
         Request request = http.get().post(endpoint + path, this).method(HttpMethod.GET).timeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
-        return new CompletableResponseListener(request).send().thenApply(ContentResponse::getContentAsString).exceptionally(failure -> "");
+        return withDeadline(request, new CompletableResponseListener(request).send())
+                .thenApply(ContentResponse::getContentAsString).exceptionally(failure -> "");
     }
 
     Request post(String path, byte[] body, Object connectionOwner) {

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
@@ -112,6 +113,20 @@ class EtcdClientTest {
 
             assertThat(server.requests()).doesNotHaveDuplicates();
             assertThat(server.requests().size()).isBetween(1, values.size());
+        }
+    }
+
+    /** The first call blocks the thread on which Jetty ends calls that time out. */
+    @Test
+    void a_call_ends_even_if_jetty_never_ends_it() throws IOException {
+        var released = new CompletableFuture<Void>();
+        try (var server = new ScriptedServer((n, out, socket) -> {}); var own = HttpTransport.start("blocked")) {
+            own.post(server.url(), this).timeout(100, TimeUnit.MILLISECONDS).send(result -> released.join());
+            try {
+                assertIndefinite(new EtcdClient(own, server.url(), Duration.ofSeconds(1)).put("k", "v"), "timeout");
+            } finally {
+                released.complete(null);
+            }
         }
     }
 

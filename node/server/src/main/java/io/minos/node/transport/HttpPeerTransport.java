@@ -172,6 +172,12 @@ public final class HttpPeerTransport implements PeerTransport {
                         }
                     }
                 });
+        // Jetty can lose a request together with its timeout if the connection closes just as the request is sent.
+        answer.handle((response, failure) -> true).completeOnTimeout(false, 2 * timeout.toNanos(), TimeUnit.NANOSECONDS).thenAccept(ended -> {
+            if (!ended) {
+                answer.completeExceptionally(new PeerCallException("call of " + method + " at " + Long.toHexString(peer) + ": timeout"));
+            }
+        });
         return answer;
     }
 
