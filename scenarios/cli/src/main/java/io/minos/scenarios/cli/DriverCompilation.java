@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps HotSpot's optimising compiler (C2) away from the driver's code on a small machine. There it would take as much
- * processor time as the driver itself, for the whole of a usual run, and take it from the store (docs/figures.md).
+ * processor time as the driver itself, for the whole of a usual run, and take it from the store.
  * The checks still get it, which {@code -XX:TieredStopAtLevel=1} would prevent. The launcher cannot pass the same
  * directive as a flag, because the JVM would print a line about it.
  */
