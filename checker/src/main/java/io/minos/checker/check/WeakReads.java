@@ -132,6 +132,9 @@ public final class WeakReads implements Check {
                 if (write.ok()) ruling.doubt("no final read covers " + key);
                 return;
             }
+            if (finals.hasSettledReads() && shown.stream().map(one -> one.read().process()).distinct().count() < 2) {
+                ruling.doubt("no two clients read " + key + " after the store had to settle, or a write to it is indeterminate");
+            }
             FinalAgreement.judge(key, shown, read -> finals.isDue(write, read), ruling);
         });
     }

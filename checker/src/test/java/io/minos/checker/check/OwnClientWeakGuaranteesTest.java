@@ -147,6 +147,8 @@ class OwnClientWeakGuaranteesTest extends OwnClientFixture {
 
         settle();
         read("1");
+        process++;
+        read("1");
         assertOnly("durable-writes", Verdict.INVALID, "a is back at 1");
     }
 
@@ -197,6 +199,25 @@ class OwnClientWeakGuaranteesTest extends OwnClientFixture {
         counter(7);
 
         assertOnly("counter", verdict, reason);
+    }
+
+    @Test
+    void eventual_agreement_needs_comparable_reads_of_two_clients() {
+        guarantee("eventual", "read-uncommitted");
+        writeAndRead();
+        settle();
+        read("1");
+        assertOnly("eventual-reads", Verdict.UNKNOWN, "no two clients");
+
+        process++;
+        read("1");
+        assertThat(notValid()).isEmpty();
+
+        indeterminate("write", "'key':'a','value':'2'");
+        read("2");
+        process++;
+        read("1");
+        assertOnly("eventual-reads", Verdict.UNKNOWN, "no two clients");
     }
 
     @Test
@@ -262,6 +283,8 @@ class OwnClientWeakGuaranteesTest extends OwnClientFixture {
         read("2");
         settle();
         process = 3;
+        read("1");
+        process = 4;
         read("1");
 
         assertThat(notValid()).extracting(CheckResult::check).isEqualTo(isLost ? List.of("durable-writes") : List.of());
