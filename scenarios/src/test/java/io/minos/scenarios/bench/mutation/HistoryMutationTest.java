@@ -2,6 +2,8 @@ package io.minos.scenarios.bench.mutation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.check.WatchLimits;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
@@ -9,6 +11,7 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.WatchStream;
 import io.minos.checker.verdict.Verdict;
+import io.minos.scenarios.sim.SimulatedRun;
 import io.minos.scenarios.sim.SimulatedScenarioFile;
 import io.minos.scenarios.store.program.InMemoryRun;
 import java.io.IOException;
@@ -83,6 +86,28 @@ class HistoryMutationTest {
                 "Message.watchId of no watch", "Message.fragment set", "Message.fragment cleared", "WatchEvent.prev not asked for");
         assertThat(score.survivors()).isEmpty();
         assertThat(score.passes()).as("not named: %s", score.unnamed()).isTrue();
+    }
+
+    @Test
+    void an_event_is_not_dropped_if_the_store_may_have_skipped_its_value() {
+        History history = History.of(SimulatedRun.play(SimulatedScenarioFile.parse("test", """
+                name: skipping
+                workloads: [{kind: register, keys: 2}, {kind: watch, streams: 1, old: 0}]
+                rate: 50
+                duration: 3s
+                """), 1).history());
+        List<HistoryMutation> ofEtcd = droppedEvents(TrueHistory.of("keeps all values", history));
+        new WatchLimits(1, WatchLimits.OF_ETCD.delay()).facts().forEach(((ObjectNode) history.run())::put);
+        TrueHistory skipping = TrueHistory.of("keeps one value", history);
+
+        assertThat(skipping.score(ofEtcd).survivors()).isNotEmpty();
+        assertThat(droppedEvents(skipping)).isNotEmpty();
+        assertThat(skipping.score(droppedEvents(skipping)).survivors()).isEmpty();
+    }
+
+    private static List<HistoryMutation> droppedEvents(TrueHistory history) {
+        return history.mutations(15, 1).stream()
+                .filter(mutation -> mutation.path().equals(F.WATCH_RESPONSE) && mutation.edit().equals("dropped")).toList();
     }
 
     /** A run of services.yaml on etcd 3.7.4: the simulator has no lock or election service, and changes members only by its own operator. */

@@ -98,6 +98,13 @@ final class KnownWrites {
         return of(key).stream().allMatch(write -> write.operation().ok());
     }
 
+    /** Returns whether, before this line of the history, the value may have expired or had so many successors. */
+    boolean mayBeReplaced(Kv kv, int times, long index) {
+        return leased.contains(kv.key()) || of(kv.key()).stream().map(Write::operation)
+                .filter(write -> write.index() < index && (write.revision() == 0 || write.revision() > kv.mod()))
+                .count() >= times;
+    }
+
     /** Returns whether a second response shows exactly the same. */
     boolean isCorroborated(Kv kv) {
         return timesShown.getOrDefault(kv, 0) > 1;

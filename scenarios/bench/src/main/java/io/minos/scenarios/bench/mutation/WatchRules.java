@@ -4,6 +4,7 @@ import static io.minos.scenarios.bench.mutation.KeyValueRules.when;
 
 import io.minos.checker.check.Compactions;
 import io.minos.checker.check.RevisionMonotonic;
+import io.minos.checker.check.WatchLimits;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
@@ -30,12 +31,15 @@ final class WatchRules {
     private final Map<Long, WatchStream> streams = new HashMap<>();
     private final List<Operation> compactions;
     private final boolean compactsItself;
+    /** 0 if the store keeps every value for its watches. */
+    private final int valuesKept;
 
     WatchRules(History history, KnownWrites writes, HeaderRules headers, ApiCallRules calls) {
         this.calls = calls;
         this.writes = writes;
         this.headers = headers;
         history.watches().forEach(stream -> streams.put(stream.request().index(), stream));
+        valuesKept = WatchLimits.of(name -> history.run().path(name).asText()).history();
         compactions = history.operations(Action.Compact.class);
         compactsItself = history.run().has(Compactions.COMPACTS_ITSELF) || history.run().has(RevisionMonotonic.SHARED);
     }
@@ -129,7 +133,14 @@ final class WatchRules {
 
     /** Returns whether the rest of the history proves the event. */
     private boolean isMissed(FieldSite site, WatchEvent event) {
-        return writes.owner(event.revision()).isPresent() && isCertain(site, event);
+        return writes.owner(event.revision()).isPresent() && isCertain(site, event) && !mayBeSkipped(site, event);
+    }
+
+    /** ZooKeeper and NATS keep only the last values of a key, so a watch may skip one that has been replaced. */
+    private boolean mayBeSkipped(FieldSite site, WatchEvent event) {
+        return valuesKept > 0 && writes.mayBeReplaced(event.kv(), valuesKept, later(site)
+                .filter(response -> !response.events().isEmpty()).mapToLong(WatchStream.Response::index)
+                .findFirst().orElse(site.event().index()));
     }
 
     private WatchStream stream(FieldSite site) {
