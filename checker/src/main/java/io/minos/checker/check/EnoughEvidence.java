@@ -140,7 +140,7 @@ public final class EnoughEvidence implements Check {
     /** Failed comparisons are responses, and must not hide that every request whose comparison held ended in an error. */
     private static void conditionalWrites(String what, List<Operation> sent, Ruling ruling) {
         List<Operation> conditional = sent.stream().filter(EnoughEvidence::isConditional).toList();
-        if (conditional.stream().anyMatch(EnoughEvidence::heldAndWrote)) return;
+        if (conditional.stream().anyMatch(EnoughEvidence::heldAndWrote) || areFewOfUsers(conditional)) return;
         long errors = conditional.stream().filter(request -> !request.ok() && !isRefusal(request)).count();
         if (errors > UNANSWERED_MAX && errors < conditional.size()) {
             ruling.doubt("none of " + conditional.size() + " " + what + " wrote"
@@ -148,6 +148,12 @@ public final class EnoughEvidence implements Check {
         } else if (conditional.stream().filter(request -> request.ok() && !(request.action() instanceof ApiCall)).count() >= REFUSED_MIN) {
             ruling.doubt("none of " + conditional.size() + " " + what + " wrote, because every comparison failed");
         }
+    }
+
+    /** The users of the workload auth are denied most transactions, and the few others may all fail their comparisons. */
+    private static boolean areFewOfUsers(List<Operation> conditional) {
+        return conditional.stream().allMatch(request -> request.action() instanceof ApiCall call && call.as() != null)
+                && conditional.stream().filter(Operation::ok).count() < REFUSED_MIN;
     }
 
     private static boolean isConditional(Operation request) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.ApiCall;
+import io.minos.checker.history.Credentials;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Notation;
@@ -187,5 +188,13 @@ class NoPassWithoutEvidenceTest {
         assertThat(reasonAfterTenErrors(txn, failed, "no-leader")).contains("none of 11 api-txn requests wrote after a comparison that held");
         assertThat(reasonAfterTenErrors(txn, held, "no-leader")).doesNotContain("none of 11");
         assertThat(reasonAfterTenErrors(txn, failed, "permission-denied")).doesNotContain("none of 11");
+
+        var user = new Credentials("user", "token");
+        assertThat(reasonAfterTenErrors(txn.by(user), failed.by(user), "no-leader")).doesNotContain("none of 11");
+        Script many = new Script().write(2);
+        for (int i = 0; i < 40; i++) {
+            many.ok(1, txn.by(user), failed.by(user), 2).failed(1, txn.by(user), "no-leader");
+        }
+        assertThat(many.result(new EnoughEvidence()).reason()).contains("none of 80 api-txn requests wrote");
     }
 }
