@@ -21,7 +21,7 @@ final class CrashExcuses {
     /** A write that began under the fault may fail after it, and a busy machine starts a node slowly. */
     static final long GRACE_NANOS = 5_000_000_000L;
     /** Logs use the wall clock, some in whole seconds, and a history uses a monotonic clock. */
-    private static final long CLOCK_ERROR_NANOS = 2_000_000_000L;
+    static final long CLOCK_ERROR_NANOS = 2_000_000_000L;
     private static final String ADDS_SPARE = "member-add-learner";
     /** These remove the node from the cluster, or are healed by replacing it. */
     private static final String REMOVING = "member-.*|torn-end|roll-back|bit-flip|wipe";
@@ -106,7 +106,7 @@ final class CrashExcuses {
         }
     }
 
-    private static boolean asksToStay(FaultRecord fault) {
+    static boolean asksToStay(FaultRecord fault) {
         return "true".equals(String.valueOf(fault.parameters().get("stays")));
     }
 

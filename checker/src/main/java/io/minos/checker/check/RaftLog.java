@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -23,6 +24,10 @@ import java.util.stream.StreamSupport;
  * match, from what the members had on their disks in the end. A member votes once a term, keeps that vote, and no learner votes for itself.
  */
 public final class RaftLog implements Check {
+    /** The kinds of anomaly that the nodes' own logs show, also in a store whose Raft logs cannot be read. */
+    public static final Set<String> LOGGED_KINDS =
+            Set.of("two-leaders", LoggedVotes.VOTED_TWICE, LoggedVotes.VOTE_FORGOTTEN, LoggedVotes.TERM_FORGOTTEN);
+
     /** The reference node's line, whose arrow a reader of bytes does not know, and etcd's in both of its loggers. */
     private static final Pattern ELECTED = Pattern.compile("\\bterm=(\\d+) [A-Z_]+[^A-Z ]+LEADER\\b|\\bbecame leader at term (\\d+)");
 
@@ -46,7 +51,7 @@ public final class RaftLog implements Check {
     @Override
     public Optional<String> skipReason(History history) {
         return RaftLogs.of(history).dumps().isEmpty()
-                ? Optional.of("the members' Raft logs cannot be read; the nodes' own logs show no term with two leaders")
+                ? Optional.of("the members' Raft logs cannot be read; the nodes' own logs show no term with two leaders and no changed vote")
                 : Optional.empty();
     }
 
@@ -57,6 +62,7 @@ public final class RaftLog implements Check {
         leaders.forEach((term, nodes) -> {
             if (nodes.size() > 1) ruling.anomaly("two-leaders", "In term " + term + " " + String.join(" and ", nodes) + " became leader, as their logs say.", null, List.of(), List.of());
         });
+        ruling.fact("loggedVotes", new LoggedVotes(new ElectionLines(logs, history), history, ruling).check());
         List<RaftLogs.Dump> dumps = RaftLogs.of(history).dumps();
         dumps.forEach(dump -> votes(dump, ruling));
         if (dumps.size() > 1) leaders.forEach((term, nodes) -> dumps.stream().filter(dump -> nodes.contains(dump.node())).forEach(dump -> ownVote(dump, term, ruling)));

@@ -37,6 +37,7 @@ public final class Raft {
     private final ElectionTimer timer;
     private final RaftLog log;
     private final Durability durability;
+    private final ElectionLog elections;
     private final Outbox outbox = new Outbox();
     private final IncomingSnapshot incoming = new IncomingSnapshot();
     private Standing standing;
@@ -54,6 +55,12 @@ public final class Raft {
      * @param random of this member alone, for election timeouts
      */
     public Raft(RaftConfig config, HardState hardState, SnapshotMark snapshot, List<Entry> log, RandomGenerator random) {
+        this(config, hardState, snapshot, log, random, line -> { });
+    }
+
+    /** @param lines gets a line for the node's log at the start, and for each vote that is requested or received */
+    public Raft(RaftConfig config, HardState hardState, SnapshotMark snapshot, List<Entry> log, RandomGenerator random,
+            Consumer<String> lines) {
         this.config = config;
         this.timer = new ElectionTimer(config, random);
         this.durability = new Durability(hardState, snapshot.index() + log.size());
@@ -67,6 +74,8 @@ public final class Raft {
         this.vote = voteIn(this.term, hardState.term(), hardState.vote());
         this.standing = following(this.term);
         this.status = newStatus();
+        this.elections = new ElectionLog(config.id(), this.log, lines);
+        elections.started(term, applied);
     }
 
     // ---------------------------------------------------------------- time
@@ -123,6 +132,7 @@ public final class Raft {
         Ballot ballot = new Ballot(false, term + 1, leaderTransfer);
         vote = config.id();
         become(ballot, term + 1, 0, reason);
+        elections.becameCandidate(term);
         timer.restart();
         ballot.requestVotes(config.id(), log, outbox);
         countOwnVote();
@@ -156,12 +166,14 @@ public final class Raft {
 
     private void onVoteReply(Message.VoteReply reply) {
         if (standing instanceof Ballot ballot && ballot.concerns(reply)) {
+            elections.received(reply, term);
             vote(ballot, reply.from(), reply.granted());
         }
     }
 
     private void onRequestVote(Message.RequestVote request) {
         boolean granted = mayVoteFor(request) && log.isUpToDate(request.lastLogIndex(), request.lastLogTerm());
+        elections.answered(request, granted, term, vote);
         if (request.preVote()) {
             // promises nothing, and is told in the term that is asked about
             outbox.send(voteReply(request, granted ? request.term() : term, granted));
@@ -258,6 +270,7 @@ public final class Raft {
     private boolean adoptsTermOf(Message message) {
         if (message instanceof Message.RequestVote request) {
             if (isLeaseHeld() && !request.leaderTransfer()) {
+                elections.ignored(request, term, vote);
                 return false;
             }
             if (request.preVote()) {

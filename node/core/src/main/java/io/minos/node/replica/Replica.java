@@ -79,7 +79,7 @@ public final class Replica {
      */
     public Replica(ReplicaConfig config, HardState hardState, SnapshotMark snapshot, StateMachine state, List<Entry> log, RandomGenerator random) {
         this.config = config;
-        this.raft = new Raft(config.raft(), hardState, snapshot, log, random);
+        this.raft = new Raft(config.raft(), hardState, snapshot, log, random, effects.trace()::add);
         this.state = state;
         this.watches = new WatchHub(state.store(), config.watchFragmentBytes());
         this.proposals = new ProposalsInFlight(random.nextLong());

@@ -33,6 +33,8 @@ final class EffectExecutor implements Consumer<Effects> {
     public void accept(Effects effects) {
         peerStats.sent(effects.sends());
         heartbeats.sent(effects.sends(), System.nanoTime());
+        // Lines come first, so that no vote takes effect without a record in the log.
+        effects.trace().forEach(line -> LOG.info("{} {}", name, line));
         transport.sendAll(effects.sends());
         effects.persists().forEach(wal::persist);
         if (!effects.replies().isEmpty() || !effects.watches().isEmpty() || !effects.v2Watches().isEmpty()) {
@@ -40,6 +42,5 @@ final class EffectExecutor implements Consumer<Effects> {
         }
         effects.releases().forEach(wal::release);
         snapshots.begin(effects);
-        effects.trace().forEach(line -> LOG.info("{} {}", name, line));
     }
 }

@@ -36,6 +36,13 @@ class DetectionScoresTest {
     }
 
     @Test
+    void a_vote_that_the_nodes_own_logs_show_to_be_lost_counts() {
+        HuntLedger hunt = ledger(BUG, violates(1, "raft-log/none/vote-lost"), violates(2, "raft-log/none/vote-forgotten"));
+
+        assertThat(row("some-bug", hunt, ledger(NODE, valid(4)))).contains("| 2.0 | 2 | raft-log |");
+    }
+
+    @Test
     void a_control_goes_on_until_it_has_been_judged_for_as_long_as_the_finding_took() {
         HuntLedger hunt = ledger(BUG, violates(6, "set/read/lost"));
         HuntLedger control = ledger(NODE, valid(5)).huntedFor(minutes(7));

@@ -1,5 +1,6 @@
 package io.minos.scenarios.bench.detection;
 
+import io.minos.checker.check.RaftLog;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.KnownBug;
 import io.minos.checker.verdict.Verdict;
@@ -49,7 +50,8 @@ final class DetectionScores {
                 .findFirst().orElse(HuntLedger.empty(ledger.method(), DetectionSubject.UNCHANGED_NODE));
         Set<Fingerprint> withoutBug = control.runs().stream().flatMap(run -> run.unexplained().stream()).collect(Collectors.toSet());
         Predicate<Fingerprint> isNew = fingerprint -> !withoutBug.contains(fingerprint);
-        Predicate<Fingerprint> isApart = fingerprint -> REFERENCE_ONLY.contains(fingerprint.promise());
+        Predicate<Fingerprint> isApart = fingerprint -> REFERENCE_ONLY.contains(fingerprint.promise())
+                && !(fingerprint.promise().equals("raft-log") && RaftLog.LOGGED_KINDS.contains(fingerprint.what()));
         Optional<FirstFinding> found = first(ledger, run -> check(run, isNew.and(isApart.negate())));
         return new BugScore(ledger.subject().name(), ledger.subject().kind().group, method, found.orElse(null),
                 found.isPresent() ? List.of() : missed(Stream.of(ledger)),
