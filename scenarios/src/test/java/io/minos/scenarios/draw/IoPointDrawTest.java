@@ -22,7 +22,7 @@ final class IoPointDrawTest {
         assumeTrue(FaultKind.IO_POINT.missing().isEmpty(), "skipped: this machine cannot trace processes");
         ScenarioDraw draw = ScenarioDraw.of(ScenarioFile.parse("subject.yaml",
                 "name: subject\nworkloads: [{kind: register}]\n" + subject), List.of()).with(LEARNED);
-        return LongStream.rangeClosed(1, 200).mapToObj(draw::draw).flatMap(one -> one.scenario().faults().stream())
+        return LongStream.rangeClosed(1, 800).mapToObj(draw::draw).flatMap(one -> one.scenario().faults().stream())
                 .filter(fault -> fault.kind() == FaultKind.IO_POINT).map(FaultSpec::parameters).toList();
     }
 

@@ -152,12 +152,32 @@ class ScenarioDrawTest {
         assertThat(drawn(ScenarioDraw.of(subject(""), List.of()))).filteredOn(churns)
                 .hasSizeBetween(SEEDS / 4, SEEDS / 2).allSatisfy(scenario -> {
                     List<FaultSpec> faults = scenario.faults();
-                    assertThat(scenario.workloads()).map(workload -> workload.kind()).contains("register", "readers");
+                    assertThat(scenario.workloads()).map(workload -> workload.kind()).contains("register", "readers", "lease", "watch");
                     assertThat(faults).filteredOn(fault -> fault.target() instanceof Target.Leader).hasSizeGreaterThan(3);
                     assertThat(faults.subList(0, faults.size() - 1)).map(FaultSpec::kind)
                             .doesNotContain(FaultKind.KILL, FaultKind.POWER_CUT);
                 });
         assertThat(drawn(ScenarioDraw.of(subject("cluster: {target: etcd}"), List.of()))).noneMatch(churns);
+    }
+
+    @Test
+    void each_block_of_eight_seeds_has_a_series_that_tests_the_damage_which_the_store_detects() {
+        List<Scenario> all = drawn(ScenarioDraw.of(subject("cluster: {target: etcd}"), List.of()));
+        for (int first = 0; first < SEEDS; first += 8) {
+            assertThat(all.subList(first, first + 8)).map(Scenario::faults)
+                    .filteredOn(faults -> faults.stream().filter(FaultSpec::needsDetection).count() == 2)
+                    .singleElement().satisfies(faults -> {
+                        assertThat(faults).hasSize(5).last().extracting(FaultSpec::target).isEqualTo(new Target.All());
+                        assertThat(faults.subList(0, 4)).map(FaultSpec::target).containsOnly(new Target.Any());
+                    });
+        }
+    }
+
+    @Test
+    void clients_of_a_slow_store_wait_for_their_tls_handshakes() {
+        assertThat(drawn(ScenarioDraw.of(subject(""), List.of())))
+                .filteredOn(scenario -> scenario.cluster().connections().tls()).isNotEmpty()
+                .allMatch(scenario -> scenario.timeout().toSeconds() >= 4);
     }
 
     @Test

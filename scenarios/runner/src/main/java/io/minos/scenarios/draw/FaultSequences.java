@@ -7,6 +7,7 @@ import static io.minos.nemesis.fault.FaultKind.PARTITION;
 import static io.minos.nemesis.fault.FaultKind.PAUSE;
 import static io.minos.nemesis.fault.FaultKind.POWER_CUT;
 import static io.minos.nemesis.fault.FaultKind.SLOW_DISK;
+import static io.minos.nemesis.fault.FaultKind.STALL_THREAD;
 import static io.minos.nemesis.fault.FaultKind.TRANSFER_LEADER;
 import static io.minos.scenarios.draw.Aim.ALL;
 import static io.minos.scenarios.draw.Aim.FOLLOWER;
@@ -83,10 +84,10 @@ final class FaultSequences {
         return end;
     }
 
-    /** A leader sleeps through an election, and then acts on its old state, timers and queued requests. */
+    /** A leader or one of its threads sleeps through an election, and then acts on its old state and timers. */
     private long leaderWakesUp(long start) {
         long sleep = Math.max(faults.elections(250, 350), setup.hasLeases() ? LEASE_ENDED_MILLIS : 0);
-        long awake = faults.add(LEADER, start, sleep, PAUSE);
+        long awake = faults.add(LEADER, start, sleep, PAUSE, STALL_THREAD);
         return dice.chance(0.5) ? faults.add(LEADER, start, sleep + faults.elections(100, 200), PARTITION) : awake;
     }
 

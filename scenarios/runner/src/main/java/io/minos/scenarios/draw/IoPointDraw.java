@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * after the other, and no other fault.
  */
 final class IoPointDraw {
-    private static final double SWEEPS = 0.2;
+    private static final double SWEEPS = 0.25;
     private static final String ANY_CALL = "any";
     /** A later call of the load is like an earlier one, and takes longer to reach. */
     private static final int COUNT_MAX = 30;

@@ -4,6 +4,7 @@ import io.minos.nemesis.fault.FaultSpec;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -15,6 +16,8 @@ final class LeaderChurn {
     static final Duration EXTRA_LOAD = Duration.ofSeconds(16);
     /** Requests that are under way at a deposed leader stay in its log, so many clients make logs diverge further. */
     static final int CLIENTS_MIN = 24;
+    /** These depend on what a leader or a member holds only in memory: its read index, lease timers and watchers. */
+    static final Set<String> WORKLOADS = Set.of("register", "readers", "lease", "watch");
     private static final long FIRST_MILLIS = 1_000;
     /** What the last sequence, with its crash, takes of the load. */
     private static final long LAST_MILLIS = 7_000;

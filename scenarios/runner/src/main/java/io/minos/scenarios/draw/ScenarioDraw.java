@@ -45,9 +45,13 @@ public final class ScenarioDraw {
     private static final double LIGHT_SWEEPS_OF_SLOW_NODES = 0.5;
     private static final double LIGHT_RATE = 20;
     private static final Duration SLOW_START = Duration.ofSeconds(1);
-    /** The chance of a {@link LeaderChurn} in a run of three nodes that start slowly, unless it is a sweep. */
-    private static final double CHURNS = 0.6;
+    /** Each seed of a block takes another slot, which decides its size and whether it is a special kind of run. */
+    private static final int SERIES_SLOT = 1;
+    /** These are a {@link LeaderChurn} if nodes start slowly. */
+    private static final Set<Integer> CHURN_SLOTS = Set.of(2, 3, 4);
     private static final long TIMEOUT_MIN_MILLIS = 600;
+    /** A node that has just started needs this long for all clients' TLS handshakes, and each timeout causes another. */
+    private static final long HANDSHAKE_MILLIS = 4_000;
     private static final Duration SLOW_ELECTION = Duration.ofSeconds(2);
     /** Faults last several election timeouts, so a slow store's load is longer by this many. */
     private static final int LOAD_PER_SLOW_ELECTION = 6;
@@ -57,6 +61,7 @@ public final class ScenarioDraw {
     private final Map<String, String> unsupportedWorkloads;
     private final Set<String> workloads = new TreeSet<>();
     private final List<SettingRange> settings;
+    private final List<FaultRecipe> damage;
     private final IoPoints learned;
     private final IoPointDraw ioPoints;
     /** The drawn flags decide what the store guarantees, and so which actions a point allows. */
@@ -67,6 +72,7 @@ public final class ScenarioDraw {
         this.versions = versions;
         this.learned = learned;
         ioPoints = new IoPointDraw(subject, learned);
+        damage = FaultRecipes.damage(subject);
         unsupportedWorkloads = subject.unsupportedWorkloads();
         ScenarioFile.workloads().forEach(workload -> workloads.add(workload.kind()));
         workloads.removeAll(unsupportedWorkloads.keySet());
@@ -90,25 +96,28 @@ public final class ScenarioDraw {
     }
 
     private List<FaultRecipe> recipes(IoPointDraw points) {
-        return Stream.of(FaultRecipes.RECIPES, FaultRecipes.damage(subject), List.of(points.recipe()))
+        return Stream.of(FaultRecipes.RECIPES, damage, List.of(points.recipe()))
                 .flatMap(List::stream).toList();
     }
 
     public DrawnScenario draw(long seed) {
         Scenario base = subject.scenario();
         Dice dice = Dice.of(seed, "load");
-        int nodes = Dice.of(seed, "nodes").pick(subject.sizes());
+        int slot = Dice.of(seed, "nodes").between(0, StratifiedRandom.BLOCK - 1);
+        int nodes = subject.sizes().get(slot % subject.sizes().size());
+        Duration start = subject.program().map(StoreProgram::startTime).orElse(Duration.ZERO);
+        boolean startsSlowly = start.compareTo(SLOW_START) >= 0;
+        boolean isSeries = slot == SERIES_SLOT && nodes >= USUAL_NODES;
+        boolean churns = CHURN_SLOTS.contains(slot) && startsSlowly && nodes == USUAL_NODES && !subject.hasBackends()
+                && subject.offer().lacks(Capability.LEADER).isEmpty();
         Dice points = Dice.of(seed, "io-points");
-        boolean sweeps = ioPoints.isSweep(points);
+        boolean sweeps = ioPoints.isSweep(points) && !isSeries && !churns;
         Map<String, String> flags = flags(Dice.of(seed, "settings"), sweeps);
         Subject configured = subject.with(flags);
         IoPointDraw covered = ioPointsByPromises.computeIfAbsent(configured.promises(), any -> new IoPointDraw(configured, learned));
-        Duration start = subject.program().map(StoreProgram::startTime).orElse(Duration.ZERO);
-        boolean startsSlowly = start.compareTo(SLOW_START) >= 0;
         boolean light = points.chance(startsSlowly ? LIGHT_SWEEPS_OF_SLOW_NODES : LIGHT_SWEEPS) && sweeps;
-        boolean churns = startsSlowly && !sweeps && nodes == USUAL_NODES && !subject.hasBackends()
-                && subject.offer().lacks(Capability.LEADER).isEmpty() && Dice.of(seed, "churn").chance(CHURNS);
-        List<Workload> load = load(Dice.of(seed, "workloads"), light, churns);
+        List<Workload> load = load(Dice.of(seed, "workloads"), light,
+                churns ? LeaderChurn.WORKLOADS : isSeries ? ExclusiveSeries.WORKLOADS : Set.of());
         Duration election = subject.program().flatMap(program -> program.electionTimeout(flags))
                 .orElse(ELECTION_WITHOUT_SETTING);
         var setup = new Setup(nodes, election.toMillis(), start.toMillis(), load, subject.offer(nodes));
@@ -127,7 +136,9 @@ public final class ScenarioDraw {
         if (!sweeps && (nodes == USUAL_NODES || subject.hasBackends())) {
             duration = duration.plus(start.multipliedBy(LOAD_PER_START)).plus(churns ? LeaderChurn.EXTRA_LOAD : Duration.ZERO);
         }
-        faults.addAll(sweeps ? covered.sweep(points, setup, duration)
+        List<FaultSpec> series = isSeries ? ExclusiveSeries.of(Dice.of(seed, "faults"), setup, allowed, damage) : List.of();
+        faults.addAll(!series.isEmpty() ? series
+                : sweeps ? covered.sweep(points, setup, duration)
                 : churns ? LeaderChurn.of(Dice.of(seed, "faults"), setup, allowed, duration)
                 : FaultDraw.of(Dice.of(seed, "faults"), setup, allowed, duration));
 
@@ -137,20 +148,19 @@ public final class ScenarioDraw {
         var scenario = new Scenario(NAME, "drawn from seed " + seed, cluster, load, faults, duration,
                 ownPace ? base.rate() : light ? LIGHT_RATE : rate(dice, setup, startsSlowly || electsSlowly),
                 ownPace ? base.concurrency() : clients(dice, churns) + WorkloadDraw.waitingClients(load),
-                ownPace ? base.timeout() : timeout(dice, setup, churns),
+                ownPace ? base.timeout() : timeout(dice, setup, churns, startsSlowly && cluster.connections().tls()),
                 subject.offer().supports(F.COMPACT) && !ownPace && dice.chance(0.65)
-                        ? Duration.ofMillis(dice.scaled(200, 3_000)) : Duration.ZERO,
+                        ? Duration.ofMillis(dice.scaled(200, 10_000)) : Duration.ZERO,
                 List.of(), base.limits(), OptionalLong.of(seed), Experiment.NONE, configured.promises(),
                 base.avoidKnownBugs());
         return new DrawnScenario(ScenarioText.of(scenario).toString(), scenario);
     }
 
-    private List<Workload> load(Dice dice, boolean light, boolean churns) {
+    private List<Workload> load(Dice dice, boolean light, Set<String> always) {
         if (workloads.isEmpty()) {
             return List.of();
         }
-        return churns ? WorkloadDraw.withReaders(dice, workloads)
-                : WorkloadDraw.of(dice, light ? WorkloadDraw.forLightLoad(workloads) : workloads);
+        return WorkloadDraw.of(dice, light ? WorkloadDraw.forLightLoad(workloads) : workloads, always);
     }
 
     private static int clients(Dice dice, boolean churns) {
@@ -179,9 +189,10 @@ public final class ScenarioDraw {
     }
 
     /** Clients that wait for longer than an outage lasts all hang in its first moments, and see nothing of the rest. */
-    private static Duration timeout(Dice dice, Setup setup, boolean churns) {
+    private static Duration timeout(Dice dice, Setup setup, boolean churns, boolean connectsSlowly) {
         long election = setup.electionMillis() > SLOW_ELECTION.toMillis() ? ELECTION_WITHOUT_SETTING.toMillis() : setup.electionMillis();
-        return Duration.ofMillis(Math.max(TIMEOUT_MIN_MILLIS, election) * (churns ? 2 : dice.oneOf(2, 2, 2, 3, 3, 8)) / 2);
+        long millis = Math.max(TIMEOUT_MIN_MILLIS, election) * (churns ? 2 : dice.oneOf(2, 2, 2, 3, 3, 8)) / 2;
+        return Duration.ofMillis(Math.max(millis, connectsSlowly ? HANDSHAKE_MILLIS : 0));
     }
 
     private long diskBytes(List<FaultSpec> faults) {

@@ -52,15 +52,18 @@ final class WorkloadDraw {
 
     private WorkloadDraw() {}
 
-    /** @param allowed the kinds that the store supports, of which at least one takes a share of the load */
-    static List<Workload> of(Dice dice, Set<String> allowed) {
+    /**
+     * @param allowed the kinds that the store supports, of which at least one takes a share of the load
+     * @param always the kinds that are drawn whenever they are allowed
+     */
+    static List<Workload> of(Dice dice, Set<String> allowed, Set<String> always) {
         List<Workload> drawn;
         long sharing;
         do {
             drawn = new ArrayList<>();
             for (Recipe recipe : RECIPES) {
                 Workload workload = recipe.draw().apply(dice);
-                if (dice.chance(recipe.chance()) && allowed.contains(workload.kind())) {
+                if ((dice.chance(recipe.chance()) || always.contains(workload.kind())) && allowed.contains(workload.kind())) {
                     drawn.add(workload);
                 }
             }
@@ -71,16 +74,6 @@ final class WorkloadDraw {
         }
         if (drawn.stream().noneMatch(Workload::isWatchable)) {
             drawn.removeIf(Workload.Watch.class::isInstance);
-        }
-        return drawn;
-    }
-
-    /** Draws as {@link #of} does, and always has registers and their readers, which notice a stale read soonest. */
-    static List<Workload> withReaders(Dice dice, Set<String> allowed) {
-        List<Workload> drawn = of(dice, allowed);
-        while (allowed.containsAll(Set.of("register", "readers"))
-                && drawn.stream().noneMatch(Workload.Readers.class::isInstance)) {
-            drawn = of(dice, allowed);
         }
         return drawn;
     }

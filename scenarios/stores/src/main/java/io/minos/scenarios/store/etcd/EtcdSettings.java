@@ -17,8 +17,9 @@ public final class EtcdSettings {
     public static final List<SettingRange> OF_RAFT = List.of(
             new SettingRange(List.of(timeouts(30, 300), timeouts(50, 500), timeouts(50, 500), timeouts(50, 500),
                     timeouts(100, 1_000))),
-            SettingRange.of("snapshot-count", "20", "50", "200", "1000", "100000"),
-            SettingRange.of(EtcdProgram.CATCH_UP, "5", "20", "100", "1000"),
+            // With the smallest values, a member that misses a few entries already needs a snapshot.
+            SettingRange.of("snapshot-count", "20", "5", "5", "20", "50", "200", "1000", "100000"),
+            SettingRange.of(EtcdProgram.CATCH_UP, "5", "1", "1", "1", "20", "20", "100", "1000"),
             SettingRange.of("pre-vote", "true", "false"),
             // With the check, each change of members waits until all have been connected for five seconds.
             SettingRange.of("strict-reconfig-check", "false", "false", "false", "false", "true"),

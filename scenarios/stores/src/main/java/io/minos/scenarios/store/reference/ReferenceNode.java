@@ -110,7 +110,7 @@ public record ReferenceNode(List<String> command) implements EtcdProgram {
 
     @Override
     public List<Guarantees.Damage> detectedDamage() {
-        return List.of(new Guarantees.Damage("bit-flip", log()));
+        return List.of(new Guarantees.Damage("wipe", "*"), new Guarantees.Damage("bit-flip", log()));
     }
 
     @Override
