@@ -49,6 +49,7 @@ final class ElectionLines {
 
     private final Map<String, List<Line>> byMember = new LinkedHashMap<>();
     private final Map<Vote, String> receipts = new HashMap<>();
+    private final Map<String, String> nodesById = new HashMap<>();
 
     ElectionLines(Map<String, Supplier<Stream<String>>> logs, History history) {
         logs.forEach((node, log) -> {
@@ -74,6 +75,11 @@ final class ElectionLines {
         return Optional.ofNullable(receipts.get(vote));
     }
 
+    /** Returns the name of the member's node or, if no log shows it, the id. */
+    String name(String member) {
+        return nodesById.getOrDefault(member, member);
+    }
+
     private void read(String node, String line, OptionalLong nanos) {
         Matcher found = REQUEST.matcher(line);
         if (found.find()) {
@@ -96,6 +102,7 @@ final class ElectionLines {
 
     private void add(String node, OptionalLong nanos, Kind kind, Matcher found, int termGroup, String candidate) {
         Vote vote = new Vote(found.group(1), Long.parseLong(found.group(termGroup)), candidate);
+        nodesById.put(vote.voter(), node);
         byMember.computeIfAbsent(node + " " + vote.voter(), absent -> new ArrayList<>())
                 .add(new Line(node, kind, vote, found.group(), nanos));
     }

@@ -5,7 +5,9 @@ import io.minos.checker.check.ElectionLines.Kind;
 import io.minos.checker.check.ElectionLines.Line;
 import io.minos.checker.check.ElectionLines.Vote;
 import io.minos.checker.history.History;
+import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Judgement.FaultRecord;
+import io.minos.checker.verdict.Prelude;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -89,7 +91,7 @@ final class LoggedVotes {
             if (now.candidate().equals(RaftLogs.NOBODY)) {
                 report(VOTE_FORGOTTEN, "had no vote in that term " + when, cast, restart, later);
             } else {
-                report(VOTED_TWICE, "for " + now.candidate() + " " + when, cast, restart, later);
+                report(VOTED_TWICE, "for " + candidate(now) + " " + when, cast, restart, later);
             }
         }
     }
@@ -100,8 +102,13 @@ final class LoggedVotes {
         lines.receipt(vote).ifPresent(steps::add);
         Optional.ofNullable(restart).filter(start -> !start.equals(later)).map(Line::quoted).ifPresent(steps::add);
         steps.add(later.quoted());
-        String candidate = vote.candidate().equals(vote.voter()) ? "itself" : vote.candidate();
-        ruling.anomaly(kind, cast.node() + " voted for " + candidate + " in term " + vote.term() + ", and " + then + ".",
-                null, List.of(), steps);
+        String summary = cast.node() + " voted for " + candidate(vote) + " in term " + vote.term() + ", and " + then + ".";
+        Anomaly anomaly = new Anomaly(kind, summary, null, List.of(), steps);
+        boolean isDated = clockIsOurs && later.nanos().isPresent();
+        ruling.anomaly(isDated ? anomaly.after(new Prelude(later.nanos().getAsLong(), List.of())) : anomaly);
+    }
+
+    private String candidate(Vote vote) {
+        return vote.candidate().equals(vote.voter()) ? "itself" : lines.name(vote.candidate());
     }
 }

@@ -86,10 +86,10 @@ class LoggedVotesTest {
 
     @Test
     void the_counterexample_quotes_the_vote_its_receipt_the_restart_and_the_contradiction() {
-        CheckResult result = check(FORGOTTEN, "received a");
+        CheckResult result = check(FORGOTTEN, "campaign, received a");
 
         assertThat(result.reason())
-                .isEqualTo("n1 voted for bbbbbbbbbbbbbbbb in term 5, and had no vote in that term after a restart.");
+                .isEqualTo("n1 voted for n2 in term 5, and had no vote in that term after a restart.");
         assertThat(result.anomalies().get(0).steps()).containsExactly("n1 logged: " + message("a", "cast b"),
                 "n2 logged: " + message("b", "received a"), "n1 logged: " + message("a", "start 5"),
                 "n1 logged: " + message("a", "recall 0"));
