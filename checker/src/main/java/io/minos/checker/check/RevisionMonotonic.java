@@ -6,9 +6,11 @@ import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
+import io.minos.checker.history.Kv;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.history.SegmentEnd;
 import io.minos.checker.history.WatchStream;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
@@ -46,6 +48,7 @@ public final class RevisionMonotonic implements Check {
         List<Operation> told = Told.of(history).answers();
         ownRevisions(told, ruling);
         realTime(history, ruling);
+        afterEarlierSegments(history, ruling);
         for (Operation operation : told) newerThanItself(operation, ruling);
         Timeline timeline = Timeline.of(history);
         contradictions(timeline, ruling);
@@ -96,6 +99,17 @@ public final class RevisionMonotonic implements Check {
                 contradict("not-new", "A change was given revision " + operation.revision() + ", which the store had before.", newest, operation, ruling);
             }
         }
+    }
+
+    /** In a long run, the long-lived keys were written before this segment's first request. */
+    private static void afterEarlierSegments(History history, Ruling ruling) {
+        Kv newest = SegmentEnd.of(history).flatMap(end -> end.kept().stream().max(Comparator.comparingLong(Kv::mod))).orElse(null);
+        if (newest == null) return;
+        history.operations().stream()
+                .filter(operation -> isLinearizable(operation) && operation.revision() < newest.mod() + (made(operation) ? 1 : 0))
+                .findFirst().ifPresent(operation -> ruling.anomaly("went-back", "An earlier segment wrote " + newest.key()
+                        + " at revision " + newest.mod() + ", and a later request was given revision " + operation.revision() + ".",
+                        null, operation));
     }
 
     private static boolean isLinearizable(Operation operation) {

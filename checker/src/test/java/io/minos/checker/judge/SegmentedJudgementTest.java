@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.LinearizableRegister;
 import io.minos.checker.check.LongLivedKeys;
+import io.minos.checker.check.RevisionMonotonic;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
@@ -16,6 +17,7 @@ import io.minos.checker.history.Kv;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.history.Seen;
 import io.minos.checker.history.SegmentEnd;
+import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Performance;
@@ -41,8 +43,12 @@ class SegmentedJudgementTest {
         return new SegmentEnd(List.of(KEPT), seen, Map.of("n1", new SegmentEnd.Usage(memoryBytes, MIB)), MIB, "");
     }
 
-    /** A write and a read, which take {@code number} milliseconds each. */
     private static History segment(int number, int of, String read, SegmentEnd end) {
+        return segment(number, of, read, end, null);
+    }
+
+    /** A write and a read, which take {@code number} milliseconds each. */
+    private static History segment(int number, int of, String read, SegmentEnd end, Event.Facts written) {
         List<Event> events = new ArrayList<>();
         long[] now = {0};
         Recorder recorder = (process, node, type, f, value, error, facts) -> {
@@ -55,7 +61,7 @@ class SegmentedJudgementTest {
         recorder.record(Event.RUNNER, null, Event.Type.INFO, F.RUN, run, null, null);
         recorder.record("0", "n1", Event.Type.INVOKE, F.WRITE, new Action.Write("x", "1"), null, null);
         now[0] += number * 1_000_000L;
-        recorder.record("0", "n1", Event.Type.OK, F.WRITE, new Action.Write("x", "1"), null, null);
+        recorder.record("0", "n1", Event.Type.OK, F.WRITE, new Action.Write("x", "1"), null, written);
         recorder.record("0", "n1", Event.Type.INVOKE, F.READ, new Action.Read("x"), null, null);
         now[0] += number * 1_000_000L;
         recorder.record("0", "n1", Event.Type.OK, F.READ, new Action.Read("x", false, new Seen(new Kv("x", read))), null, null);
@@ -113,6 +119,16 @@ class SegmentedJudgementTest {
         assertThat(checked.apply(Map.of("n1", List.of(new Kv("kept/0001", "segment-1", 5, 5, 2, 0)))).verdict()).isEqualTo(Verdict.INVALID);
         assertThat(checked.apply(Map.of("n1", List.of(KEPT, new Kv("kept/0002", "x")))).verdict()).isEqualTo(Verdict.INVALID);
         assertThat(checked.apply(Map.of()).verdict()).isEqualTo(Verdict.UNKNOWN);
+    }
+
+    @Test
+    void a_write_must_be_newer_than_the_keys_of_earlier_segments() {
+        Function<Long, CheckResult> checked = revision -> new RevisionMonotonic()
+                .check(segment(2, 2, "1", end(Map.of(), MIB), new Event.Facts(revision, 2, null)), Budget.unlimited());
+
+        assertThat(checked.apply(KEPT.mod() + 1).verdict()).isEqualTo(Verdict.VALID);
+        assertThat(checked.apply(KEPT.mod()).reason())
+                .isEqualTo("An earlier segment wrote kept/0001 at revision 5, and a later request was given revision 5.");
     }
 
     @Test
