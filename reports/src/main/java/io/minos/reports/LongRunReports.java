@@ -52,6 +52,15 @@ public final class LongRunReports {
         }
     }
 
+    /** Returns how many segments the run's reports cover; 0 if that cannot be read. */
+    public static int reportedSegments(Path run) {
+        try {
+            return new ObjectMapper().readTree(run.resolve(FIGURES).toFile()).size();
+        } catch (IOException e) {
+            return 0;
+        }
+    }
+
     /** Writes each report whole or not at all, in place of an older one. */
     public static void write(Path run, Judgement judgement, List<Segment> segments) throws IOException {
         Reports.replace(run.resolve(Reports.RESULT), JudgementFile.toJson(judgement));

@@ -75,6 +75,12 @@ class LongRunTest {
         assertThat(printed).containsPattern("INVALID +node-logs +In segment 3: .*at the very end");
         assertThat(run.resolve("report.html")).content().contains("segments/0002/report.html");
         assertThat(run.resolve("segments/0002/report.html")).content().contains("never-written-");
+
+        FileTrees.delete(run.resolve("segments/0002"));
+        FileTrees.delete(run.resolve("segments/0003"));
+        assertThat(minos("recheck", run)).as(() -> printed).isEqualTo(Main.USAGE);
+        assertThat(printed).contains("segments/0002", "are unchanged");
+        assertThat(RecordedRuns.in(List.of(run)).runs()).map(found -> found.judgement().verdict()).containsExactly(Verdict.INVALID);
     }
 
     @ParameterizedTest

@@ -62,10 +62,12 @@ public final class SegmentJudge {
         var segments = new SegmentJudge(run, HistoryReader.run(first).orElseGet(() -> HistoryReader.read(first).run()), judge, console);
         int last = LongRunReports.lastSegment(run);
         LogSlices.completeAfterCrash(run, last);
+        // A segment that was checked and is lost must not take its violation out of the reports.
+        int reported = LongRunReports.reportedSegments(run);
         try {
-            for (int number = 1; number <= last; number++) {
+            for (int number = 1; number <= Math.max(last, reported); number++) {
                 // A crash can leave the last directory without a line of history.
-                if (number < last || number == 1 || hasBegun(LongRunReports.segment(run, number))) {
+                if (number < last || number <= Math.max(1, reported) || hasBegun(LongRunReports.segment(run, number))) {
                     segments.check(number);
                 }
             }
