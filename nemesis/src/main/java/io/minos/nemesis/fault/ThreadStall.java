@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -30,6 +31,8 @@ final class ThreadStall implements Fault {
             .says("One busy thread of each target is stalled, while its other threads keep running.");
 
     private static final String WHAT = "thread-state";
+    /** HotSpot's compilers are the busiest threads of a young JVM, and no request waits for them. */
+    private static final Pattern COMPILER = Pattern.compile("C[12] Compiler.*");
     private static final long SAMPLE_MILLIS = 200;
     private static final Duration STATE_WITHIN = Duration.ofSeconds(10);
     /** Attaching stops a thread too, but only briefly. */
@@ -115,7 +118,8 @@ final class ThreadStall implements Fault {
         boolean hasTime = injection.spec().trigger().event().isEmpty();
         List<Task> now = hasTime && Deadline.pause(SAMPLE_MILLIS) ? threads.tasks() : before;
         String name = THREAD.in(injection.spec().parameters());
-        List<Task> named = now.stream().filter(task -> task.name().startsWith(name)).toList();
+        List<Task> named = now.stream().filter(task ->
+                name.isEmpty() ? !COMPILER.matcher(task.name()).matches() : task.name().startsWith(name)).toList();
         Map<Long, Duration> earlier =
                 before.stream().collect(Collectors.toMap(Task::id, Task::cpu, (one, same) -> one));
         return draw(named, task -> task.cpu().minus(earlier.getOrDefault(task.id(), task.cpu())).toMillis())

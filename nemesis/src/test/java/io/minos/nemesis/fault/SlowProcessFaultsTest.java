@@ -47,6 +47,18 @@ final class SlowProcessFaultsTest {
         }
     }
 
+    /** A process whose only busy thread has the name of a HotSpot compiler. */
+    static final class BusyCompiler {
+        public static void main(String[] arguments) {
+            new Thread(() -> {
+                while (!Thread.interrupted()) {
+                    Thread.yield();
+                }
+            }, "C2 CompilerThread9").start();
+            TwoWriters.main(arguments);
+        }
+    }
+
     /** Stands for Minos: it injects a fault into a process, says so, and waits to be killed. */
     static final class Injector {
         public static void main(String[] arguments) throws IOException {
@@ -152,6 +164,22 @@ final class SlowProcessFaultsTest {
 
         awaitMoreFrom("first");
         assertThat(Evidence.prove(seen)).as("%s", seen).isTrue();
+    }
+
+    @Test
+    void a_compiler_thread_is_stalled_only_by_name() throws IOException {
+        assumeStalls();
+        long pid = java(BusyCompiler.class, directory.toString()).pid();
+        awaitMoreFrom("second");
+
+        for (FaultSpec spec : List.of(STALL, STALL.with("thread", "C2"))) {
+            List<Evidence> evidence = new ArrayList<>();
+            Fault stall = injection(spec, pid).fault();
+            stall.inject(evidence::add);
+            stall.heal(seen::add);
+
+            assertThat(evidence.get(0).detail().contains("Compiler")).as("%s", evidence).isEqualTo(!spec.equals(STALL));
+        }
     }
 
     @Test
