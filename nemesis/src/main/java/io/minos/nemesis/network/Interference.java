@@ -27,9 +27,7 @@ public final class Interference implements Disturbance {
 
     @Override
     public void blackhole() throws IOException {
-        for (Lane lane : lanes) {
-            toxics.blackhole(lane, toxic(lane));
-        }
+        toxics.changeAll(lanes, lane -> toxics.blackhole(lane, toxic(lane)));
     }
 
     /**
@@ -38,9 +36,7 @@ public final class Interference implements Disturbance {
      * @throws IOException as for {@link #blackhole}
      */
     public void delay(long latencyMillis, long jitterMillis) throws IOException {
-        for (Lane lane : lanes) {
-            toxics.delay(lane, toxic(lane), latencyMillis, jitterMillis);
-        }
+        toxics.changeAll(lanes, lane -> toxics.delay(lane, toxic(lane), latencyMillis, jitterMillis));
     }
 
     /**
@@ -59,9 +55,7 @@ public final class Interference implements Disturbance {
      * @throws IOException as for {@link #blackhole}
      */
     public void narrow(long bytesPerSecond) throws IOException {
-        for (Lane lane : lanes) {
-            toxics.narrow(lane, toxic(lane), Math.max(1, Math.round(bytesPerSecond / 1000.0)));
-        }
+        toxics.changeAll(lanes, lane -> toxics.narrow(lane, toxic(lane), Math.max(1, Math.round(bytesPerSecond / 1000.0))));
     }
 
     /**
@@ -71,9 +65,7 @@ public final class Interference implements Disturbance {
      * @throws IOException as for {@link #blackhole}
      */
     public void reset(boolean now) throws IOException {
-        for (Lane lane : lanes) {
-            toxics.reset(lane, toxic(lane), now);
-        }
+        toxics.changeAll(lanes, lane -> toxics.reset(lane, toxic(lane), now));
     }
 
     private String toxic(Lane lane) {
@@ -82,20 +74,6 @@ public final class Interference implements Disturbance {
 
     @Override
     public void lift() throws IOException {
-        IOException first = null;
-        for (Lane lane : lanes) {
-            try {
-                toxics.removeIfThere(lane, toxic(lane));
-            } catch (IOException e) {
-                if (first == null) {
-                    first = e;
-                } else {
-                    first.addSuppressed(e);
-                }
-            }
-        }
-        if (first != null) {
-            throw first;
-        }
+        toxics.changeAll(lanes, lane -> toxics.removeIfThere(lane, toxic(lane)));
     }
 }

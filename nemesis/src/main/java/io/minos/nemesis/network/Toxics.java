@@ -9,13 +9,17 @@ import java.net.URI;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 
 /**
  * The Toxiproxy, driven by its own Java client alone. The client has no deadlines, so each call runs on a thread of ours and is
@@ -137,6 +141,36 @@ final class Toxics implements AutoCloseable {
                     one.remove();
                     return one;
                 });
+            }
+        }
+    }
+
+    interface LaneChange {
+        void apply(Lane lane) throws IOException;
+    }
+
+    /**
+     * Changes the links side by side, so that a fault begins and ends on all of them at about the same time. Every lane
+     * is tried even if others fail. An interrupt does not end the wait, or a toxic could be added after the fault's end.
+     */
+    void changeAll(List<Lane> lanes, LaneChange change) throws IOException {
+        Queue<IOException> failures = new ConcurrentLinkedQueue<>();
+        CompletableFuture.allOf(lanes.stream().collect(Collectors.groupingBy(Lane::link)).values().stream()
+                .map(ofLink -> CompletableFuture.runAsync(() -> changeEach(ofLink, change, failures), calls))
+                .toArray(CompletableFuture<?>[]::new)).join();
+        IOException first = failures.poll();
+        if (first != null) {
+            failures.forEach(first::addSuppressed);
+            throw first;
+        }
+    }
+
+    private static void changeEach(List<Lane> lanes, LaneChange change, Queue<IOException> failures) {
+        for (Lane lane : lanes) {
+            try {
+                change.apply(lane);
+            } catch (IOException e) {
+                failures.add(e);
             }
         }
     }
