@@ -37,7 +37,7 @@ final class LostFiles implements Fault {
             "be a pattern below the data directory, such as member/snap/*.snap", LostFiles::pattern);
     static final Parameter<Boolean> STAYS = Parameter.flag("stays", "false");
 
-    static final Particulars BIT_FLIP = kind((it, files) -> files.flipBit(it.random().nextInt(OLD_RECORDS)), FILES, STAYS, MemberChange.LEARNER)
+    static final Particulars BIT_FLIP = kind(LostFiles::flipBit, FILES, STAYS, MemberChange.LEARNER)
             .needing(HostNeed.programs("find", "od", "awk", "dd"))
             .needs(Capability.PROCESSES, Capability.FILES).says("The targets stop, a bit of an old record in their logs flips, and new members replace them.");
     static final Particulars WIPE = kind((it, files) -> pattern(it.spec().parameters()).isEmpty() ? files.wipe() : files.deleteMatching(),
@@ -74,6 +74,15 @@ final class LostFiles implements Fault {
 
     private static Particulars kind(Change change, Parameter<?>... parameters) {
         return Particulars.breaking(Part.PROCESS, it -> new LostFiles(it, change), parameters);
+    }
+
+    /** Most bytes of a log belong to values that were overwritten since, and no response shows damage to those. */
+    private static Optional<String> flipBit(Injection it, StoppedFiles files) throws IOException {
+        int where = it.random().nextInt(OLD_RECORDS);
+        Optional<String> inKey = STAYS.in(it.spec().parameters())
+                ? files.flipBitOfKey(it.cluster().find(LastingKeys.class).map(LastingKeys::newest).orElse(List.of()), where)
+                : Optional.empty();
+        return inKey.isPresent() ? inKey : files.flipBit(where);
     }
 
     private static String pattern(Map<String, String> given) {

@@ -74,10 +74,12 @@ public final class Nemesis {
     /** @param random chooses targets */
     public Nemesis(Capabilities cluster, Recorder recorder, RandomGenerator random) {
         moments = new MomentSources(cluster);
+        var lastingKeys = new LastingKeys();
         if (recorder instanceof HistoryWriter history) {
             history.tell(moments::observe);
+            history.tell(lastingKeys::observe);
         }
-        this.cluster = cluster.with(MomentSources.class, moments);
+        this.cluster = cluster.with(MomentSources.class, moments).with(LastingKeys.class, lastingKeys);
         journal = new FaultJournal(recorder);
         this.random = random;
         targets = new Targets(cluster, (kind, node) -> unhealed().stream().anyMatch(active -> active.spec().kind() == kind && active.targets().contains(node)), this::allowed);

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +49,25 @@ final class StoppedFilesTest {
             assertThat(before[at]).isGreaterThanOrEqualTo((byte) ' ');
             assertThat(Arrays.mismatch(before, at + 1, ALLOCATED, after, at + 1, ALLOCATED)).isNegative();
         }
+    }
+
+    @Test
+    void a_bit_flips_in_one_of_the_given_keys() throws IOException {
+        String text = "\0\0s/0/1=e1 \377\n\0s/0/12=e12 s/0/2=e2\0s/0/3=e3";
+        Files.writeString(log, text, StandardCharsets.ISO_8859_1);
+
+        assertThat(files.flipBitOfKey(List.of("s/0/1", "s/0/12", "s/0/3", "s/0/4", "$(rm db) *"), 500))
+                .contains("byte 19 of wal/1.wal was 50 and is 54, in the key s/0/12");
+        assertThat(Files.readString(log, StandardCharsets.ISO_8859_1)).isEqualTo(text.replace("s/0/12", "s/0/16"));
+    }
+
+    @Test
+    void no_key_is_damaged_if_it_could_be_in_the_last_record() throws IOException {
+        Files.writeString(log, "s/0/1=e1 s/0/2=e2");
+
+        assertThat(files.flipBitOfKey(List.of("s/0/1", "s/0/2"), 599)).isEmpty();
+        assertThat(files.flipBitOfKey(List.of(), 0)).isEmpty();
+        assertThat(log).hasContent("s/0/1=e1 s/0/2=e2");
     }
 
     @Test

@@ -3,6 +3,11 @@ package io.minos.nemesis.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.minos.checker.history.Action;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
+import io.minos.checker.history.HistoryWriter;
 import io.minos.nemesis.testkit.ListRecorder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -146,6 +151,23 @@ final class LostMembersTest {
         assertThat(done(cluster, of(kind).with("files", "$(rm log)")).effective()).isFalse();
         assertThat(cluster.log("n2")).isEqualTo("what b has promised\n".repeat(2));
         assertThatThrownBy(() -> of(kind).with("files", "../n1/*")).hasMessageContaining("below the data directory");
+    }
+
+    @Test
+    void a_lasting_bit_flip_hits_an_acknowledged_set_element() throws IOException {
+        Path block = Files.writeString(cluster.data("n2").resolve("1.blk"), "x".repeat(200) + " r/1 s/0 s/1 s/2 s/3");
+        try (HistoryWriter history = HistoryWriter.create(directory.resolve("history.jsonl"), JsonNodeFactory.instance.objectNode())) {
+            Nemesis nemesis = new Nemesis(cluster, cluster, history, new SplittableRandom(7));
+            history.record("0", "n1", Event.Type.OK, F.WRITE, new Action.Write("r/1", "v"), null, null);
+            history.record("0", "n1", Event.Type.INFO, F.ADD, new Action.Write("s/0", "v"), "timeout", null);
+            for (String key : List.of("s/1", "s/2", "s/3")) {
+                history.record("1", "n1", Event.Type.OK, F.ADD, new Action.Write(key, "v"), null, null);
+            }
+
+            nemesis.inject(of(FaultKind.BIT_FLIP).with("files", "*.blk").with("stays", "true"));
+        }
+
+        assertThat(Files.readString(block)).matches("x{200} r/1 s/0 (s/5 s/2|s/1 s/6) s/3");
     }
 
     @Test
