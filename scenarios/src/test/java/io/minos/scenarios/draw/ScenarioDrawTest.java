@@ -168,8 +168,36 @@ class ScenarioDrawTest {
                     .filteredOn(faults -> faults.stream().filter(FaultSpec::needsDetection).count() == 2)
                     .singleElement().satisfies(faults -> {
                         assertThat(faults).hasSize(5).last().extracting(FaultSpec::target).isEqualTo(new Target.All());
-                        assertThat(faults.subList(0, 4)).map(FaultSpec::target).containsOnly(new Target.Any());
+                        assertThat(faults.subList(0, 4)).map(FaultSpec::target).hasOnlyElementsOfType(Target.Named.class);
                     });
+        }
+    }
+
+    @Test
+    void lasting_damage_hits_a_log_that_no_snapshot_covers_on_a_node_that_the_series_does_not_replace() {
+        assertThat(drawn(ScenarioDraw.of(subject(""), List.of())))
+                .filteredOn(scenario -> scenario.faults().stream().filter(FaultSpec::needsDetection).count() == 2)
+                .hasSize(SEEDS / 8).allSatisfy(scenario -> {
+                    List<Target> targets = scenario.faults().stream().map(FaultSpec::target).toList();
+                    assertThat(scenario.faults().get(0).kind()).isEqualTo(FaultKind.BIT_FLIP);
+                    assertThat(scenario.cluster().flags()).containsEntry("snapshot-count", "1000");
+                    assertThat(targets).containsOnlyOnce(targets.get(0), targets.get(1));
+                });
+    }
+
+    @Test
+    void the_three_churn_runs_of_a_block_divide_the_settings_among_themselves() {
+        List<Scenario> all = drawn(ScenarioDraw.of(subject(""), List.of()));
+        for (int first = 0; first < SEEDS; first += 8) {
+            List<Scenario> churn = all.subList(first, first + 8).stream().filter(one -> one.duration().toSeconds() > 30).toList();
+
+            assertThat(churn).hasSize(3).map(scenario -> scenario.cluster().flags())
+                    .allMatch(flags -> flags.get("election-timeout").equals("300"))
+                    .anyMatch(flags -> flags.get("pre-vote").equals("true"))
+                    .anyMatch(flags -> flags.get("pre-vote").equals("false"))
+                    .anyMatch(flags -> Integer.parseInt(flags.get("snapshot-count")) <= 5
+                            && flags.get("experimental-snapshot-catchup-entries").equals("1"));
+            assertThat(churn).map(scenario -> scenario.compactEvery().toMillis()).anyMatch(millis -> millis > 0 && millis < 1_000);
         }
     }
 

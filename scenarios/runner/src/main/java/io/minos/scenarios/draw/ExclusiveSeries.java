@@ -2,7 +2,9 @@ package io.minos.scenarios.draw;
 
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.fault.Target;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 
@@ -31,6 +33,9 @@ final class ExclusiveSeries {
         List<FaultRecipe> left = new ArrayList<>(allowed.stream()
                 .filter(recipe -> recipe.role() == FaultRecipe.Role.EXCLUSIVE && recipe.applies().test(setup)).toList());
         List<FaultRecipe> series = new ArrayList<>(dice.some(left.stream().filter(detected::contains).toList(), DETECTED_MAX));
+        // The sooner a bit flips, the less likely it is that a snapshot covers its record.
+        series.sort(Comparator.comparing(recipe -> recipe.kind() != FaultKind.BIT_FLIP));
+        int lasting = series.size();
         left.removeAll(detected);
         while (series.size() < FAULTS && !left.isEmpty()) {
             series.add(left.remove(left.indexOf(dice.weighted(left, FaultRecipe::weight))));
@@ -40,9 +45,14 @@ final class ExclusiveSeries {
         }
         var faults = new FaultTimetable(dice, setup, allowed);
         long at = FIRST_MILLIS;
-        for (FaultRecipe recipe : series) {
-            // An optional fault that waits for a leader lets the next one pass, and could overlap with it.
-            faults.add(recipe, Aim.RANDOM, FaultTimetable.after(at), LENGTH_MILLIS);
+        List<String> undamaged = new ArrayList<>(setup.names());
+        for (int i = 0; i < series.size(); i++) {
+            // Nodes are named, because an optional fault that waits for a leader could overlap with the next one.
+            String node = dice.pick(undamaged);
+            if (i < lasting) {
+                undamaged.remove(node); // If a later fault replaced it, the final reads would not see the damage.
+            }
+            faults.add(series.get(i), List.of(new Target.Named(List.of(node))), FaultTimetable.after(at), LENGTH_MILLIS);
             at += LENGTH_MILLIS + faults.elections(100, 150);
         }
         // The nodes then have to read the membership and the data that the series has left on their disks.

@@ -26,7 +26,7 @@ import java.util.function.LongUnaryOperator;
  */
 final class FaultSequences {
     /** A lease of the shortest kind that is drawn has ended by then, as the sleeper sees it. */
-    private static final long LEASE_ENDED_MILLIS = 2_600;
+    private static final long LEASE_ENDED_MILLIS = 2_000;
 
     private final Dice dice;
     private final Setup setup;
@@ -48,11 +48,11 @@ final class FaultSequences {
         return left.remove(dice.between(0, left.size() - 1)).applyAsLong(start);
     }
 
-    /** As {@link #add}, without the sequence that is about a crash. */
+    /** As {@link #add}, with a second return of a deposed leader in place of the sequence that is about a crash. */
     long addWithoutCrash(long start) {
         if (left.isEmpty()) {
             left.addAll(List.of(this::leadersFallInTurn, this::deposedLeaderReturns, this::leaderWakesUp,
-                    this::followerCatchesUp));
+                    this::deposedLeaderReturns, this::followerCatchesUp));
         }
         return add(start);
     }
@@ -75,7 +75,7 @@ final class FaultSequences {
     /** A leader returns with entries that no other node has, and often its successor is gone by then. */
     private long deposedLeaderReturns(long start) {
         long back = faults.add(LEADER, start + 300, faults.elections(280, 380), PARTITION);
-        long end = dice.chance(0.5)
+        long end = dice.chance(0.75)
                 ? faults.add(LEADER, back - 100, faults.elections(280, 400), PAUSE, PAUSE, KILL) : back;
         if (dice.chance(0.85)) { // Without clients, the successor's log stays the shorter one.
             long reached = faults.add(FOLLOWERS, start, back - start + faults.elections(150, 300), CLIENT_PARTITION);
@@ -84,11 +84,18 @@ final class FaultSequences {
         return end;
     }
 
-    /** A leader or one of its threads sleeps through an election, and then acts on its old state and timers. */
+    /**
+     * A leader or one of its threads sleeps through an election, and then acts on its old state and timers, and on the
+     * requests that have piled up. What it does first is a race, so its successors often sleep too.
+     */
     private long leaderWakesUp(long start) {
         long sleep = Math.max(faults.elections(250, 350), setup.hasLeases() ? LEASE_ENDED_MILLIS : 0);
-        long awake = faults.add(LEADER, start, sleep, PAUSE, STALL_THREAD);
-        return dice.chance(0.5) ? faults.add(LEADER, start, sleep + faults.elections(100, 200), PARTITION) : awake;
+        long at = start;
+        for (int more = dice.between(0, 2); more > 0; more--) {
+            at = faults.add(LEADER, at, sleep, PAUSE) + faults.elections(50, 150);
+        }
+        long awake = faults.add(LEADER, at, sleep, PAUSE, STALL_THREAD);
+        return dice.chance(0.3) ? faults.add(LEADER, at, sleep + faults.elections(100, 200), PARTITION) : awake;
     }
 
     /** What was acknowledged is still on its way to the followers' disks when nodes crash. */

@@ -50,8 +50,13 @@ final class FaultTimetable {
     }
 
     void add(FaultRecipe recipe, Aim aim, Trigger trigger, long length) {
+        add(recipe, aim.targets(setup), trigger, length);
+    }
+
+    /** Adds one fault for each target. */
+    void add(FaultRecipe recipe, List<Target> targets, Trigger trigger, long length) {
         Map<String, String> parameters = recipe.parameters().draw(dice, setup);
-        for (Target target : aim.targets(setup)) {
+        for (Target target : targets) {
             faults.add(new FaultSpec(recipe.kind(), target, parameters, trigger, Duration.ofMillis(length), true));
             overheadMillis += recipe.overheadMillis();
         }

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Draws scenarios for one store. The same seed gives the same scenario on machines that allow the same faults. */
@@ -37,8 +38,6 @@ public final class ScenarioDraw {
     /** The load of three nodes is longer by this many start times, so that most of their run is spent under load. */
     private static final int LOAD_PER_START = 10;
     private static final int USUAL_NODES = 3;
-    /** The chance that a setting of a sweep is the one with which the I/O points were learned. */
-    private static final double AS_LEARNED = 0.75;
     /** Under a light load, what a node did last before its crash is not covered up by later writes. */
     private static final double LIGHT_SWEEPS = 0.25;
     /** It also leaves the processors to a node that starts. */
@@ -48,7 +47,7 @@ public final class ScenarioDraw {
     /** Each seed of a block takes another slot, which decides its size and whether it is a special kind of run. */
     private static final int SERIES_SLOT = 1;
     /** These are a {@link LeaderChurn} if nodes start slowly. */
-    private static final Set<Integer> CHURN_SLOTS = Set.of(2, 3, 4);
+    private static final List<Integer> CHURN_SLOTS = List.of(2, 3, 4);
     private static final long TIMEOUT_MIN_MILLIS = 600;
     /** A node that has just started needs this long for all clients' TLS handshakes, and each timeout causes another. */
     private static final long HANDSHAKE_MILLIS = 4_000;
@@ -60,7 +59,7 @@ public final class ScenarioDraw {
     private final MixedVersions versions;
     private final Map<String, String> unsupportedWorkloads;
     private final Set<String> workloads = new TreeSet<>();
-    private final List<SettingRange> settings;
+    private final SettingsDraw settings;
     private final List<FaultRecipe> damage;
     private final IoPoints learned;
     private final IoPointDraw ioPoints;
@@ -76,7 +75,7 @@ public final class ScenarioDraw {
         unsupportedWorkloads = subject.unsupportedWorkloads();
         ScenarioFile.workloads().forEach(workload -> workloads.add(workload.kind()));
         workloads.removeAll(unsupportedWorkloads.keySet());
-        settings = versions.common(subject.settings());
+        settings = new SettingsDraw(subject, versions.common(subject.settings()));
     }
 
     /**
@@ -102,7 +101,6 @@ public final class ScenarioDraw {
 
     public DrawnScenario draw(long seed) {
         Scenario base = subject.scenario();
-        Dice dice = Dice.of(seed, "load");
         int slot = Dice.of(seed, "nodes").between(0, StratifiedRandom.BLOCK - 1);
         int nodes = subject.sizes().get(slot % subject.sizes().size());
         Duration start = subject.program().map(StoreProgram::startTime).orElse(Duration.ZERO);
@@ -110,13 +108,19 @@ public final class ScenarioDraw {
         boolean isSeries = slot == SERIES_SLOT && nodes >= USUAL_NODES;
         boolean churns = CHURN_SLOTS.contains(slot) && startsSlowly && nodes == USUAL_NODES && !subject.hasBackends()
                 && subject.offer().lacks(Capability.LEADER).isEmpty();
+        // The few churn runs of a block divide each range among themselves, so that no choice is missing from all.
+        Function<String, Dice> diceFor = aspect -> churns
+                ? new Dice(new StratifiedRandom(seed, aspect, CHURN_SLOTS.indexOf(slot), CHURN_SLOTS.size())) : Dice.of(seed, aspect);
+        Dice dice = diceFor.apply("load");
         Dice points = Dice.of(seed, "io-points");
         boolean sweeps = ioPoints.isSweep(points) && !isSeries && !churns;
-        Map<String, String> flags = flags(Dice.of(seed, "settings"), sweeps);
+        Dice forSettings = diceFor.apply("settings");
+        Map<String, String> flags = sweeps ? settings.forSweep(forSettings) : churns ? settings.withQuickElections(forSettings)
+                : isSeries ? settings.withLongLog(forSettings) : settings.any(forSettings);
         Subject configured = subject.with(flags);
         IoPointDraw covered = ioPointsByPromises.computeIfAbsent(configured.promises(), any -> new IoPointDraw(configured, learned));
         boolean light = points.chance(startsSlowly ? LIGHT_SWEEPS_OF_SLOW_NODES : LIGHT_SWEEPS) && sweeps;
-        List<Workload> load = load(Dice.of(seed, "workloads"), light,
+        List<Workload> load = load(diceFor.apply("workloads"), light,
                 churns ? LeaderChurn.WORKLOADS : isSeries ? ExclusiveSeries.WORKLOADS : Set.of());
         Duration election = subject.program().flatMap(program -> program.electionTimeout(flags))
                 .orElse(ELECTION_WITHOUT_SETTING);
@@ -144,13 +148,13 @@ public final class ScenarioDraw {
 
         boolean ownPace = base.cluster().isMaelstrom();
         var cluster = new Scenario.Cluster(base.cluster().target(), nodes, flags, diskBytes(faults),
-                base.cluster().hosts(), connections(Dice.of(seed, "connections"), setup));
+                base.cluster().hosts(), connections(Dice.of(seed, "connections"), setup, !(isSeries && startsSlowly)));
         var scenario = new Scenario(NAME, "drawn from seed " + seed, cluster, load, faults, duration,
-                ownPace ? base.rate() : light ? LIGHT_RATE : rate(dice, setup, startsSlowly || electsSlowly),
+                ownPace ? base.rate() : light ? LIGHT_RATE : churns ? dice.pick(LeaderChurn.RATES)
+                        : rate(dice, setup, startsSlowly || electsSlowly),
                 ownPace ? base.concurrency() : clients(dice, churns) + WorkloadDraw.waitingClients(load),
                 ownPace ? base.timeout() : timeout(dice, setup, churns, startsSlowly && cluster.connections().tls()),
-                subject.offer().supports(F.COMPACT) && !ownPace && dice.chance(0.65)
-                        ? Duration.ofMillis(dice.scaled(200, 10_000)) : Duration.ZERO,
+                subject.offer().supports(F.COMPACT) && !ownPace ? compactEvery(dice) : Duration.ZERO,
                 List.of(), base.limits(), OptionalLong.of(seed), Experiment.NONE, configured.promises(),
                 base.avoidKnownBugs());
         return new DrawnScenario(ScenarioText.of(scenario).toString(), scenario);
@@ -169,23 +173,19 @@ public final class ScenarioDraw {
 
     /** Returns the store's ranges from which settings are drawn. */
     public List<SettingRange> settings() {
-        return settings;
-    }
-
-    /** The I/O points were learned with the first choice of each range, and with others a sweep misses many. */
-    private Map<String, String> flags(Dice dice, boolean sweeps) {
-        Map<String, String> flags = new TreeMap<>(subject.scenario().cluster().flags());
-        for (SettingRange range : settings) {
-            Map<String, String> drawn = dice.pick(range.choices());
-            flags.putAll(dice.chance(AS_LEARNED) && sweeps ? range.choices().get(0) : drawn);
-        }
-        return flags;
+        return settings.ranges();
     }
 
     /** A node that starts slowly takes several times as long while the others use all processors. */
     private static double rate(Dice dice, Setup setup, boolean startsSlowly) {
         int rate = setup.hasLargeValues() ? dice.oneOf(150, 300) : dice.oneOf(150, 300, 300, 500, 500, 1_000);
         return startsSlowly ? rate * 0.4 : rate;
+    }
+
+    /** Only compactions that come more often than once a second vary their revisions and come close to the newest. */
+    private static Duration compactEvery(Dice dice) {
+        long often = dice.scaled(200, 900);
+        return Duration.ofMillis(dice.oneOf(often, dice.scaled(1_000, 10_000), 0L));
     }
 
     /** Clients that wait for longer than an outage lasts all hang in its first moments, and see nothing of the rest. */
@@ -202,9 +202,10 @@ public final class ScenarioDraw {
                 ? Math.min(given, SMALL_DISK_BYTES) : given;
     }
 
-    private Connections connections(Dice dice, Setup setup) {
+    /** @param affordsTls false if many slow starts would be slower still by the clients' handshakes */
+    private Connections connections(Dice dice, Setup setup, boolean affordsTls) {
         Connections connections = subject.scenario().cluster().connections();
-        if (dice.chance(0.08) && subject.program().filter(StoreProgram::supportsTls).isPresent()) {
+        if (dice.chance(0.08) && affordsTls && subject.program().filter(StoreProgram::supportsTls).isPresent()) {
             return connections.withTls();
         }
         boolean mayUseGateway = connections.gatewayPercent().isEmpty() && !setup.hasLargeValues()
@@ -217,7 +218,7 @@ public final class ScenarioDraw {
         Set<Feature> features = new TreeSet<>();
         subject.sizes().forEach(nodes -> features.add(new Feature(Feature.NODES, nodes.toString())));
         workloads.forEach(kind -> features.add(new Feature(Feature.WORKLOAD, kind)));
-        settings.stream().flatMap(range -> range.choices().stream())
+        settings.ranges().stream().flatMap(range -> range.choices().stream())
                 .forEach(choice -> choice.forEach((name, value) -> features.add(Feature.setting(name, value))));
         Stream.of(FaultKind.values()).map(Feature::of).forEach(features::add);
         MomentRecipe.RECIPES.forEach(recipe -> features.add(Feature.of(recipe.example())));
@@ -239,7 +240,7 @@ public final class ScenarioDraw {
                 ScenarioFile.workloads().stream().filter(workload -> workloads.contains(workload.kind())).toList(),
                 subject.offer());
         for (FaultKind kind : FaultKind.values()) {
-            subject.with(firstChoices()).whyNot(kind, largest.nodes()).or(() -> whyNoRecipe(kind, largest))
+            subject.with(settings.safest()).whyNot(kind, largest.nodes()).or(() -> whyNoRecipe(kind, largest))
                     .ifPresent(reason -> reasons.put(Feature.of(kind), reason));
         }
         MomentRecipe.RECIPES.forEach(recipe ->
@@ -248,13 +249,6 @@ public final class ScenarioDraw {
                 .filter(recipe -> recipe.applies().test(largest) && subject.offer().reveals(recipe.example()))
                 .forEach(recipe -> reasons.remove(Feature.of(recipe.example())));
         return reasons;
-    }
-
-    /** A store lists its safest settings first. */
-    private Map<String, String> firstChoices() {
-        Map<String, String> flags = new TreeMap<>(subject.scenario().cluster().flags());
-        settings.forEach(range -> flags.putAll(range.choices().get(0)));
-        return flags;
     }
 
     private Optional<String> whyNoRecipe(FaultKind kind, Setup setup) {

@@ -14,17 +14,23 @@ import java.util.stream.LongStream;
  * one by bad luck.
  */
 final class StratifiedRandom implements RandomGenerator {
-    private static final int STRATUM_BITS = 3;
-    static final int BLOCK = 1 << STRATUM_BITS;
+    static final int BLOCK = 8;
 
     private final int place;
+    private final int places;
     /** It is the same for all seeds of the block. */
     private final RandomGenerator shared;
     private final RandomGenerator own;
 
     /** The first block has the seeds 1 to {@link #BLOCK}. */
     StratifiedRandom(long seed, String aspect) {
-        place = Math.floorMod(seed - 1, BLOCK);
+        this(seed, aspect, Math.floorMod(seed - 1, BLOCK), BLOCK);
+    }
+
+    /** Divides the range among only some seeds of the block, which have the places 0 to {@code places - 1}. */
+    StratifiedRandom(long seed, String aspect, int place, int places) {
+        this.place = place;
+        this.places = places;
         shared = generator(Math.floorDiv(seed - 1, BLOCK), "block " + aspect);
         own = generator(seed, aspect);
     }
@@ -35,11 +41,11 @@ final class StratifiedRandom implements RandomGenerator {
 
     @Override
     public long nextLong() {
-        List<Long> strata = new ArrayList<>(LongStream.range(0, BLOCK).boxed().toList());
-        for (int left = BLOCK; left > 1; left--) {
+        List<Long> strata = new ArrayList<>(LongStream.range(0, places).boxed().toList());
+        for (int left = places; left > 1; left--) {
             Collections.swap(strata, left - 1, shared.nextInt(left));
         }
-        return strata.get(place) << (Long.SIZE - STRATUM_BITS) | own.nextLong() >>> STRATUM_BITS;
+        return strata.get(place) * Long.divideUnsigned(-1L, places) + Long.divideUnsigned(own.nextLong(), places);
     }
 
     /** The inherited method would use the low bits, which are not shared out. */

@@ -64,7 +64,7 @@ final class WorkloadDraw {
             for (Recipe recipe : RECIPES) {
                 Workload workload = recipe.draw().apply(dice);
                 if ((dice.chance(recipe.chance()) || always.contains(workload.kind())) && allowed.contains(workload.kind())) {
-                    drawn.add(workload);
+                    drawn.add(workload instanceof Workload.Watch watch && always.contains(watch.kind()) ? widened(watch) : workload);
                 }
             }
             sharing = drawn.stream().filter(Workload.Operating.class::isInstance).count();
@@ -89,6 +89,12 @@ final class WorkloadDraw {
         return new Workload.Watch(streams, dice.between(1, streams - 1), Duration.ofMillis(dice.scaled(300, 3_000)),
                 dice.chance(0.4), dice.chance(0.6), perStream, dice.chance(0.4) ? 1 : 0,
                 perStream > 1 && dice.chance(0.2));
+    }
+
+    /** A store that manages few runs cannot afford to leave out the requests that need each other to show anything. */
+    private static Workload widened(Workload.Watch watch) {
+        return new Workload.Watch(watch.streams(), Math.max(watch.old(), watch.streams() / 2), watch.restartEvery(), true, true,
+                watch.perStream(), watch.slow(), watch.negative());
     }
 
     /** Returns how many clients the workloads keep waiting, which send nothing meanwhile. */

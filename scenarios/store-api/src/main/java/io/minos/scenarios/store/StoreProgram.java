@@ -88,6 +88,14 @@ public interface StoreProgram {
         return List.of();
     }
 
+    /**
+     * Returns flags from one choice of {@link #settingRanges} with which a node takes no snapshot in its first seconds,
+     * and some later. A hunt uses them when it damages the log.
+     */
+    default Map<String, String> longLogSettings() {
+        return Map.of();
+    }
+
     /** Returns how long nodes with these flags wait for a silent leader. A hunt times its faults by it. */
     default Optional<Duration> electionTimeout(Map<String, String> flags) {
         return Optional.empty();

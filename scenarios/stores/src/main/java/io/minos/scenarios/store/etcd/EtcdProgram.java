@@ -86,6 +86,11 @@ public interface EtcdProgram extends StoreProgram {
     }
 
     @Override
+    default Map<String, String> longLogSettings() {
+        return EtcdSettings.LONG_LOG;
+    }
+
+    @Override
     default Optional<Duration> electionTimeout(Map<String, String> flags) {
         return Optional.ofNullable(flags.get(EtcdSettings.ELECTION_TIMEOUT)).filter(millis -> millis.matches("[1-9]\\d{0,4}"))
                 .map(millis -> Duration.ofMillis(Long.parseLong(millis)));

@@ -12,14 +12,16 @@ public final class EtcdSettings {
     /** The variable that turns etcd's own assertions on. A scenario sets it among the flags. */
     static final String VERIFY = "ETCD_VERIFY";
     static final String ELECTION_TIMEOUT = "election-timeout";
+    private static final String SNAPSHOT_COUNT = "snapshot-count";
+    static final Map<String, String> LONG_LOG = Map.of(SNAPSHOT_COUNT, "1000");
 
     /** Those of Raft, which the reference node has too. */
     public static final List<SettingRange> OF_RAFT = List.of(
             new SettingRange(List.of(timeouts(30, 300), timeouts(50, 500), timeouts(50, 500), timeouts(50, 500),
                     timeouts(100, 1_000))),
-            // With the smallest values, a member that misses a few entries already needs a snapshot.
-            SettingRange.of("snapshot-count", "20", "5", "5", "20", "50", "200", "1000", "100000"),
-            SettingRange.of(EtcdProgram.CATCH_UP, "5", "1", "1", "1", "20", "20", "100", "1000"),
+            // Only if both values are small does a member that misses a few entries need a snapshot.
+            new SettingRange(List.of(snapshots(20, 5), snapshots(50, 100), snapshots(200, 1), snapshots(1_000, 20),
+                    snapshots(100_000, 1_000), snapshots(5, 1), snapshots(2, 1), snapshots(2, 1))),
             SettingRange.of("pre-vote", "true", "false"),
             // With the check, each change of members waits until all have been connected for five seconds.
             SettingRange.of("strict-reconfig-check", "false", "false", "false", "false", "true"),
@@ -38,10 +40,20 @@ public final class EtcdSettings {
         return Map.of("heartbeat-interval", Integer.toString(heartbeat), ELECTION_TIMEOUT, Integer.toString(election));
     }
 
+    private static Map<String, String> snapshots(int count, int catchUpEntries) {
+        return Map.of(SNAPSHOT_COUNT, Integer.toString(count), EtcdProgram.CATCH_UP, Integer.toString(catchUpEntries));
+    }
+
+    private static SettingRange withoutCatchUp(SettingRange range) {
+        return new SettingRange(range.choices().stream().map(choice ->
+                choice.containsKey(SNAPSHOT_COUNT) ? Map.of(SNAPSHOT_COUNT, choice.get(SNAPSHOT_COUNT)) : choice).toList());
+    }
+
     /** Returns the ranges whose flags this version has, and its assertions. */
     static List<SettingRange> of(EtcdProgram program) {
-        Stream<SettingRange> known = Stream.concat(OF_RAFT.stream(), OF_BACKEND.stream()).filter(range ->
-                range.choices().stream().flatMap(choice -> choice.keySet().stream()).allMatch(program::knows));
+        Stream<SettingRange> known = Stream.concat(OF_RAFT.stream(), OF_BACKEND.stream())
+                .map(range -> program.knows(EtcdProgram.CATCH_UP) ? range : withoutCatchUp(range))
+                .filter(range -> range.choices().stream().flatMap(choice -> choice.keySet().stream()).allMatch(program::knows));
         return Stream.concat(known, Stream.of(SettingRange.of(VERIFY, "all"))).toList();
     }
 }

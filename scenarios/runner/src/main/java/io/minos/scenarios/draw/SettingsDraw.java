@@ -1,0 +1,60 @@
+package io.minos.scenarios.draw;
+
+import io.minos.scenarios.store.SettingRange;
+import io.minos.scenarios.store.StoreProgram;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/** Draws a store's flags: those of the subject's file, and one choice from each range that the store declares. */
+record SettingsDraw(Subject subject, List<SettingRange> ranges) {
+    /** The chance that a setting of a sweep is the one with which the I/O points were learned. */
+    private static final double AS_LEARNED = 0.75;
+
+    /** A store lists its safest settings first. */
+    Map<String, String> safest() {
+        return flags(Dice.of(0, "settings"), choices -> choices.subList(0, 1));
+    }
+
+    Map<String, String> any(Dice dice) {
+        return flags(dice, UnaryOperator.identity());
+    }
+
+    /** The I/O points were learned with the first choice of each range, and with others a sweep misses many. */
+    Map<String, String> forSweep(Dice dice) {
+        return flags(dice, choices -> dice.chance(AS_LEARNED) ? choices.subList(0, 1) : choices);
+    }
+
+    /** Faults last several election timeouts, so the shortest one leaves room for the most changes of leader. */
+    Map<String, String> withQuickElections(Dice dice) {
+        return flags(dice, choices -> {
+            Optional<Duration> shortest = choices.stream().flatMap(choice -> election(choice).stream()).min(Comparator.naturalOrder());
+            return preferring(choices, choice -> election(choice).equals(shortest));
+        });
+    }
+
+    /** Damage to a record has no effect once a snapshot covers the record. */
+    Map<String, String> withLongLog(Dice dice) {
+        Map<String, String> wanted = subject.program().map(StoreProgram::longLogSettings).orElse(Map.of());
+        return flags(dice, choices -> preferring(choices, choice -> choice.entrySet().containsAll(wanted.entrySet())));
+    }
+
+    private Optional<Duration> election(Map<String, String> choice) {
+        return subject.program().flatMap(program -> program.electionTimeout(choice));
+    }
+
+    private static List<Map<String, String>> preferring(List<Map<String, String>> choices, Predicate<Map<String, String>> wanted) {
+        return choices.stream().anyMatch(wanted) ? choices.stream().filter(wanted).toList() : choices;
+    }
+
+    private Map<String, String> flags(Dice dice, UnaryOperator<List<Map<String, String>>> candidates) {
+        Map<String, String> flags = new TreeMap<>(subject.scenario().cluster().flags());
+        ranges.forEach(range -> flags.putAll(dice.pick(candidates.apply(range.choices()))));
+        return flags;
+    }
+}
