@@ -32,6 +32,8 @@ final class KeySpaceReplay {
     /** Beyond so many revisions in a row without a call, the rest are skipped. */
     private static final int GAP_MAX = 100_000;
     private static final String NO_SPACE = "no-space";
+    /** A write that timed out can take effect at any later time, but it nearly always does so soon or never. */
+    private static final Comparator<ModelledCall> NEWEST_FIRST = Comparator.comparingLong(call -> -call.operation().index());
 
     /** A response, or a part of one, that the model must give at a revision. */
     private record Claim(ModelledCall call, Request request, Answer response) {}
@@ -55,12 +57,12 @@ final class KeySpaceReplay {
     private final List<Refusal> openRefusals = new ArrayList<>();
     private final ReplayResult result = new ReplayResult();
 
-    KeySpaceReplay(History history, List<ModelledCall> calls, CallLeases leases, KeySightings sightings, int width) {
+    KeySpaceReplay(History history, List<ModelledCall> calls, CallLeases leases, KeySightings sightings, PossibleStates.Effort effort) {
         this.history = history;
         this.leases = leases;
         outcomes = new CallOutcomes(history, leases);
         omitted = OmittedFields.of(history);
-        states = new PossibleStates(width, sightings);
+        states = new PossibleStates(effort, sightings);
         indeterminate.addAll(leases.expiries());
         calls.forEach(this::file);
     }
@@ -148,7 +150,7 @@ final class KeySpaceReplay {
         } else if (owners.isFree(revision)) {
             indeterminate.removeIf(call -> lastChances.getOrDefault(call.operation().index(), Long.MAX_VALUE) < revision);
             List<ModelledCall> candidates = Stream.concat(revocations.getOrDefault(revision, List.of()).stream(), indeterminate.stream())
-                    .filter(call -> owners.inTime(call.operation(), revision)).toList();
+                    .filter(call -> owners.inTime(call.operation(), revision)).sorted(NEWEST_FIRST).toList();
             states.branch(revision, candidates, (call, keys) -> effect(call, keys, revision));
         } else {
             return;

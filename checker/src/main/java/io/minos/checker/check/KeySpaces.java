@@ -1,5 +1,6 @@
 package io.minos.checker.check;
 
+import io.minos.checker.check.PossibleStates.Effort;
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
@@ -13,7 +14,8 @@ import java.util.TreeMap;
 /** The key spaces of a history's {@link ApiCall}s, each replayed once for all checks that ask. */
 record KeySpaces(List<Space> all) {
     /** The replay keeps so many possible states at first, and more only if that leaves a response undecided. */
-    private static final List<Integer> WIDTHS = List.of(16, 128, 1024);
+    private static final List<Effort> EFFORTS =
+            List.of(new Effort(16, 64), new Effort(128, 512), new Effort(1024, Integer.MAX_VALUE));
 
     record Space(String prefix, List<ModelledCall> calls, CallLeases leases, KeySightings sightings, ReplayResult replay) {}
 
@@ -43,9 +45,9 @@ record KeySpaces(List<Space> all) {
 
     private static Space replayed(String prefix, List<ModelledCall> calls, CallLeases leases, History history, Budget budget) {
         KeySightings sightings = new KeySightings(prefix, calls, history.watches(), OmittedFields.of(history));
-        ReplayResult best = new KeySpaceReplay(history, calls, leases, sightings, WIDTHS.get(0)).run(budget);
-        for (int i = 1; i < WIDTHS.size() && best.hadTooManyStates() && budget.lasts(); i++) {
-            ReplayResult wider = new KeySpaceReplay(history, calls, leases, sightings, WIDTHS.get(i)).run(budget);
+        ReplayResult best = new KeySpaceReplay(history, calls, leases, sightings, EFFORTS.get(0)).run(budget);
+        for (int i = 1; i < EFFORTS.size() && best.hadTooManyStates() && budget.lasts(); i++) {
+            ReplayResult wider = new KeySpaceReplay(history, calls, leases, sightings, EFFORTS.get(i)).run(budget);
             best = wider.wasOutOfTime() ? best : wider;
         }
         return new Space(prefix, calls, leases, sightings, best);

@@ -2,16 +2,17 @@ package io.minos.checker.check;
 
 import io.minos.checker.model.etcd.KeySpace;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The states that a key space can be in at the current revision of a replay. There are several only while indeterminate
@@ -32,13 +33,26 @@ final class PossibleStates {
         }
     }
 
+    /** @param writesNeeded how many more indeterminate writes it takes to reach what is seen next */
+    private record Successor(State state, int writesNeeded) {}
+
+    /**
+     * How much of the possible states a replay explores.
+     *
+     * @param width how many states are kept
+     * @param successorsMax no further write is tried for a revision once it has more successors than this
+     */
+    record Effort(int width, int successorsMax) {}
+
     private final int width;
+    private final int successorsMax;
     private final KeySightings sightings;
     private List<State> states = List.of(new State(KeySpace.EMPTY, Set.of(), 0));
     private boolean incomplete;
 
-    PossibleStates(int width, KeySightings sightings) {
-        this.width = width;
+    PossibleStates(Effort effort, KeySightings sightings) {
+        width = effort.width();
+        successorsMax = effort.successorsMax();
         this.sightings = sightings;
     }
 
@@ -69,26 +83,42 @@ final class PossibleStates {
     /**
      * Passes a revision that no acknowledged write made: one of these writes made it, or something outside the key space.
      *
+     * @param writes the likeliest first
      * @param effect of a write on a state; the same instance if it cannot take effect there
      */
     void branch(long revision, List<ModelledCall> writes, BiFunction<ModelledCall, KeySpace, KeySpace> effect) {
         boolean observed = sightings.provesChange(revision);
-        List<State> next = new ArrayList<>(observed ? List.of() : states);
-        for (State state : states) {
-            for (ModelledCall write : writes) {
+        Map<KeySpace, Successor> next = new LinkedHashMap<>();
+        if (!observed) {
+            states.forEach(state -> offer(state, revision, next));
+        }
+        for (ModelledCall write : writes) {
+            if (next.size() > successorsMax) {
+                incomplete = true;
+                break;
+            }
+            for (State state : states) {
                 KeySpace after = state.used().contains(write.operation().index()) ? state.keys() : effect.apply(write, state.keys());
                 if (!after.equals(state.keys()) && sightings.allow(state.keys(), after, revision)) {
                     Set<Long> used = new HashSet<>(state.used());
                     used.add(write.operation().index());
-                    next.add(new State(after, used, state.guesses() + (observed || write.operation().ok() ? 0 : 1)));
+                    offer(new State(after, used, state.guesses() + (observed || write.operation().ok() ? 0 : 1)), revision, next);
                 }
             }
         }
-        Map<State, Integer> needed = new LinkedHashMap<>();
-        distinct(next).forEach(state -> sightings.writesNeeded(state.keys(), revision).ifPresent(count -> needed.put(state, count)));
         // If nothing explains what was seen, the response that showed it is reported when the replay gets there.
-        if (!needed.isEmpty()) {
-            keep(needed);
+        if (!next.isEmpty()) {
+            keep(next.values());
+        }
+    }
+
+    /** Adds the state unless no writes can lead from it to the next sightings. */
+    private void offer(State state, long revision, Map<KeySpace, Successor> next) {
+        Successor known = next.get(state.keys());
+        if (known != null) {
+            next.put(state.keys(), new Successor(known.state().merged(state), known.writesNeeded()));
+        } else {
+            sightings.writesNeeded(state.keys(), revision).ifPresent(count -> next.put(state.keys(), new Successor(state, count)));
         }
     }
 
@@ -99,13 +129,13 @@ final class PossibleStates {
     }
 
     /** Half of the room goes to the states with the fewest guesses, the rest to those nearest to what is seen next. */
-    private void keep(Map<State, Integer> writesNeeded) {
-        Comparator<State> byGuesses = Comparator.comparingInt(State::guesses);
-        Set<State> kept = new LinkedHashSet<>(writesNeeded.keySet().stream().sorted(byGuesses).limit(width / 2).toList());
-        kept.addAll(writesNeeded.keySet().stream().filter(state -> !kept.contains(state))
-                .sorted(Comparator.<State, Integer>comparing(writesNeeded::get).thenComparing(byGuesses)).limit(width / 2).toList());
-        incomplete |= kept.size() < writesNeeded.size();
-        states = List.copyOf(kept);
+    private void keep(Collection<Successor> next) {
+        Comparator<Successor> byGuesses = Comparator.comparingInt(one -> one.state().guesses());
+        List<Successor> sorted = next.stream().sorted(byGuesses).toList();
+        states = Stream.concat(sorted.stream().limit(width / 2),
+                sorted.stream().skip(width / 2).sorted(Comparator.comparingInt(Successor::writesNeeded)).limit(width / 2))
+                .map(Successor::state).toList();
+        incomplete |= states.size() < next.size();
     }
 
     /** Records that revisions were passed without trying the writes that could have made them. */

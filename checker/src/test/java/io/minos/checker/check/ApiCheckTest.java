@@ -215,6 +215,17 @@ class ApiCheckTest {
     }
 
     @Test
+    void a_recent_unobserved_write_is_found_among_more_old_ones_than_states_are_kept() {
+        ok("Put", put("a", "first"), "{}", 2);
+        for (int i = 0; i <= 1_100; i++) {
+            ended(Event.Type.INFO, "Put", put("a", "v" + i), "timeout");
+        }
+        ok("Txn", "{compare:[{key:'~/a',target:'VALUE',value:'v1100'}]}", "{succeeded:true}", 3);
+
+        assertThat(found()).isEqualTo("VALID");
+    }
+
+    @Test
     void a_revocation_deletes_exactly_the_keys_that_still_have_the_lease() {
         ok("LeaseGrant", "{TTL:1000}", "{ID:8,TTL:1000}", 1);
         ok("Put", "{key:'~/a',value:'1',lease:8}", "{}", 2);
