@@ -26,6 +26,8 @@ final class FaultRoundsTest {
     private final List<String> log = new ArrayList<>();
     private final List<String> shown = new ArrayList<>();
     private final List<String> known = new ArrayList<>();
+    /** The node of each fault. Each injection outlasts an election. */
+    private final List<String> hit = new ArrayList<>();
     private final ClusterState state = new ClusterState() {
         @Override
         public Optional<Reign> reign() {
@@ -79,6 +81,16 @@ final class FaultRoundsTest {
         play(60, scenario("{kind: kill, target: a, at: 3s, for: 2s}, {kind: pause, target: b, at: 9s, for: 4s}"));
 
         assertThat(log).containsExactly("4.0 kill", "6.0 heal kill", "6.0 kill healed", "11.0 pause", "15.0 heal pause", "15.0 pause healed");
+    }
+
+    @Test
+    void faults_for_the_leader_at_the_same_time_hit_the_same_node_unless_it_has_crashed() {
+        injectMillis = 1_000;
+        play(60, scenario("{kind: pause, target: leader, at: 1s, for: 2s}, {kind: partition, target: leader, at: 1s, for: 2s},"
+                + "{kind: slow-disk, target: leader, at: 2s, for: 1s},"
+                + "{kind: kill, target: leader, at: 9s, for: 2s}, {kind: partition, target: leader, at: 9s, for: 2s}"));
+
+        assertThat(hit).containsExactly("leader-1", "leader-1", "leader-3", "leader-4", "leader-5");
     }
 
     @Test
@@ -273,7 +285,14 @@ final class FaultRoundsTest {
             String kind = spec.kind().text();
             millis += injectMillis;
             note(kind);
+            String node = spec.target().named().findFirst().orElse("leader-" + (hit.size() + 1));
+            hit.add(node);
             return new Injected() {
+                @Override
+                public List<String> targets() {
+                    return List.of(node);
+                }
+
                 @Override
                 public String describe() {
                     return kind;

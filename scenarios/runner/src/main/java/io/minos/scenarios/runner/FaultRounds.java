@@ -2,9 +2,11 @@ package io.minos.scenarios.runner;
 
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.nemesis.fault.Evidence;
+import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultPlan;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;
+import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -120,16 +122,35 @@ final class FaultRounds {
         if (awaited.isPresent()) {
             return moment.isPresent() && faults.hasTarget(spec.at(moment.get()));
         }
-        boolean there = faults.hasTarget(spec);
+        boolean there = faults.hasTarget(aimed(spec));
         if (!there && repetition.isEmpty() && !spec.optional()) {
             withoutTarget = Optional.of(spec);
         }
         return there;
     }
 
+    /**
+     * Faults for the leader that are due at the same time mean the same node, although injecting the first can outlast
+     * an election. This does not hold for a second fault of the same part, or after a crash: those mean the successor.
+     */
+    private FaultSpec aimed(FaultSpec spec) {
+        if (!(spec.target() instanceof Target.Leader && spec.trigger() instanceof Trigger.After)) {
+            return spec;
+        }
+        return inForce.stream()
+                .filter(other -> other.spec().target() instanceof Target.Leader && other.spec().trigger().equals(spec.trigger()))
+                .filter(other -> leavesRunning(other.spec().kind()) && !other.fault().targets().isEmpty())
+                .map(other -> spec.withTarget(new Target.Named(other.fault().targets())))
+                .filter(faults::hasTarget).findFirst().orElse(spec);
+    }
+
+    private static boolean leavesRunning(FaultKind kind) {
+        return kind.isBetweenNodes() || kind == FaultKind.PAUSE || kind == FaultKind.STALL_THREAD || kind == FaultKind.CPU_THROTTLE;
+    }
+
     private void inject(FaultSpec spec) {
         show.accept("injecting " + spec.kind().text());
-        Faults.Injected fault = moment.map(now -> faults.inject(spec.at(now), List.of(Evidence.note("moment", now.detail())))).orElseGet(() -> faults.inject(spec));
+        Faults.Injected fault = moment.map(now -> faults.inject(spec.at(now), List.of(Evidence.note("moment", now.detail())))).orElseGet(() -> faults.inject(aimed(spec)));
         FaultClock.Reading due = due(spec);
         clock.setBack(due);
         inForce.add(new InForce(fault, spec.duration().isZero() ? Long.MAX_VALUE : due.nanos() + spec.duration().toNanos(), spec));

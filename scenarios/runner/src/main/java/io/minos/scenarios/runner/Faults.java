@@ -17,6 +17,11 @@ public interface Faults {
         String describe();
 
         void heal();
+
+        /** Returns the nodes that it hit; none if that is not known. */
+        default List<String> targets() {
+            return List.of();
+        }
     }
 
     /** From now on no more nodes than these are under faults at a time; what would take more has no target. Called if the scenario has a blast radius. */
@@ -80,6 +85,11 @@ public interface Faults {
                     @Override
                     public String describe() {
                         return fault.describe();
+                    }
+
+                    @Override
+                    public List<String> targets() {
+                        return fault.targets();
                     }
 
                     @Override
