@@ -192,11 +192,12 @@ class ScenarioDrawTest {
             List<Scenario> churn = all.subList(first, first + 8).stream().filter(one -> one.duration().toSeconds() > 30).toList();
 
             assertThat(churn).hasSize(3).map(scenario -> scenario.cluster().flags())
-                    .allMatch(flags -> flags.get("election-timeout").equals("300"))
                     .anyMatch(flags -> flags.get("pre-vote").equals("true"))
                     .anyMatch(flags -> flags.get("pre-vote").equals("false"))
                     .anyMatch(flags -> Integer.parseInt(flags.get("snapshot-count")) <= 5
                             && flags.get("experimental-snapshot-catchup-entries").equals("1"));
+            assertThat(churn).map(scenario -> scenario.cluster().flags().get("election-timeout"))
+                    .containsExactlyInAnyOrder("300", "300", "500");
             assertThat(churn).map(scenario -> scenario.compactEvery().toMillis()).anyMatch(millis -> millis > 0 && millis < 1_000);
         }
     }

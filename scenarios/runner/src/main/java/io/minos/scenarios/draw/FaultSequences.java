@@ -94,8 +94,8 @@ final class FaultSequences {
         for (int more = dice.between(0, 2); more > 0; more--) {
             at = faults.add(LEADER, at, sleep, PAUSE) + faults.elections(50, 150);
         }
-        long awake = faults.add(LEADER, at, sleep, PAUSE, STALL_THREAD);
-        return dice.chance(0.3) ? faults.add(LEADER, at, sleep + faults.elections(100, 200), PARTITION) : awake;
+        long awake = faults.add(LEADER, at, sleep, PAUSE, PAUSE, STALL_THREAD);
+        return dice.chance(0.6) ? faults.add(LEADER, at, sleep + faults.elections(100, 200), PARTITION) : awake;
     }
 
     /** What was acknowledged is still on its way to the followers' disks when nodes crash. */

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 final class LeaderChurn {
     /** How much longer the load is than that of an ordinary run. */
     static final Duration EXTRA_LOAD = Duration.ofSeconds(12);
-    /** Without restarts, the processors suffice for these rates. */
-    static final List<Integer> RATES = List.of(120, 200);
+    /** High rates make logs diverge further. At a low one, some clients are still free when a new leader is elected. */
+    static final List<Integer> RATES = List.of(60, 120, 200);
     /** Requests that are under way at a deposed leader stay in its log, so many clients make logs diverge further. */
     static final int CLIENTS_MIN = 24;
     /** These depend on what a leader or a member holds only in memory: its read index, lease timers and watchers. */

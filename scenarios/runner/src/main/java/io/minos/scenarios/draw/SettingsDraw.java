@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** Draws a store's flags: those of the subject's file, and one choice from each range that the store declares. */
@@ -30,26 +29,29 @@ record SettingsDraw(Subject subject, List<SettingRange> ranges) {
         return flags(dice, choices -> dice.chance(AS_LEARNED) ? choices.subList(0, 1) : choices);
     }
 
-    /** Faults last several election timeouts, so the shortest one leaves room for the most changes of leader. */
+    /**
+     * Faults last several election timeouts, so the shortest one leaves room for the most changes of leader. A third of
+     * the runs take the next one, within which two faults can both be injected.
+     */
     Map<String, String> withQuickElections(Dice dice) {
         return flags(dice, choices -> {
-            Optional<Duration> shortest = choices.stream().flatMap(choice -> election(choice).stream()).min(Comparator.naturalOrder());
-            return preferring(choices, choice -> election(choice).equals(shortest));
+            List<Map<String, String>> sorted = choices.stream().filter(choice -> election(choice).isPresent()).distinct()
+                    .sorted(Comparator.comparing(choice -> election(choice).orElseThrow())).toList();
+            return sorted.size() < 2 ? choices : List.of(sorted.get(0), sorted.get(0), sorted.get(1));
         });
     }
 
     /** Damage to a record has no effect once a snapshot covers the record. */
     Map<String, String> withLongLog(Dice dice) {
         Map<String, String> wanted = subject.program().map(StoreProgram::longLogSettings).orElse(Map.of());
-        return flags(dice, choices -> preferring(choices, choice -> choice.entrySet().containsAll(wanted.entrySet())));
+        return flags(dice, choices -> {
+            List<Map<String, String>> fitting = choices.stream().filter(choice -> choice.entrySet().containsAll(wanted.entrySet())).toList();
+            return fitting.isEmpty() ? choices : fitting;
+        });
     }
 
     private Optional<Duration> election(Map<String, String> choice) {
         return subject.program().flatMap(program -> program.electionTimeout(choice));
-    }
-
-    private static List<Map<String, String>> preferring(List<Map<String, String>> choices, Predicate<Map<String, String>> wanted) {
-        return choices.stream().anyMatch(wanted) ? choices.stream().filter(wanted).toList() : choices;
     }
 
     private Map<String, String> flags(Dice dice, UnaryOperator<List<Map<String, String>>> candidates) {
