@@ -11,12 +11,14 @@ import io.minos.checker.model.etcd.Request;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -55,6 +57,8 @@ final class KeySpaceReplay {
     private final Map<Long, Long> lastChances = new HashMap<>();
     private final PriorityQueue<Refusal> futureRefusals = new PriorityQueue<>(Comparator.comparingLong(Refusal::from));
     private final List<Refusal> openRefusals = new ArrayList<>();
+    /** The indexes of the refusals that a dropped state may have explained. A later revision can still explain them. */
+    private final Set<Long> doubtful = new HashSet<>();
     private final ReplayResult result = new ReplayResult();
 
     KeySpaceReplay(History history, List<ModelledCall> calls, CallLeases leases, KeySightings sightings, PossibleStates.Effort effort) {
@@ -134,6 +138,8 @@ final class KeySpaceReplay {
             claims.getOrDefault(stop, List.of()).forEach(claim -> verify(claim, stop));
         }
         explainRefusals(reached);
+        openRefusals.stream().map(Refusal::call).filter(call -> doubtful.contains(call.operation().index()))
+                .forEach(call -> result.notJudged(call, true));
         result.reached(reached);
         return result;
     }
@@ -203,14 +209,21 @@ final class KeySpaceReplay {
             ModelledCall call = refusal.call();
             if (possible.stream().anyMatch(keys -> outcomes.explainsRefusal(call, keys.taken(call.request()), keys))) {
                 return true;
-            } else if (states.areLost() || states.areIncomplete()) {
-                result.notJudged(call, !states.areLost());
-                return true;
-            } else if (refusal.to() <= revision) {
-                result.wrongRefusal(call, possible.get(0));
+            } else if (states.areLost()) {
+                result.notJudged(call, false);
                 return true;
             }
-            return false;
+            if (states.areIncomplete()) {
+                doubtful.add(call.operation().index());
+            }
+            if (refusal.to() > revision) {
+                return false;
+            } else if (doubtful.contains(call.operation().index())) {
+                result.notJudged(call, true);
+            } else {
+                result.wrongRefusal(call, possible.get(0));
+            }
+            return true;
         });
     }
 }

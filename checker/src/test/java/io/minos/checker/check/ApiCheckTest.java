@@ -225,6 +225,23 @@ class ApiCheckTest {
         assertThat(found()).isEqualTo("VALID");
     }
 
+    @ParameterizedTest
+    @CsvSource({"~/a, 1, VALID", "~/c, 0, UNKNOWN"})
+    void a_refusal_can_find_its_cause_after_states_were_dropped(String deletedKey, int deleted, Verdict expected) {
+        ok("Put", put("a", "1"), "{}", 2);
+        for (int i = 0; i <= 1_100; i++) {
+            ended(Event.Type.INFO, "Put", put("b", "v" + i), "timeout");
+        }
+        ok("Range", "{key:'~/c'}", "{}", 3);
+        ApiCall refused = new ApiCall("~/", "Put", json("{key:'~/a',ignore_value:true}"));
+        events.add(new Event(events.size(), events.size(), "slow", "n1", Event.Type.INVOKE, refused.f(), refused, null, null));
+        ok("DeleteRange", "{key:'" + deletedKey + "'}", "{deleted:" + deleted + "}", 3 + deleted);
+        events.add(new Event(events.size(), events.size(), "slow", "n1", Event.Type.FAIL, refused.f(), refused, "key-not-found", null));
+        ok("Range", "{key:'~/c'}", "{}", 3 + deleted);
+
+        assertThat(found()).isEqualTo(expected.name());
+    }
+
     @Test
     void a_revocation_deletes_exactly_the_keys_that_still_have_the_lease() {
         ok("LeaseGrant", "{TTL:1000}", "{ID:8,TTL:1000}", 1);
