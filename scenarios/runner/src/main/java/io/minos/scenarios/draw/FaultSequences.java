@@ -42,17 +42,17 @@ final class FaultSequences {
     /** Adds a sequence, and returns when it ends. None comes again before the run has had all the others. */
     long add(long start) {
         if (left.isEmpty()) {
-            left.addAll(List.of(this::leadersFallInTurn, this::deposedLeaderReturns, this::leaderWakesUp,
+            left.addAll(List.of(this::leadersFallInTurn, at -> deposedLeaderReturns(at, dice.chance(0.5)), this::leaderWakesUp,
                     this::crashWhileFollowersLag, this::followerCatchesUp));
         }
         return left.remove(dice.between(0, left.size() - 1)).applyAsLong(start);
     }
 
-    /** As {@link #add}, with a second return of a deposed leader in place of the sequence that is about a crash. */
+    /** As {@link #add}, with both returns of a deposed leader, and without the sequence that is about a crash. */
     long addWithoutCrash(long start) {
         if (left.isEmpty()) {
-            left.addAll(List.of(this::leadersFallInTurn, this::deposedLeaderReturns, this::leaderWakesUp,
-                    this::deposedLeaderReturns, this::followerCatchesUp));
+            left.addAll(List.of(this::leadersFallInTurn, at -> deposedLeaderReturns(at, true), this::leaderWakesUp,
+                    at -> deposedLeaderReturns(at, false), this::followerCatchesUp));
         }
         return add(start);
     }
@@ -72,10 +72,10 @@ final class FaultSequences {
         return at;
     }
 
-    /** A leader returns with entries that no other node has, and often its successor is gone by then. */
-    private long deposedLeaderReturns(long start) {
+    /** A leader returns with entries that no other node has, either to its successor or to an election. */
+    private long deposedLeaderReturns(long start, boolean successorIsGone) {
         long back = faults.add(LEADER, start + 300, faults.elections(280, 380), PARTITION);
-        long end = dice.chance(0.75)
+        long end = successorIsGone
                 ? faults.add(LEADER, back - 100, faults.elections(280, 400), PAUSE, PAUSE, KILL) : back;
         if (dice.chance(0.85)) { // Without clients, the successor's log stays the shorter one.
             long reached = faults.add(FOLLOWERS, start, back - start + faults.elections(150, 300), CLIENT_PARTITION);
