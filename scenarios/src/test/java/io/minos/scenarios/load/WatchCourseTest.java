@@ -111,4 +111,14 @@ class WatchCourseTest {
         course.ended(BROKEN);
         assertThat(course.next().startRevision()).isEqualTo(31);
     }
+
+    @Test
+    void old_watchers_visit_every_workload_and_the_others_keep_theirs() {
+        var groups = new WatchGroups(new Workload.Watch(), List.of("r/", "s/", "l/"), List.of(), () -> "0", new SplittableRandom(1));
+        WatchCourse resuming = groups.course(1);
+        WatchCourse old = groups.course(3);
+
+        assertThat(Stream.generate(resuming::next).limit(4)).map(WatchSpec::prefix).containsOnly("s/");
+        assertThat(Stream.generate(old::next).limit(4)).map(WatchSpec::prefix).containsExactly("r/", "s/", "l/", "r/");
+    }
 }

@@ -4,6 +4,7 @@ import io.minos.checker.history.WatchStream;
 import io.minos.client.WatchEnd;
 import io.minos.client.operation.WatchSpec;
 import io.minos.scenarios.scenario.Workload;
+import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
@@ -17,7 +18,9 @@ public final class WatchCourse {
     private static final int REVISIONS_AHEAD_MAX = 30;
     private static final int AHEAD_ONE_IN = 4;
 
-    private final String prefix;
+    private final List<String> prefixes;
+    private String prefix;
+    private int streams;
     private final boolean old;
     private final Workload.Watch workload;
     private int node;
@@ -32,8 +35,14 @@ public final class WatchCourse {
 
     /** @param workload that it is one of */
     public WatchCourse(String prefix, int node, boolean old, Workload.Watch workload) {
+        this(List.of(prefix), node, old, workload);
+    }
+
+    /** @param prefixes a watcher that resumes keeps the first; an old one takes the next for each stream */
+    WatchCourse(List<String> prefixes, int node, boolean old, Workload.Watch workload) {
         this.workload = workload;
-        this.prefix = prefix;
+        this.prefixes = List.copyOf(prefixes);
+        this.prefix = prefixes.get(0);
         this.node = node;
         this.old = old;
     }
@@ -51,6 +60,7 @@ public final class WatchCourse {
     public WatchSpec next() {
         if (old) {
             seen = 0;
+            prefix = prefixes.get(streams++ % prefixes.size());
         }
         return new WatchSpec(prefix, startRevision, true, workload.askProgress());
     }

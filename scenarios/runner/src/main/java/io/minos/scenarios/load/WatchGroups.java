@@ -13,6 +13,7 @@ import io.minos.client.operation.WatchedStream;
 import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -59,7 +60,9 @@ public final class WatchGroups {
 
     /** Returns the course of the stream with this number, from 0. */
     public WatchCourse course(int stream) {
-        return new WatchCourse(prefixes.get(stream % prefixes.size()), stream, isOld(stream), workload);
+        List<String> inTurn = new ArrayList<>(prefixes);
+        Collections.rotate(inTurn, -stream);
+        return new WatchCourse(inTurn, stream, isOld(stream), workload);
     }
 
     /** Returns whether this stream starts again and again in the past. */
