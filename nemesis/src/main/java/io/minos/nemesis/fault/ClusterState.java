@@ -27,6 +27,14 @@ public interface ClusterState {
         return List.of();
     }
 
+    /**
+     * Returns whether every node has accepted a write that was sent after the first of a series of calls. The series
+     * ends with the answer true.
+     */
+    default boolean hasRecovered() {
+        return false;
+    }
+
     /** Waits briefly for the event that begins this moment. */
     default Optional<Moment.Seen> await(Moment.OnEvent moment) {
         return Optional.empty();

@@ -102,6 +102,19 @@ public sealed interface Moment {
         }
     }
 
+    /** Every node accepts writes. Later faults wait with the one that waits for this, so that none of them ends a hang. */
+    record Recovered() implements Moment {
+        @Override
+        public String words() {
+            return "every node had accepted a write";
+        }
+
+        @Override
+        public Optional<Seen> in(ClusterState now) {
+            return now.hasRecovered() ? Optional.of(new Seen(Optional.empty(), "every node has accepted a write")) : Optional.empty();
+        }
+    }
+
     /** What Minos's own requests make a node do. */
     enum Work {
         COMPACTION, DEFRAGMENTATION, SNAPSHOT, MEMBERSHIP_CHANGE;

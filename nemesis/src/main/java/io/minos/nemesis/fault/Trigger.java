@@ -20,6 +20,11 @@ public sealed interface Trigger {
         return Optional.empty();
     }
 
+    /** Returns whether it waits until every node accepts writes. */
+    default boolean awaitsRecovery() {
+        return moment().filter(Moment.Recovered.class::isInstance).isPresent();
+    }
+
     /** Returns the moment if an event begins it. */
     default Optional<Moment.OnEvent> event() {
         return moment().filter(Moment.OnEvent.class::isInstance).map(Moment.OnEvent.class::cast);

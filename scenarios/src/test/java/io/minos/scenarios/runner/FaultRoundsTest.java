@@ -38,7 +38,13 @@ final class FaultRoundsTest {
         public Map<String, Long> lags() {
             return Map.of("a", 3L, "b", millis / 10);
         }
+
+        @Override
+        public boolean hasRecovered() {
+            return millis >= recoveredMillis;
+        }
     };
+    private long recoveredMillis;
     private long electedMillis;
     private int pollMillis = 50;
     private int injectMillis;
@@ -91,6 +97,44 @@ final class FaultRoundsTest {
                 + "{kind: kill, target: leader, at: 9s, for: 2s}, {kind: partition, target: leader, at: 9s, for: 2s}"));
 
         assertThat(hit).containsExactly("leader-1", "leader-1", "leader-3", "leader-4", "leader-5");
+    }
+
+    @Test
+    void later_faults_wait_with_one_that_awaits_recovery_while_earlier_ones_are_healed() {
+        recoveredMillis = 40_000;
+        play(60, scenario("{kind: partition, target: c, at: 1s, for: 4s},"
+                + "{kind: pause, target: leader, at: 3s, when: {recovered: true}, for: 1s},"
+                + "{kind: partition, target: leader, at: 3s, for: 2s, optional: true}, {kind: kill, target: a, at: 6s, for: 1s}"));
+
+        assertThat(log).filteredOn(line -> !line.endsWith("healed")).containsExactly("1.0 partition", "5.0 heal partition",
+                "40.0 pause", "40.0 partition", "41.0 heal pause", "42.0 heal partition", "43.0 kill", "44.0 heal kill");
+        assertThat(hit).containsExactly("c", "leader-2", "leader-2", "a");
+        assertThat(shown).contains("partition, pause waits for recovery", "pause waits for recovery");
+    }
+
+    @Test
+    void a_cluster_that_does_not_recover_gets_no_more_faults_and_prolongs_the_load_by_a_minute() {
+        recoveredMillis = Long.MAX_VALUE;
+        FaultRounds rounds = play(300, scenario("{kind: kill, target: a, at: 3s, when: {recovered: true}, for: 1s},"
+                + "{kind: pause, target: b, at: 4s, for: 1s}"));
+
+        assertThat(log).isEmpty();
+        assertThat(rounds.neverInjected()).hasSize(2);
+        assertThat(millis).isBetween(63_000L, 63_100L);
+    }
+
+    @Test
+    void each_optional_fault_waits_ten_seconds_for_a_recovery() {
+        recoveredMillis = 12_000;
+        String first = "{kind: kill, target: a, at: 3s, when: {recovered: true}, for: 1s, optional: true}";
+        FaultRounds rounds = play(13, scenario(first + "," + first.replace("3s", "5s")));
+        recoveredMillis = Long.MAX_VALUE;
+        for (; millis < 300_000 && !rounds.areThrough(); millis += pollMillis) {
+            rounds.next(() -> false);
+        }
+
+        assertThat(log).containsExactly("12.0 kill", "13.0 heal kill", "13.0 kill healed");
+        assertThat(millis).isBetween(24_000L, 24_100L);
     }
 
     @Test

@@ -15,7 +15,7 @@ class LoadedStateTest {
         public Optional<Leadership> leadership() {
             return leads;
         }
-    }, Optional::empty, () -> nanos);
+    }, Optional::empty, () -> false, () -> nanos);
 
     private Duration age() {
         return state.reign().orElseThrow().age();

@@ -157,6 +157,11 @@ class MemoryCluster implements SystemUnderTest {
     @Override
     public void close() {}
 
+    /** Returns the outcome of a request that does not reach the store, or null. */
+    @Nullable Outcome<Answer> intercept(String node, Operation operation) {
+        return null;
+    }
+
     private final class Connection implements Store {
         private final String node;
 
@@ -166,6 +171,10 @@ class MemoryCluster implements SystemUnderTest {
 
         @Override
         public CompletableFuture<Outcome<Answer>> perform(Operation operation) {
+            Outcome<Answer> intercepted = intercept(node, operation);
+            if (intercepted != null) {
+                return CompletableFuture.completedFuture(intercepted);
+            }
             synchronized (MemoryCluster.this) {
                 Object answer = answer(operation);
                 Outcome<Answer> outcome = answer instanceof CallError error ? Outcome.of(error) : Outcome.ok(new Answer((Action) answer, new Event.Facts(revision, 2, node)));

@@ -12,6 +12,10 @@ import io.minos.checker.history.Recorder;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.client.CallError;
+import io.minos.client.Outcome;
+import io.minos.client.operation.Answer;
+import io.minos.client.operation.Operation;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.reports.Reports;
 import io.minos.scenarios.cluster.ProcessIds;
@@ -29,6 +33,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -202,6 +207,32 @@ class RunTest {
 
         assertThat(idle.calls).containsSubsequence("inject pause [n1]", "heal pause [n1]", "inject kill [n2]", "heal all");
         assertThat(idle.calls).contains("inject pause [n3]").doesNotContain("heal kill [n2]").endsWith("heal all");
+    }
+
+    @Test
+    void a_fault_that_awaits_recovery_comes_after_a_recorded_write_has_succeeded_on_the_last_node() throws Exception {
+        var refusals = new AtomicInteger(5);
+        var cluster = new MemoryCluster() {
+            @Override
+            Outcome<Answer> intercept(String node, Operation operation) {
+                boolean refuses = operation instanceof Operation.Write write && write.key().equals(OWN_PREFIX + "n3")
+                        && refusals.getAndDecrement() > 0;
+                return refuses ? Outcome.of(new CallError("no-leader", true, "")) : null;
+            }
+        };
+        List<Integer> leftAtInjection = new ArrayList<>();
+        var idle = new Idle() {
+            @Override
+            public Injected inject(FaultSpec spec) {
+                leftAtInjection.add(refusals.get());
+                return super.inject(spec);
+            }
+        };
+        run(scenario("faults: [{kind: kill, target: n2, when: {recovered: true}, for: 100ms}]"), cluster, (recorder, random) -> idle);
+
+        assertThat(leftAtInjection).containsExactly(-1);
+        assertThat(HistoryReader.read(directory.resolve("run").resolve(Reports.HISTORY)).operations())
+                .filteredOn(operation -> "no-leader".equals(operation.error())).hasSize(5);
     }
 
     @Test

@@ -60,7 +60,7 @@ public final class StoreOffer implements Offer {
 
     @Override
     public boolean reveals(Moment trigger) {
-        return installed.map(program -> program.tells(trigger)).orElse(true);
+        return trigger instanceof Moment.Recovered || installed.map(program -> program.tells(trigger)).orElse(true);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.minos.scenarios.runner;
 
+import io.minos.checker.check.RecoveryCheck;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.FaultKind;
@@ -25,6 +26,8 @@ import java.util.stream.Collectors;
 final class FaultRounds {
     /** A leader comes back within seconds; a node that is dead until the end of the load does not, and the others must have their turn. */
     private static final long WAITED_FOR_MAX_NANOS = Duration.ofSeconds(30).toNanos();
+    /** An optional fault prolongs the load no more than this. The final phase then goes on waiting for the recovery. */
+    private static final Duration OPTIONAL_RECOVERY_MAX = Duration.ofSeconds(10);
 
     private record InForce(Faults.Injected fault, long healAtNanos, FaultSpec spec) {
         InForce healedEarlier(long nanos) {
@@ -44,9 +47,12 @@ final class FaultRounds {
     private final Consumer<String> show;
     private final List<InForce> inForce = new ArrayList<>();
     private Optional<FaultSpec> withoutTarget = Optional.empty();
+    private Optional<FaultSpec> awaitingRecovery = Optional.empty();
     private Optional<Moment.Seen> moment = Optional.empty();
     private FaultClock.Reading lookedAt;
     private long waitedNanos;
+    /** How long the next fault that needs a recovery has waited for it. */
+    private long recoveryNanos;
 
     /**
      * The load begins now.
@@ -68,25 +74,27 @@ final class FaultRounds {
 
     /** Heals and injects what is due, in the order in which it is; to be called many times a second. */
     void next(BooleanSupplier ended) {
-        Optional<FaultSpec> waitedBefore = withoutTarget;
-        if (withoutTarget.isPresent() && waitedNanos < WAITED_FOR_MAX_NANOS) {
-            waitOn();
+        Optional<String> waitedBefore = waiting();
+        if (awaitingRecovery.isPresent()) {
+            recoveryNanos += waitOn();
+        } else if (withoutTarget.isPresent() && waitedNanos < WAITED_FOR_MAX_NANOS) {
+            waitedNanos += waitOn();
         }
         boolean something = true;
         while (something && !ended.getAsBoolean()) {
             something = step();
         }
-        if (!withoutTarget.equals(waitedBefore)) {
+        if (!waiting().equals(waitedBefore)) {
             show();
         }
     }
 
     /** What is to come waits with the one that waits; what is in force does not, since its heal may be what is waited for. */
-    private void waitOn() {
+    private long waitOn() {
         long waited = clock.read().nanos() - lookedAt.nanos();
         clock.setBack(lookedAt);
-        waitedNanos += waited;
         inForce.replaceAll(fault -> fault.healedEarlier(waited));
+        return waited;
     }
 
     /** One heal or one injection. On a busy machine this thread may come late, and find several due. */
@@ -95,6 +103,7 @@ final class FaultRounds {
         Optional<InForce> over = inForce.stream().min(Comparator.comparingLong(InForce::healAtNanos)).filter(fault -> now.nanos() >= fault.healAtNanos());
         lookedAt = new FaultClock.Reading(over.map(InForce::healAtNanos).orElse(now.nanos()), now.operations());
         withoutTarget = Optional.empty();
+        awaitingRecovery = Optional.empty();
         Optional<FaultSpec> due = plan.next(lookedAt.nanos(), lookedAt.operations(), this::may);
         if (due.isPresent()) {
             inject(due.get());
@@ -113,6 +122,9 @@ final class FaultRounds {
     }
 
     private boolean may(FaultSpec spec) {
+        if (awaitingRecovery.isPresent()) {
+            return false;
+        }
         Optional<Trigger.Every> repetition = spec.trigger().repetition();
         if (repetition.isPresent() && inForce.stream().anyMatch(other -> other.spec() == spec || other.repeats() && !repetition.get().overlaps())) {
             return false;
@@ -120,7 +132,12 @@ final class FaultRounds {
         Optional<Moment> awaited = spec.trigger().moment();
         moment = awaited.flatMap(one -> one.in(state));
         if (awaited.isPresent()) {
-            return moment.isPresent() && faults.hasTarget(spec.at(moment.get()));
+            boolean now = moment.isPresent() && faults.hasTarget(spec.at(moment.get()));
+            if (spec.trigger().awaitsRecovery()) {
+                awaitingRecovery = now ? Optional.empty() : Optional.of(spec);
+                recoveryNanos = now ? 0 : recoveryNanos;
+            }
+            return now;
         }
         boolean there = faults.hasTarget(aimed(spec));
         if (!there && repetition.isEmpty() && !spec.optional()) {
@@ -138,10 +155,15 @@ final class FaultRounds {
             return spec;
         }
         return inForce.stream()
-                .filter(other -> other.spec().target() instanceof Target.Leader && other.spec().trigger().equals(spec.trigger()))
+                .filter(other -> other.spec().target() instanceof Target.Leader && time(other.spec()).equals(spec.trigger()))
                 .filter(other -> leavesRunning(other.spec().kind()) && !other.fault().targets().isEmpty())
                 .map(other -> spec.withTarget(new Target.Named(other.fault().targets())))
                 .filter(faults::hasTarget).findFirst().orElse(spec);
+    }
+
+    /** Waiting for a recovery does not change a fault's time, because the clock stands still meanwhile. */
+    private static Trigger time(FaultSpec spec) {
+        return spec.trigger() instanceof Trigger.When when && when.awaitsRecovery() ? when.due() : spec.trigger();
     }
 
     private static boolean leavesRunning(FaultKind kind) {
@@ -170,7 +192,12 @@ final class FaultRounds {
 
     private void show() {
         String names = inForce.stream().map(fault -> fault.fault().describe()).collect(Collectors.joining(", "));
-        show.accept(names + withoutTarget.map(spec -> (names.isEmpty() ? "" : ", ") + spec.kind().text() + " waits for a target").orElse(""));
+        show.accept(names + waiting().map(text -> (names.isEmpty() ? "" : ", ") + text).orElse(""));
+    }
+
+    private Optional<String> waiting() {
+        return awaitingRecovery.map(spec -> spec.kind().text() + " waits for recovery")
+                .or(() -> withoutTarget.map(spec -> spec.kind().text() + " waits for a target"));
     }
 
     boolean anyInForce() {
@@ -179,7 +206,15 @@ final class FaultRounds {
 
     /** Whether every fault has had its turn, or else all the time that the scenario gives it. */
     boolean areThrough() {
-        return clock.read().nanos() >= loadNanos || plan.allHadTheirTurn() && inForce.stream().allMatch(InForce::repeats);
+        if (awaitingRecovery.filter(this::hasWaitedEnough).isPresent()) {
+            return true;
+        }
+        boolean waits = awaitingRecovery.filter(spec -> spec.trigger().repetition().isEmpty()).isPresent();
+        return clock.read().nanos() >= loadNanos || !waits && plan.allHadTheirTurn() && inForce.stream().allMatch(InForce::repeats);
+    }
+
+    private boolean hasWaitedEnough(FaultSpec spec) {
+        return recoveryNanos >= (spec.optional() ? OPTIONAL_RECOVERY_MAX : RecoveryCheck.BOUND).toNanos();
     }
 
     List<FaultSpec> neverInjected() {

@@ -24,7 +24,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,8 +61,9 @@ final class FinalPhase implements LoadDriver {
     private final ProcessIds ids;
     private final List<String> prefixes;
     private final Map<String, Long> lastRevisions = new HashMap<>();
+    private final RecoveryProbe recovery = new RecoveryProbe(this::write);
     /** The nodes that have not taken a write since the heal. Nothing waits for them a second time. */
-    private final Set<String> down = new LinkedHashSet<>();
+    private final Set<String> down = recovery.down();
     /** How often each node had crashed when the recovery began. */
     private final Map<String, Integer> crashesBefore = new HashMap<>();
     private int written;
@@ -89,30 +89,45 @@ final class FinalPhase implements LoadDriver {
      */
     @Override
     public boolean awaitRecovery() throws InterruptedException {
-        down.addAll(system.nodes());
+        recovery.begin(system.nodes());
         down.forEach(node -> crashesBefore.put(node, system.crashesNanos(node).size()));
-        Map<String, CompletableFuture<Outcome<Answer>>> writes = new LinkedHashMap<>();
-        probe(writes);
+        probe();
         // The bound counts from the first attempt, and the last one has to begin after it.
         long deadline = System.nanoTime() + RecoveryCheck.BOUND.toNanos();
-        while (collect(writes) && System.nanoTime() - deadline < 0 && !cannotRecover()) {
-            probe(writes);
+        while (collect() && System.nanoTime() - deadline < 0 && !cannotRecover()) {
+            probe();
         }
-        settle(writes);
+        recovery.settle().forEach(this::readBack);
         if (!down.isEmpty() && !cannotRecover()) {
-            probe(writes);
-            settle(writes);
+            probe();
+            recovery.settle().forEach(this::readBack);
         }
         return down.isEmpty();
     }
 
-    /** Restarts what is dead, and sends a write to each node that is down and has none outstanding. */
-    private void probe(Map<String, CompletableFuture<Outcome<Answer>>> writes) {
-        helpOut();
-        for (String node : down) {
-            writes.computeIfAbsent(node, idle -> send(node, system::connect, timeout,
-                    Operation.of(new Action.Write(SystemUnderTest.OWN_PREFIX + node, "recovered-" + written++))));
+    /**
+     * Does the same during the load, one step with each call, and without restarting any node.
+     *
+     * @return whether every node has accepted a write; the next call then starts anew
+     */
+    boolean pollRecovery() {
+        if (down.isEmpty()) {
+            recovery.begin(system.nodes());
         }
+        recovery.collect();
+        recovery.send();
+        return down.isEmpty();
+    }
+
+    private CompletableFuture<Outcome<Answer>> write(String node) {
+        return send(node, system::connect, timeout,
+                Operation.of(new Action.Write(SystemUnderTest.OWN_PREFIX + node, "recovered-" + written++)));
+    }
+
+    /** Restarts what is dead, and writes to the nodes that are down. */
+    private void probe() {
+        helpOut();
+        recovery.send();
     }
 
     /**
@@ -120,26 +135,17 @@ final class FinalPhase implements LoadDriver {
      *
      * @return whether a node is still down
      */
-    private boolean collect(Map<String, CompletableFuture<Outcome<Answer>>> writes) throws InterruptedException {
+    private boolean collect() throws InterruptedException {
         long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(REST_MILLIS);
         while (!down.isEmpty() && System.nanoTime() - until < 0) {
             Thread.sleep(POLL_MILLIS);
-            List.copyOf(writes.keySet()).stream().filter(node -> writes.get(node).isDone())
-                    .forEach(node -> accept(node, writes.remove(node).join()));
+            recovery.collect().forEach(this::readBack);
         }
         return !down.isEmpty();
     }
 
-    private void settle(Map<String, CompletableFuture<Outcome<Answer>>> writes) {
-        writes.forEach((node, write) -> accept(node, write.join()));
-        writes.clear();
-    }
-
-    private void accept(String node, Outcome<Answer> write) {
-        if (write.success().isPresent()) {
-            down.remove(node);
-            attempt(node, system::connect, timeout, Operation.of(new Action.Read(SystemUnderTest.OWN_PREFIX + node)));
-        }
+    private void readBack(String node) {
+        attempt(node, system::connect, timeout, Operation.of(new Action.Read(SystemUnderTest.OWN_PREFIX + node)));
     }
 
     /** Returns whether all nodes that are still down, or a majority of the cluster, are in a crash loop. */
@@ -154,7 +160,7 @@ final class FinalPhase implements LoadDriver {
 
     private boolean isInCrashLoop(String node) {
         List<Long> crashes = system.crashesNanos(node);
-        return CrashLoop.isShownBy(crashes.subList(crashesBefore.get(node), crashes.size()));
+        return CrashLoop.isShownBy(crashes.subList(crashesBefore.getOrDefault(node, crashes.size()), crashes.size()));
     }
 
     private void helpOut() {

@@ -92,7 +92,7 @@ final class GeneratedLoad implements TimedLoad {
 
     @Override
     public ClusterState state() {
-        return new LoadedState(system, clients()::leaseEnds, System::nanoTime);
+        return new LoadedState(system, clients()::leaseEnds, finals::pollRecovery, System::nanoTime);
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -16,14 +17,17 @@ final class LoadedState implements ClusterState {
 
     private final SystemUnderTest system;
     private final Supplier<Optional<Duration>> leaseEnds;
+    private final BooleanSupplier recovered;
     private final LongSupplier nanos;
     private Optional<Leadership> last = Optional.empty();
     private long electedAfterNanos;
     private long lookedNanos;
 
-    LoadedState(SystemUnderTest system, Supplier<Optional<Duration>> leaseEnds, LongSupplier nanos) {
+    LoadedState(SystemUnderTest system, Supplier<Optional<Duration>> leaseEnds, BooleanSupplier recovered,
+            LongSupplier nanos) {
         this.system = system;
         this.leaseEnds = leaseEnds;
+        this.recovered = recovered;
         this.nanos = nanos;
         lookedNanos = nanos.getAsLong() - LONG_AGO_NANOS;
     }
@@ -49,6 +53,11 @@ final class LoadedState implements ClusterState {
     @Override
     public Optional<Duration> leaseEnds() {
         return leaseEnds.get();
+    }
+
+    @Override
+    public boolean hasRecovered() {
+        return recovered.getAsBoolean();
     }
 
     @Override

@@ -13,8 +13,10 @@ final class MomentForm {
     private static final String AFTER = "after";
     private static final String LOG_LINE = "logLine";
     private static final String DELAY = "delay";
+    private static final String SNAPSHOT = "snapshotOnItsWay";
+    private static final String RECOVERED = "recovered";
     private static final List<String> MOMENTS =
-            List.of("leaderElected", "followerLags", "leaseEnds", "snapshotOnItsWay", DURING, AFTER, LOG_LINE);
+            List.of("leaderElected", "followerLags", "leaseEnds", SNAPSHOT, RECOVERED, DURING, AFTER, LOG_LINE);
 
     private MomentForm() {}
 
@@ -29,12 +31,12 @@ final class MomentForm {
         if (when.has(DELAY)) {
             throw when.complaint(when.pathOf(DELAY), "is only for during, after and logLine");
         }
-        if (when.has("snapshotOnItsWay")) {
-            if (!when.truth("snapshotOnItsWay", true)) {
-                throw when.complaint(when.pathOf("snapshotOnItsWay"),
-                        "can only be true; a fault without when does not wait");
+        if (when.has(SNAPSHOT) || when.has(RECOVERED)) {
+            String field = when.has(SNAPSHOT) ? SNAPSHOT : RECOVERED;
+            if (!when.truth(field, true)) {
+                throw when.complaint(when.pathOf(field), "can only be true; a fault without when does not wait");
             }
-            return new Moment.SnapshotOnItsWay();
+            return when.has(SNAPSHOT) ? new Moment.SnapshotOnItsWay() : new Moment.Recovered();
         }
         return when.made(one -> one.has("followerLags") ? new Moment.FollowerLags(one.whole("followerLags").orElse(0L))
                 : one.has("leaseEnds") ? new Moment.LeaseEnds(one.duration("leaseEnds", Duration.ZERO))
@@ -72,7 +74,7 @@ final class MomentForm {
         } else if (moment instanceof Moment.LogLine line) {
             fields.put(LOG_LINE, line.regex());
         } else {
-            fields.put("snapshotOnItsWay", "true");
+            fields.put(moment instanceof Moment.Recovered ? RECOVERED : SNAPSHOT, "true");
         }
         if (moment instanceof Moment.OnEvent event && !event.delay().isZero()) {
             fields.put(DELAY, YamlText.duration(event.delay()));

@@ -28,7 +28,7 @@ public record SimulatorOffer(String source) implements Offer {
     /** Simulated nodes write no log, and the simulated nemesis does not follow requests. */
     @Override
     public boolean reveals(Moment trigger) {
-        return !(trigger instanceof Moment.OnEvent);
+        return !(trigger instanceof Moment.OnEvent || trigger instanceof Moment.Recovered);
     }
 
     @Override
