@@ -161,6 +161,18 @@ class ScenarioDrawTest {
     }
 
     @Test
+    void a_final_restart_of_all_nodes_waits_until_they_have_recovered() {
+        List<FaultSpec> restarts = drawn(ScenarioDraw.of(subject("cluster: {target: etcd}"), List.of())).stream()
+                .map(Scenario::faults).filter(faults -> !faults.isEmpty()).map(faults -> faults.get(faults.size() - 1))
+                .filter(last -> last.kind() == FaultKind.KILL && last.target() instanceof Target.All
+                        && last.duration().toMillis() == 100).toList();
+
+        // The others are ordinary crashes that happen to be as short and to come last.
+        assertThat(restarts).filteredOn(last -> last.trigger().awaitsRecovery())
+                .hasSizeGreaterThan(Math.max(SEEDS / 8, restarts.size() * 9 / 10));
+    }
+
+    @Test
     void each_block_of_eight_seeds_has_a_series_that_tests_the_damage_which_the_store_detects() {
         List<Scenario> all = drawn(ScenarioDraw.of(subject("cluster: {target: etcd}"), List.of()));
         for (int first = 0; first < SEEDS; first += 8) {

@@ -54,6 +54,7 @@ final class ExclusiveSeries {
             }
             faults.add(series.get(i), List.of(new Target.Named(List.of(node))), FaultTimetable.after(at), LENGTH_MILLIS);
             at += LENGTH_MILLIS + faults.elections(100, 150);
+            faults.awaitRecovery(at);
         }
         // The nodes then have to read the membership and the data that the series has left on their disks.
         faults.add(Aim.ALL, at, 100, FaultKind.KILL, FaultKind.KILL, FaultKind.POWER_CUT);

@@ -133,9 +133,15 @@ final class FaultDraw {
                 // A fault that waits for a moment may come late, and must not meet the exclusive one.
                 at = episode(at, exclusiveFrom == Long.MAX_VALUE);
             }
-            at += dice.chance(0.2) ? dice.scaled(1_500, 3_000) : faults.elections(30, 200);
+            if (dice.chance(0.2)) {
+                at += dice.scaled(1_500, 3_000);
+                faults.awaitRecovery(at);
+            } else {
+                at += faults.elections(30, 200);
+            }
         }
         if (endsWithRestart) {
+            faults.awaitRecovery(at);
             faults.add(Aim.ALL, at, 100, FaultKind.KILL, FaultKind.KILL, FaultKind.POWER_CUT);
         }
         return faults.before(loadMillis);

@@ -19,6 +19,7 @@ final class FaultTimetable {
     private final Setup setup;
     private final List<FaultRecipe> allowed;
     private final List<FaultSpec> faults = new ArrayList<>();
+    private final List<Long> recoveries = new ArrayList<>();
     private long overheadMillis;
 
     /** @param allowed the recipes whose faults the cluster can have and the store's promises cover */
@@ -74,9 +75,30 @@ final class FaultTimetable {
         oneOf(kinds).ifPresent(recipe -> add(recipe, aim, trigger, length));
     }
 
+    /**
+     * Lets the first fault from this time on wait until every node accepts writes. An election or a restart cures most
+     * hangs, so the check {@code recovery} would otherwise see only those that the last fault leaves.
+     */
+    void awaitRecovery(long at) {
+        if (setup.offer().reveals(new Moment.Recovered())) {
+            recoveries.add(at);
+        }
+    }
+
     /** Returns the faults that begin before the time, in their order. */
     List<FaultSpec> before(long millis) {
-        return faults.stream().filter(fault -> fault.trigger().first().toMillis() < millis)
-                .sorted(Comparator.comparing(fault -> fault.trigger().first())).toList();
+        List<FaultSpec> ordered = new ArrayList<>(faults.stream().filter(fault -> fault.trigger().first().toMillis() < millis)
+                .sorted(Comparator.comparing(fault -> fault.trigger().first())).toList());
+        for (long at : recoveries) {
+            ordered.stream().filter(fault -> fault.trigger().first().toMillis() >= at && fault.trigger().event().isEmpty())
+                    .findFirst().filter(fault -> fault.trigger() instanceof Trigger.After)
+                    .ifPresent(fault -> ordered.set(ordered.indexOf(fault), afterRecovery(fault)));
+        }
+        return List.copyOf(ordered);
+    }
+
+    private static FaultSpec afterRecovery(FaultSpec fault) {
+        return new FaultSpec(fault.kind(), fault.target(), fault.parameters(),
+                new Trigger.When(new Moment.Recovered(), fault.trigger()), fault.duration(), fault.optional());
     }
 }

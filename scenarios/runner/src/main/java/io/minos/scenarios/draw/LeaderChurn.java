@@ -33,8 +33,10 @@ final class LeaderChurn {
         long at = FIRST_MILLIS;
         while (at + running.overheadMillis() / 2 < load.toMillis() - LAST_MILLIS) {
             at = sequences.addWithoutCrash(at) + running.elections(50, 150);
+            running.awaitRecovery(at);
         }
         var ending = new FaultTimetable(dice, setup, allowed);
+        ending.awaitRecovery(at);
         new FaultSequences(dice, setup, ending).crashWhileFollowersLag(at);
         return Stream.of(running, ending).flatMap(faults -> faults.before(load.toMillis()).stream())
                 .sorted(Comparator.comparing(fault -> fault.trigger().first())).toList();

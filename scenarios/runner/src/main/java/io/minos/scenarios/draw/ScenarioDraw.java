@@ -6,6 +6,7 @@ import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.IoPoints;
+import io.minos.nemesis.fault.Moment;
 import io.minos.scenarios.scenario.Connections;
 import io.minos.scenarios.scenario.Experiment;
 import io.minos.scenarios.scenario.Scenario;
@@ -222,6 +223,9 @@ public final class ScenarioDraw {
                 .forEach(choice -> choice.forEach((name, value) -> features.add(Feature.setting(name, value))));
         Stream.of(FaultKind.values()).map(Feature::of).forEach(features::add);
         MomentRecipe.RECIPES.forEach(recipe -> features.add(Feature.of(recipe.example())));
+        if (subject.offer().reveals(new Moment.Recovered())) {
+            features.add(Feature.of(new Moment.Recovered()));
+        }
         if (subject.program().filter(StoreProgram::supportsTls).isPresent()) {
             features.add(new Feature(Feature.CONNECTION, Connections.TLS));
         }
