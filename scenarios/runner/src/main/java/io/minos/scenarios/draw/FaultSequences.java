@@ -42,17 +42,20 @@ final class FaultSequences {
     /** Adds a sequence, and returns when it ends. None comes again before the run has had all the others. */
     long add(long start) {
         if (left.isEmpty()) {
-            left.addAll(List.of(this::leadersFallInTurn, at -> deposedLeaderReturns(at, dice.chance(0.5)), this::leaderWakesUp,
-                    this::crashWhileFollowersLag, this::followerCatchesUp));
+            left.addAll(List.of(this::leadersFallInTurn, at -> deposedLeaderReturns(at, dice.chance(0.5)),
+                    at -> leaderWakesUp(at, dice.chance(0.6)), this::crashWhileFollowersLag, this::followerCatchesUp));
         }
         return left.remove(dice.between(0, left.size() - 1)).applyAsLong(start);
     }
 
-    /** As {@link #add}, with both returns of a deposed leader, and without the sequence that is about a crash. */
+    /**
+     * As {@link #add}, but without the sequence that is about a crash. A deposed leader returns in both ways, and the
+     * last sleeper always wakes up isolated, because the other sequences already have sleepers that do not.
+     */
     long addWithoutCrash(long start) {
         if (left.isEmpty()) {
-            left.addAll(List.of(this::leadersFallInTurn, at -> deposedLeaderReturns(at, true), this::leaderWakesUp,
-                    at -> deposedLeaderReturns(at, false), this::followerCatchesUp));
+            left.addAll(List.of(this::leadersFallInTurn, at -> deposedLeaderReturns(at, true),
+                    at -> leaderWakesUp(at, true), at -> deposedLeaderReturns(at, false), this::followerCatchesUp));
         }
         return add(start);
     }
@@ -88,14 +91,14 @@ final class FaultSequences {
      * A leader or one of its threads sleeps through an election, and then acts on its old state and timers, and on the
      * requests that have piled up. What it does first is a race, so its successors often sleep too.
      */
-    private long leaderWakesUp(long start) {
+    private long leaderWakesUp(long start, boolean isolated) {
         long sleep = Math.max(faults.elections(250, 350), setup.hasLeases() ? LEASE_ENDED_MILLIS : 0);
         long at = start;
         for (int more = dice.between(0, 2); more > 0; more--) {
             at = faults.add(LEADER, at, sleep, PAUSE) + faults.elections(50, 150);
         }
         long awake = faults.add(LEADER, at, sleep, PAUSE, PAUSE, STALL_THREAD);
-        return dice.chance(0.6) ? faults.add(LEADER, at, sleep + faults.elections(100, 200), PARTITION) : awake;
+        return isolated ? faults.add(LEADER, at, sleep + faults.elections(100, 200), PARTITION) : awake;
     }
 
     /** What was acknowledged is still on its way to the followers' disks when nodes crash. */
