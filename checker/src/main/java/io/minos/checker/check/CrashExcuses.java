@@ -54,7 +54,8 @@ final class CrashExcuses {
             new Excuse("crc mismatch|\\bproto: |\\bwal(pb)?: ", "bit-flip", "a member must not start on a damaged log"),
             new Excuse("(?i)corrupt(ed|ion)?\\b|checksum|crc mismatch|\\bsnap: ", "bit-flip|torn-end|wipe",
                     "a node must stop when it finds its files damaged", true),
-            new Excuse("Was the raft log corrupted, truncated, or lost", "torn-end|roll-back|bit-flip",
+            // A wiped member gets this far if no peer says that it has been bootstrapped, as after an earlier replacement.
+            new Excuse("Was the raft log corrupted, truncated, or lost", "torn-end|roll-back|bit-flip|wipe",
                     "etcd stops when its log lacks entries that it acknowledged"),
             new Excuse("\"Verification failed\"", "torn-end|roll-back|bit-flip|wipe",
                     "with ETCD_VERIFY, etcd checks the damaged files when it stops"),
