@@ -30,6 +30,11 @@ public interface Processes {
      */
     void start(String node) throws IOException;
 
+    /** As {@link #start}, for a node whose files were damaged. It may never answer, so the wait is shorter. */
+    default void startDamaged(String node) throws IOException {
+        start(node);
+    }
+
     /** Starts a node without data as a new member of the running cluster. */
     default void join(String node) throws IOException {
         start(node);

@@ -80,10 +80,15 @@ final class Kill implements Fault {
 
     @Override
     public void heal(Consumer<Evidence> seen) throws IOException {
+        restart(false, seen);
+    }
+
+    /** @param damaged whether the nodes' files were changed, so that they may never answer */
+    void restart(boolean damaged, Consumer<Evidence> seen) throws IOException {
         Attempts attempts = new Attempts();
         for (String node : List.copyOf(killed)) {
             network.ifPresent(proxies -> attempts.attempt(() -> acceptClients(proxies, node)));
-            if (attempts.attempt(() -> seen.accept(start(node)))) {
+            if (attempts.attempt(() -> seen.accept(start(node, damaged)))) {
                 killed.remove(node);
             }
         }
@@ -104,8 +109,12 @@ final class Kill implements Fault {
         }
     }
 
-    private Evidence start(String node) throws IOException {
-        cluster.processes().start(node);
+    private Evidence start(String node, boolean damaged) throws IOException {
+        if (damaged) {
+            cluster.processes().startDamaged(node);
+        } else {
+            cluster.processes().start(node);
+        }
         long pid = cluster.pid(node).orElseThrow(() -> new IOException(node + " was started and has no process"));
         return Evidence.note("process", node + ": started again as pid " + pid);
     }

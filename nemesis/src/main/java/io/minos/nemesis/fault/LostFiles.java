@@ -140,7 +140,7 @@ final class LostFiles implements Fault {
 
     private void start(String node, Kill kill, Consumer<Evidence> seen) throws IOException {
         try {
-            kill.heal(seen);
+            kill.restart(lost.contains(node), seen);
         } catch (IOException e) {
             if (!lost.contains(node)) {
                 throw e;

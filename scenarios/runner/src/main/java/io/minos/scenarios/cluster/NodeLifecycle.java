@@ -27,6 +27,8 @@ final class NodeLifecycle implements Processes {
 
     private static final Duration READY_WITHIN = Duration.ofSeconds(90);
     private static final Duration READY_UNDER_FAULT_WITHIN = Duration.ofSeconds(5);
+    /** A wiped member waits forever for peers that have been replaced since it first started. */
+    private static final Duration DAMAGED_READY_WITHIN = Duration.ofSeconds(15);
     private static final Duration UNREACHABLE_AFTER = Duration.ofSeconds(3);
     private static final Duration EXPLAINED_AFTER = Duration.ofSeconds(5);
     private static final Duration BOOTSTRAP_WITHIN = Duration.ofSeconds(2);
@@ -210,6 +212,15 @@ final class NodeLifecycle implements Processes {
 
     @Override
     public void start(String node) throws IOException {
+        start(node, READY_WITHIN);
+    }
+
+    @Override
+    public void startDamaged(String node) throws IOException {
+        start(node, DAMAGED_READY_WITHIN);
+    }
+
+    private void start(String node, Duration within) throws IOException {
         Member member = roster.member(node);
         launch(member);
         if (!roster.majorityRuns()) {
@@ -220,7 +231,7 @@ final class NodeLifecycle implements Processes {
         long startNanos = System.nanoTime();
         BooleanSupplier givenUp = () -> (mayBeIsolated.getAsBoolean() || !roster.majorityRuns())
                 && System.nanoTime() - startNanos > READY_UNDER_FAULT_WITHIN.toNanos();
-        awaitAnswer(member, List.of(member), startNanos + READY_WITHIN.toNanos(),
+        awaitAnswer(member, List.of(member), startNanos + within.toNanos(),
                 one -> givenUp.getAsBoolean() || store.answers(one, ANSWER_WITHIN));
         if (!givenUp.getAsBoolean()) {
             record(node, "ready", "");
