@@ -109,6 +109,7 @@ final class FaultRoundsTest {
         assertThat(log).filteredOn(line -> !line.endsWith("healed")).containsExactly("1.0 partition", "5.0 heal partition",
                 "40.0 pause", "40.0 partition", "41.0 heal pause", "42.0 heal partition", "43.0 kill", "44.0 heal kill");
         assertThat(hit).containsExactly("c", "leader-2", "leader-2", "a");
+        assertThat(known).as("the report shows a fault's first evidence, which should be its proof").isEmpty();
         assertThat(shown).contains("partition, pause waits for recovery", "pause waits for recovery");
     }
 

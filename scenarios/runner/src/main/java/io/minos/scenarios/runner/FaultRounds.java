@@ -151,11 +151,11 @@ final class FaultRounds {
      * an election. This does not hold for a second fault of the same part, or after a crash: those mean the successor.
      */
     private FaultSpec aimed(FaultSpec spec) {
-        if (!(spec.target() instanceof Target.Leader && spec.trigger() instanceof Trigger.After)) {
+        if (!(spec.target() instanceof Target.Leader && time(spec) instanceof Trigger.After)) {
             return spec;
         }
         return inForce.stream()
-                .filter(other -> other.spec().target() instanceof Target.Leader && time(other.spec()).equals(spec.trigger()))
+                .filter(other -> other.spec().target() instanceof Target.Leader && time(other.spec()).equals(time(spec)))
                 .filter(other -> leavesRunning(other.spec().kind()) && !other.fault().targets().isEmpty())
                 .map(other -> spec.withTarget(new Target.Named(other.fault().targets())))
                 .filter(faults::hasTarget).findFirst().orElse(spec);
@@ -172,7 +172,7 @@ final class FaultRounds {
 
     private void inject(FaultSpec spec) {
         show.accept("injecting " + spec.kind().text());
-        Faults.Injected fault = moment.map(now -> faults.inject(spec.at(now), List.of(Evidence.note("moment", now.detail())))).orElseGet(() -> faults.inject(aimed(spec)));
+        Faults.Injected fault = moment.filter(now -> !spec.trigger().awaitsRecovery()).map(now -> faults.inject(spec.at(now), List.of(Evidence.note("moment", now.detail())))).orElseGet(() -> faults.inject(aimed(spec)));
         FaultClock.Reading due = due(spec);
         clock.setBack(due);
         inForce.add(new InForce(fault, spec.duration().isZero() ? Long.MAX_VALUE : due.nanos() + spec.duration().toNanos(), spec));
