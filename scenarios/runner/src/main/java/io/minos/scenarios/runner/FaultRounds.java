@@ -172,7 +172,9 @@ final class FaultRounds {
 
     private void inject(FaultSpec spec) {
         show.accept("injecting " + spec.kind().text());
-        Faults.Injected fault = moment.filter(now -> !spec.trigger().awaitsRecovery()).map(now -> faults.inject(spec.at(now), List.of(Evidence.note("moment", now.detail())))).orElseGet(() -> faults.inject(aimed(spec)));
+        Faults.Injected fault = moment.filter(now -> !spec.trigger().awaitsRecovery())
+                .map(now -> faults.inject(spec.at(now), List.of(Evidence.note("moment", now.detail()))))
+                .orElseGet(() -> faults.inject(aimed(spec)));
         FaultClock.Reading due = due(spec);
         clock.setBack(due);
         inForce.add(new InForce(fault, spec.duration().isZero() ? Long.MAX_VALUE : due.nanos() + spec.duration().toNanos(), spec));
