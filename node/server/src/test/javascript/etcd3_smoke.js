@@ -96,6 +96,7 @@ async function cluster() {
     await part();
   }
   client.close();
+  process.exit(0); // close() does not cancel the library's timers for leases and reconnections.
 })().catch(error => {
   console.log('failed:', error);
   process.exit(1);
