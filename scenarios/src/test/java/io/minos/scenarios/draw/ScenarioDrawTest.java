@@ -17,7 +17,9 @@ import io.minos.scenarios.scenario.Upgrades;
 import io.minos.scenarios.store.Stores;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -26,9 +28,15 @@ import org.junit.jupiter.api.Test;
 
 class ScenarioDrawTest {
     private static final int SEEDS = 800;
+    /** Drawing all seeds takes seconds, and many tests look at the same subject. */
+    private static final Map<String, List<Scenario>> DRAWN = new HashMap<>();
 
     private static Scenario subject(String rest) {
         return ScenarioFile.parse("subject.yaml", "name: subject\nworkloads: [{kind: register}]\n" + rest);
+    }
+
+    private static List<Scenario> drawn(String rest) {
+        return DRAWN.computeIfAbsent(rest, absent -> drawn(ScenarioDraw.of(subject(rest), List.of())));
     }
 
     private static List<Scenario> drawn(ScenarioDraw draw) {
@@ -80,7 +88,7 @@ class ScenarioDrawTest {
     void a_node_loses_its_files_only_in_a_cluster_and_while_no_other_fault_is_planned() {
         Set<FaultKind> losses = EnumSet.of(FaultKind.WIPE, FaultKind.BIT_FLIP, FaultKind.TORN_END, FaultKind.ROLL_BACK);
         int seen = 0;
-        for (Scenario scenario : drawn(ScenarioDraw.of(subject(""), List.of()))) {
+        for (Scenario scenario : drawn("")) {
             for (FaultSpec loss : scenario.faults().stream().filter(fault -> losses.contains(fault.kind())).toList()) {
                 seen++;
                 assertThat(scenario.cluster().nodes()).isGreaterThanOrEqualTo(3);
@@ -126,7 +134,7 @@ class ScenarioDrawTest {
 
     @Test
     void any_sixteen_seeds_have_a_leader_that_is_cut_off_and_a_crash_of_all_nodes() {
-        List<Scenario> all = drawn(ScenarioDraw.of(subject(""), List.of()));
+        List<Scenario> all = drawn("");
         for (int first = 0; first + 16 <= SEEDS; first += 16) {
             assertThat(all.subList(first, first + 16)).flatMap(Scenario::faults)
                     .anyMatch(fault -> fault.kind() == FaultKind.PARTITION && fault.target() instanceof Target.Leader)
@@ -137,7 +145,7 @@ class ScenarioDrawTest {
 
     @Test
     void a_fifth_of_the_runs_bring_back_a_leader_while_no_client_reaches_its_successor() {
-        assertThat(drawn(ScenarioDraw.of(subject(""), List.of()))).filteredOn(scenario -> scenario.faults().stream()
+        assertThat(drawn("")).filteredOn(scenario -> scenario.faults().stream()
                 .filter(cut -> cut.kind() == FaultKind.PARTITION && cut.target() instanceof Target.Leader)
                 .anyMatch(cut -> scenario.faults().stream().filter(other -> other.kind() == FaultKind.CLIENT_PARTITION
                         && other.trigger().first().compareTo(cut.trigger().first()) < 0
@@ -149,7 +157,7 @@ class ScenarioDrawTest {
     void a_third_of_a_slow_stores_runs_change_leaders_often_and_restart_no_node_before_the_end() {
         Predicate<Scenario> churns = scenario -> scenario.duration().toSeconds() > 30;
 
-        assertThat(drawn(ScenarioDraw.of(subject(""), List.of()))).filteredOn(churns)
+        assertThat(drawn("")).filteredOn(churns)
                 .hasSizeBetween(SEEDS / 4, SEEDS / 2).allSatisfy(scenario -> {
                     List<FaultSpec> faults = scenario.faults();
                     assertThat(scenario.workloads()).map(workload -> workload.kind()).contains("register", "readers", "lease", "watch");
@@ -157,12 +165,12 @@ class ScenarioDrawTest {
                     assertThat(faults.subList(0, faults.size() - 1)).map(FaultSpec::kind)
                             .doesNotContain(FaultKind.KILL, FaultKind.POWER_CUT);
                 });
-        assertThat(drawn(ScenarioDraw.of(subject("cluster: {target: etcd}"), List.of()))).noneMatch(churns);
+        assertThat(drawn("cluster: {target: etcd}")).noneMatch(churns);
     }
 
     @Test
     void a_final_restart_of_all_nodes_waits_until_they_have_recovered() {
-        List<FaultSpec> restarts = drawn(ScenarioDraw.of(subject("cluster: {target: etcd}"), List.of())).stream()
+        List<FaultSpec> restarts = drawn("cluster: {target: etcd}").stream()
                 .map(Scenario::faults).filter(faults -> !faults.isEmpty()).map(faults -> faults.get(faults.size() - 1))
                 .filter(last -> last.kind() == FaultKind.KILL && last.target() instanceof Target.All
                         && last.duration().toMillis() == 100).toList();
@@ -174,7 +182,7 @@ class ScenarioDrawTest {
 
     @Test
     void each_block_of_eight_seeds_has_a_series_that_tests_the_damage_which_the_store_detects() {
-        List<Scenario> all = drawn(ScenarioDraw.of(subject("cluster: {target: etcd}"), List.of()));
+        List<Scenario> all = drawn("cluster: {target: etcd}");
         for (int first = 0; first < SEEDS; first += 8) {
             assertThat(all.subList(first, first + 8)).map(Scenario::faults)
                     .filteredOn(faults -> faults.stream().filter(FaultSpec::needsDetection).count() == 2)
@@ -187,7 +195,7 @@ class ScenarioDrawTest {
 
     @Test
     void lasting_damage_hits_a_log_that_no_snapshot_covers_on_a_node_that_the_series_does_not_replace() {
-        assertThat(drawn(ScenarioDraw.of(subject(""), List.of())))
+        assertThat(drawn(""))
                 .filteredOn(scenario -> scenario.faults().stream().filter(FaultSpec::needsDetection).count() == 2)
                 .hasSize(SEEDS / 8).allSatisfy(scenario -> {
                     List<Target> targets = scenario.faults().stream().map(FaultSpec::target).toList();
@@ -199,7 +207,7 @@ class ScenarioDrawTest {
 
     @Test
     void the_three_churn_runs_of_a_block_divide_the_settings_among_themselves() {
-        List<Scenario> all = drawn(ScenarioDraw.of(subject(""), List.of()));
+        List<Scenario> all = drawn("");
         for (int first = 0; first < SEEDS; first += 8) {
             List<Scenario> churn = all.subList(first, first + 8).stream().filter(one -> one.duration().toSeconds() > 30).toList();
 
@@ -216,14 +224,14 @@ class ScenarioDrawTest {
 
     @Test
     void clients_of_a_slow_store_wait_for_their_tls_handshakes() {
-        assertThat(drawn(ScenarioDraw.of(subject(""), List.of())))
+        assertThat(drawn(""))
                 .filteredOn(scenario -> scenario.cluster().connections().tls()).isNotEmpty()
                 .allMatch(scenario -> scenario.timeout().toSeconds() >= 4);
     }
 
     @Test
     void a_light_load_has_no_workload_whose_check_needs_many_operations() {
-        assertThat(drawn(ScenarioDraw.of(subject(""), List.of()))).filteredOn(scenario -> scenario.rate() < 50)
+        assertThat(drawn("")).filteredOn(scenario -> scenario.rate() < 50)
                 .hasSizeGreaterThan(SEEDS / 20).flatMap(Scenario::workloads).map(workload -> workload.kind())
                 .contains("register", "watch").doesNotContain("lease", "lock", "auth");
     }
