@@ -27,4 +27,17 @@ class NodeProcessTest {
 
         assertThat(Files.readString(log)).contains("PATH=" + System.getenv("PATH") + "\n").doesNotContain("\nHOME=");
     }
+
+    @Test
+    @Timeout(60)
+    void an_error_from_before_the_restart_is_not_given_as_the_reason() throws Exception {
+        Path log = Files.writeString(directory.resolve("n1.log"), "panic: an earlier crash\n");
+        var node = new NodeProcess("n1", List.of("echo", "cannot reach a peer"), Set.of(), log, (status, wanted) -> {});
+        node.start();
+        while (node.isAlive()) {
+            Pause.brief();
+        }
+
+        assertThat(node.lastWords()).endsWith("says last: cannot reach a peer");
+    }
 }

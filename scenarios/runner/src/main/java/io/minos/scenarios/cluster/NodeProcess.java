@@ -26,6 +26,8 @@ class NodeProcess {
     private final Path log;
     private final BiConsumer<Integer, Boolean> onExit;
     private @Nullable TiedProcess process;
+    /** The size of the log when the process was last started. */
+    private long earlierLogBytes;
     private boolean endWanted;
     private boolean abandoned;
 
@@ -59,6 +61,7 @@ class NodeProcess {
             process.end(); // what is left of its last life may hold its ports
         }
         endWanted = false;
+        earlierLogBytes = log.toFile().length();
         var builder = new ProcessBuilder(command.get())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
@@ -156,7 +159,7 @@ class NodeProcess {
 
     /** Why it does not serve, as far as its end and its log tell, on one line. */
     synchronized String lastWords() {
-        String logged = "its log " + log + " says last: " + LastError.of(log);
+        String logged = "its log " + log + " says last: " + LastError.of(log, earlierLogBytes);
         if (process == null || isAlive()) {
             return logged;
         }

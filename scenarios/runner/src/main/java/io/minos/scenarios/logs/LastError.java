@@ -39,8 +39,13 @@ public final class LastError {
 
     /** On one line; says so when the log is empty or cannot be read. */
     public static String of(Path log) {
+        return of(log, 0);
+    }
+
+    /** As {@link #of(Path)}, for a process that began to write when the log had this many bytes. */
+    public static String of(Path log, long fromByte) {
         Deque<String> tail = new ArrayDeque<>();
-        try (Stream<String> lines = LogLines.of(log)) {
+        try (Stream<String> lines = LogLines.of(log, fromByte)) {
             lines.forEach(line -> {
                 tail.addLast(line);
                 if (tail.size() > LINES_MAX) {

@@ -45,8 +45,13 @@ final class LogLines implements Iterator<String> {
      * @throws UncheckedIOException the file is not there or cannot be read; now, or at a line; the message names it
      */
     static Stream<String> of(Path file) {
+        return of(file, 0);
+    }
+
+    /** As {@link #of(Path)}, without the first bytes. */
+    static Stream<String> of(Path file, long fromByte) {
         try {
-            InputStream in = open(file);
+            InputStream in = open(file, fromByte);
             var lines = new LogLines(file, in);
             return StreamSupport.stream(Spliterators.spliteratorUnknownSize(lines, Spliterator.ORDERED | Spliterator.NONNULL), false).onClose(lines::close);
         } catch (IOException e) {
@@ -54,13 +59,12 @@ final class LogLines implements Iterator<String> {
         }
     }
 
-    private static InputStream open(Path file) throws IOException {
+    private static InputStream open(Path file, long fromByte) throws IOException {
         InputStream in = Files.newInputStream(file);
-        if (!file.toString().endsWith(PACKED)) {
-            return in;
-        }
         try {
-            return new GZIPInputStream(in, BUFFER_BYTES);
+            InputStream text = file.toString().endsWith(PACKED) ? new GZIPInputStream(in, BUFFER_BYTES) : in;
+            text.skipNBytes(fromByte);
+            return text;
         } catch (IOException e) {
             in.close();
             throw e;
