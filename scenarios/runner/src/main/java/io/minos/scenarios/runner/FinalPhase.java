@@ -105,18 +105,9 @@ final class FinalPhase implements LoadDriver {
         return down.isEmpty();
     }
 
-    /**
-     * Does the same during the load, one step with each call, and without restarting any node.
-     *
-     * @return whether every node has accepted a write; the next call then starts anew
-     */
+    /** Returns whether every node accepts writes during the load, as {@link RecoveryProbe#pollRound} finds out. */
     boolean pollRecovery() {
-        if (down.isEmpty()) {
-            recovery.begin(system.nodes());
-        }
-        recovery.collect();
-        recovery.send();
-        return down.isEmpty();
+        return recovery.pollRound(system.nodes());
     }
 
     private CompletableFuture<Outcome<Answer>> write(String node) {

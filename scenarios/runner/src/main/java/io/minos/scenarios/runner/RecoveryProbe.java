@@ -39,6 +39,22 @@ final class RecoveryProbe {
         down.forEach(node -> outstanding.computeIfAbsent(node, write));
     }
 
+    /**
+     * Writes through all of these nodes in rounds, one step with each call and without waiting. A success from an
+     * earlier round proves nothing, because that node may have hung while another was still down.
+     *
+     * @return whether every write of a round has succeeded; the next call then starts a new round
+     */
+    boolean pollRound(Collection<String> nodes) {
+        if (outstanding.isEmpty()) {
+            down.clear();
+            down.addAll(nodes);
+            send();
+        }
+        collect();
+        return down.isEmpty();
+    }
+
     /** Takes the responses that have arrived, and returns the nodes that they show to have recovered. */
     List<String> collect() {
         return take(outstanding.keySet().stream().filter(node -> outstanding.get(node).isDone()).toList());
