@@ -6,6 +6,7 @@ import io.minos.checker.history.Operation;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Fingerprint;
+import io.minos.checker.verdict.Impasse;
 import io.minos.checker.verdict.Impossible;
 import io.minos.checker.verdict.Verdict;
 import io.minos.checker.verdict.Violations;
@@ -28,7 +29,8 @@ public final class Ruling {
 
     private static final int ANOMALIES_MAX = 20;
     private static final int DOUBTS_SHOWN_MAX = 3;
-    private static final Comparator<Anomaly> BEST_EXAMPLE = Comparator.comparing(Anomaly::onProbeKey).thenComparingInt(anomaly -> anomaly.operations().size());
+    private static final Comparator<Anomaly> BEST_EXAMPLE = Comparator.comparing(Anomaly::onProbeKey).thenComparing(Ruling::lacksPremises)
+            .thenComparingInt(anomaly -> anomaly.operations().size());
 
     private final String check;
     private final String promise;
@@ -38,6 +40,12 @@ public final class Ruling {
     private final Set<String> doubts = new LinkedHashSet<>();
     private final Map<String, Object> facts = new LinkedHashMap<>();
     private long anomalyCount;
+
+    /** A counterexample that was not shrunk lists only what could not come next, so it looks smaller than any that was. */
+    private static boolean lacksPremises(Anomaly anomaly) {
+        Impasse impasse = anomaly.impasse();
+        return impasse != null && !impasse.parts().stream().map(Impasse.Part::operation).toList().containsAll(impasse.order());
+    }
 
     /** Anomalies of one fingerprint. */
     private static final class Alike {

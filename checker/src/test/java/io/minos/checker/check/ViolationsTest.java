@@ -47,6 +47,17 @@ class ViolationsTest {
     }
 
     @Test
+    void the_example_of_many_stale_reads_includes_the_write_that_was_missed() {
+        CheckResult result = check(new LinearizableRegister(),
+                IntStream.range(0, 6).mapToObj(i -> "0 w K 1 | 0 w K 1 | 0 cas K 1 2 | 1 r K -".replace("K", "k" + i)).collect(Collectors.joining(" | ")));
+
+        assertThat(result.violations()).singleElement().satisfies(violations -> {
+            assertThat(violations.count()).isEqualTo(6);
+            assertThat(result.anomalies().get(violations.smallest()).operations()).hasSizeGreaterThan(1);
+        });
+    }
+
+    @Test
     void an_anomaly_says_what_cannot_be_and_what_could() {
         Anomaly stale = check(new LinearizableRegister(), "0 w x 1 @2 | 0 w x 2 @3 | 1 r x 1~2 @2").anomalies().get(0);
         assertThat(Objects.requireNonNull(stale.impossible())).satisfies(impossible -> {
