@@ -52,11 +52,19 @@ public final class AvailabilityReckoning {
         for (Event active : history.notes(F.FAULT_ACTIVE)) {
             if (active.value() != null) inForceNanos.putIfAbsent(active.value().path("id").asText(), active.timeNanos());
         }
-        long resumed = history.resumedIndex();
-        this.asked = history.operations().stream().filter(operation -> operation.ofLoad() && operation.index() < resumed).toList();
+        // Before and after these phases, Minos itself pauses between requests, such as to start the clients.
+        long begun = phaseIndex(history, "load").orElse(0);
+        long ended = Math.min(history.resumedIndex(), phaseIndex(history, "final").orElse(NEVER));
+        this.asked = history.operations().stream()
+                .filter(operation -> operation.ofLoad() && operation.index() >= begun && operation.index() < ended).toList();
         this.successes = asked.stream().filter(Operation::ok).sorted(Comparator.comparingLong(Operation::completedNanos)).toList();
         this.succession = new Succession(history, successes);
         this.loadEndNanos = end(operation -> true).orElse(0);
+    }
+
+    private static OptionalLong phaseIndex(History history, String name) {
+        return history.notes(F.PHASE).stream().filter(phase -> phase.value() != null && phase.value().path("name").asText().equals(name))
+                .mapToLong(Event::index).findFirst();
     }
 
     /** Worked out once a history. */
