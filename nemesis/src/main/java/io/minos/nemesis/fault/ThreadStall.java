@@ -34,6 +34,7 @@ final class ThreadStall implements Fault {
     /** HotSpot's compilers are the busiest threads of a young JVM, and no request waits for them. */
     private static final Pattern COMPILER = Pattern.compile("C[12] Compiler.*");
     private static final long SAMPLE_MILLIS = 200;
+    private static final int SAMPLES_MAX = 10;
     private static final Duration STATE_WITHIN = Duration.ofSeconds(10);
     /** Attaching stops a thread too, but only briefly. */
     private static final long CONFIRM_MILLIS = 50;
@@ -95,11 +96,16 @@ final class ThreadStall implements Fault {
         if (all.size() < 2) {
             return Evidence.against(WHAT, node + " has only one thread; use pause");
         }
-        Optional<Task> chosen = choose(threads, all);
-        if (chosen.isEmpty()) {
+        if (candidates(all).isEmpty()) {
             return Evidence.against(WHAT, node + " has no thread whose name starts with "
                     + THREAD.in(injection.spec().parameters()) + "; it has "
                     + all.stream().map(Task::name).distinct().limit(30).collect(Collectors.joining(", ")));
+        }
+        Optional<Task> chosen = injection.spec().trigger().event().isPresent()
+                ? chooseAtOnce(all) : chooseRunning(threads, all);
+        if (chosen.isEmpty()) {
+            return Evidence.against(WHAT, node + ": no thread that could be stalled ran within "
+                    + SAMPLES_MAX * SAMPLE_MILLIS + " ms");
         }
         Stall stall = new Stall(threads, chosen.get(),
                 Held.on(threads.host(), ATTACH, DETACH, Long.toString(chosen.get().id())));
@@ -113,17 +119,36 @@ final class ThreadStall implements Fault {
         return free > 0 ? Evidence.proof(WHAT, detail) : Evidence.against(WHAT, detail);
     }
 
-    /** Weighs threads by the processor time that they take now or, if that is none, that they have ever taken. */
-    private Optional<Task> choose(NodeThreads threads, List<Task> before) throws IOException {
-        boolean hasTime = injection.spec().trigger().event().isEmpty();
-        List<Task> now = hasTime && Deadline.pause(SAMPLE_MILLIS) ? threads.tasks() : before;
+    private List<Task> candidates(List<Task> tasks) {
         String name = THREAD.in(injection.spec().parameters());
-        List<Task> named = now.stream().filter(task ->
+        return tasks.stream().filter(task ->
                 name.isEmpty() ? !COMPILER.matcher(task.name()).matches() : task.name().startsWith(name)).toList();
-        Map<Long, Duration> earlier =
+    }
+
+    /** A fault that waits for an event has no time for a sample, so it goes by all the processor time so far. */
+    private Optional<Task> chooseAtOnce(List<Task> tasks) {
+        return draw(candidates(tasks), task -> task.cpu().toMillis()).or(() -> draw(candidates(tasks), task -> 1));
+    }
+
+    /**
+     * Weighs threads by the processor time that they take now or, if that is too little to measure, by how often they
+     * run. Returns nothing if all of them only sleep, because to stall such a thread would test nothing.
+     */
+    private Optional<Task> chooseRunning(NodeThreads threads, List<Task> before) throws IOException {
+        Map<Long, Duration> cpuBefore =
                 before.stream().collect(Collectors.toMap(Task::id, Task::cpu, (one, same) -> one));
-        return draw(named, task -> task.cpu().minus(earlier.getOrDefault(task.id(), task.cpu())).toMillis())
-                .or(() -> draw(named, task -> task.cpu().toMillis())).or(() -> draw(named, task -> 1));
+        Map<Long, Long> switchesBefore = threads.contextSwitches();
+        Optional<Task> chosen = Optional.empty();
+        for (int sample = 0; chosen.isEmpty() && sample < SAMPLES_MAX && Deadline.pause(SAMPLE_MILLIS); sample++) {
+            List<Task> now = candidates(threads.tasks());
+            chosen = draw(now, task -> task.cpu().minus(cpuBefore.getOrDefault(task.id(), task.cpu())).toMillis());
+            if (chosen.isEmpty()) {
+                Map<Long, Long> switches = threads.contextSwitches();
+                chosen = draw(now, task -> switches.containsKey(task.id()) && switchesBefore.containsKey(task.id())
+                        ? switches.get(task.id()) - switchesBefore.get(task.id()) : 0);
+            }
+        }
+        return chosen;
     }
 
     private Optional<Task> draw(List<Task> tasks, ToLongFunction<Task> weight) {

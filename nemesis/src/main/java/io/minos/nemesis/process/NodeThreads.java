@@ -3,9 +3,11 @@ package io.minos.nemesis.process;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -28,6 +30,9 @@ public record NodeThreads(Host host, List<Long> pids) {
             """;
     private static final String THREADS = "for pid; do cat /proc/$pid/task/*/stat; done 2>/dev/null; exit 0";
     private static final String PROCESSES = "for pid; do cat /proc/$pid/stat; done 2>/dev/null; exit 0";
+    private static final String SWITCHES =
+            "for pid; do grep -H ctxt_switches /proc/$pid/task/*/status; done 2>/dev/null; exit 0";
+    private static final Pattern SWITCH_COUNT = Pattern.compile("/proc/\\d+/task/(\\d+)/status:\\w+:\\s*(\\d+)");
     /** The fields are id, name, state, ten others, user time and system time. */
     private static final Pattern STAT = Pattern.compile("(\\d+) \\((.*)\\) (\\S)(?: \\S+){10} (\\d+) (\\d+) [^)]*");
 
@@ -60,14 +65,23 @@ public record NodeThreads(Host host, List<Long> pids) {
         return tasks().stream().filter(task -> task.id() == id).findFirst();
     }
 
+    /** Returns how often each thread has left a processor, by its id. This shows work too short for {@link #TICK}. */
+    public Map<Long, Long> contextSwitches() throws IOException {
+        return lines(SWITCHES).map(SWITCH_COUNT::matcher).filter(Matcher::matches).collect(Collectors.toMap(
+                count -> Long.valueOf(count.group(1)), count -> Long.valueOf(count.group(2)), Long::sum));
+    }
+
     /** Returns the processor time of all threads, also of those that have ended. */
     public Duration cpu() throws IOException {
         return read(PROCESSES).stream().map(Task::cpu).reduce(Duration.ZERO, Duration::plus);
     }
 
+    private Stream<String> lines(String script) throws IOException {
+        return host.run(script, pids.stream().map(String::valueOf).toArray(String[]::new)).lines();
+    }
+
     private List<Task> read(String script) throws IOException {
-        return host.run(script, pids.stream().map(String::valueOf).toArray(String[]::new)).lines().map(STAT::matcher)
-                .filter(Matcher::matches)
+        return lines(script).map(STAT::matcher).filter(Matcher::matches)
                 .map(stat -> new Task(Long.parseLong(stat.group(1)), stat.group(2), stat.group(3).charAt(0),
                         TICK.multipliedBy(Long.parseLong(stat.group(4)) + Long.parseLong(stat.group(5)))))
                 .filter(task -> task.state() != 'Z' && task.state() != 'X').toList();

@@ -183,6 +183,18 @@ final class SlowProcessFaultsTest {
     }
 
     @Test
+    void a_thread_that_only_sleeps_is_not_stalled() throws IOException {
+        assumeStalls();
+        Fault stall = injection(STALL.with("thread", "Signal Dispatch"), writers().pid()).fault();
+
+        stall.inject(seen::add);
+        stall.heal(seen::add);
+
+        assertThat(Evidence.prove(seen)).isFalse();
+        assertThat(seen).singleElement().extracting(Evidence::detail).asString().contains("no thread that could be stalled ran");
+    }
+
+    @Test
     void a_process_with_a_stalled_thread_can_still_be_killed() throws Exception {
         assumeStalls();
         Process writers = writers();
