@@ -166,6 +166,28 @@ class ShrinkingTest {
     }
 
     @Test
+    void the_draft_of_a_crash_at_a_system_call_has_the_crash_and_the_restart() throws IOException {
+        Path run = Files.createDirectory(temporary.resolve("crash"));
+        Judgement judgement = LostWriteRun.judged(run, """
+                0 "process":"runner","type":"info","f":"run","value":{"historyVersion":1,"target":"etcd"}
+                10 NEMESIS"fault-inject","value":{"id":"f1","kind":"io-point","target":["n1"],"parameters":{"call":"ftruncate"}}
+                20 "process":"0","node":"n1","type":"invoke","f":"add","value":{"key":"s/0/1","value":"e"}
+                30 "process":"0","node":"n1","type":"ok","f":"add","value":{"key":"s/0/1","value":"e"}
+                40 "process":"runner","type":"info","f":"node-state","value":{"node":"n1","state":"exited","detail":"wanted"}
+                50 NEMESIS"fault-active","value":{"id":"f1","evidence":[{"what":"system-call","detail":"n1: killed before ftruncate on log"}]}
+                60 NEMESIS"fault-heal","value":{"id":"f1"}
+                70 NEMESIS"fault-healed","value":{"id":"f1","evidence":[],"effective":true}
+                80 "process":"1","node":"n1","type":"invoke","f":"members","value":{"prefix":"s/0/"}
+                90 "process":"1","node":"n1","type":"ok","f":"members","value":{"prefix":"s/0/","kvs":[],"count":0}
+                """.replace("NEMESIS", "\"process\":\"nemesis\",\"type\":\"info\",\"f\":"));
+        FailingRun failing = FailingRun.of(run, ScenarioFile.parse("f", LostWriteRun.SCENARIO), judgement, LostWriteRun.LOST).orElseThrow();
+
+        assertThat(new EventSequence(failing).markdown()).containsSubsequence("are traced.", "`write s/0/1=e`",
+                "**0.040 s** n1 crashes: `n1: killed before ftruncate on log`", "n1 is started again", "`range s/0/*`");
+        assertThat(FaultWords.brief(failing.injected().get(0), "the leader")).isEqualTo("a crash of the leader at ftruncate");
+    }
+
+    @Test
     void an_error_has_the_message_of_its_own_store() {
         assertThat(StoreTerms.of("etcd").error("compacted"))
                 .isEqualTo("etcdserver: mvcc: required revision has been compacted");

@@ -171,9 +171,21 @@ final class EventSequence {
                     ? " (the " + terms.leader() + ")" : "";
             steps.add(new Step(fault.injectedNanos(), -1, FaultWords.injected(fault, who + role)
                     + (fault.effective() ? "" : " There is no evidence that this had an effect.")));
+            if (FaultWords.crashedAtCall(fault)) {
+                fault.target().forEach(node -> addCrash(fault, node));
+            }
             run.events().faultNanos(F.FAULT_HEAL, fault.id()).stream().filter(nanos -> nanos <= seenNanos)
                     .forEach(nanos -> steps.add(new Step(nanos, -1, FaultWords.healed(fault, who))));
         }
+    }
+
+    /** The node runs on after the injection of an {@code io-point}, until it makes the call. */
+    private void addCrash(FaultRecord fault, String node) {
+        FaultWords.hit(fault, node).ifPresent(hit -> run.events().notes(F.NODE_STATE)
+                .filter(note -> note.timeNanos() >= fault.injectedNanos() && note.timeNanos() <= seenNanos
+                        && RunEvents.text(note, "node").equals(node) && RunEvents.text(note, "state").equals("exited"))
+                .findFirst().ifPresent(exit -> steps.add(new Step(exit.timeNanos(), -1,
+                        DraftText.prose(node) + " crashes: " + DraftText.code(hit) + "."))));
     }
 
     private void addCluster(long fromNanos) {

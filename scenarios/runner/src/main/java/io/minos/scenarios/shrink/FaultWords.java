@@ -3,12 +3,14 @@ package io.minos.scenarios.shrink;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.nemesis.fault.FaultKind;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Says what a fault did, for somebody who does not know the kinds of faults. */
 final class FaultWords {
     private static final String SYSTEM_CALL = "system-call: ";
+    private static final Set<String> CRASHES = Set.of("kill", "power-cut", "torn-write");
 
     private FaultWords() {}
 
@@ -30,10 +32,10 @@ final class FaultWords {
         if (!sentence.isEmpty()) {
             return sentence + ".";
         }
-        Optional<String> hit = fault.evidence().stream().filter(line -> line.startsWith(SYSTEM_CALL)).findFirst();
-        if (fault.kind().equals(FaultKind.IO_POINT.text()) && hit.isPresent()) {
-            return "From now on the system calls of " + who + " are traced, until this happens: "
-                    + DraftText.code(hit.get().substring(SYSTEM_CALL.length())) + ".";
+        Optional<String> hit = hit(fault);
+        if (hit.isPresent()) {
+            return "From now on the system calls of " + who + " are traced"
+                    + (crashedAtCall(fault) ? "." : ", until this happens: " + DraftText.code(hit.get()) + ".");
         }
         String parameters = fault.parameters().entrySet().stream()
                 .map(parameter -> DraftText.code(parameter.getKey() + "=" + parameter.getValue()))
@@ -44,9 +46,31 @@ final class FaultWords {
                         .map(kind -> " " + DraftText.prose(kind.deed())).findFirst().orElse("");
     }
 
+    /** Returns what an {@code io-point} did to which call; empty for other faults, and if it hit none. */
+    static Optional<String> hit(FaultRecord fault) {
+        return hits(fault).findFirst();
+    }
+
+    /** As {@link #hit(FaultRecord)}, on one of the fault's targets. */
+    static Optional<String> hit(FaultRecord fault, String node) {
+        return hits(fault).filter(hit -> hit.startsWith(node + ": ")).findFirst();
+    }
+
+    private static Stream<String> hits(FaultRecord fault) {
+        return fault.evidence().stream()
+                .filter(line -> fault.kind().equals(FaultKind.IO_POINT.text()) && line.startsWith(SYSTEM_CALL))
+                .map(line -> line.substring(SYSTEM_CALL.length()));
+    }
+
+    /** Returns whether this is an {@code io-point} that ended the node's process. */
+    static boolean crashedAtCall(FaultRecord fault) {
+        return fault.effective() && hit(fault).isPresent()
+                && CRASHES.contains(String.valueOf(fault.parameters().getOrDefault("action", "kill")));
+    }
+
     static String healed(FaultRecord fault, String who) {
         String is = fault.target().size() > 1 ? " are " : " is ";
-        return switch (fault.kind()) {
+        return switch (crashedAtCall(fault) ? "kill" : fault.kind()) {
             case "kill", "power-cut" -> who + is + "started again on the same data directory.";
             case "pause" -> who + is + "continued with SIGCONT.";
             case "partition", "partition-one-way", "client-partition" -> "The network works again.";
@@ -56,6 +80,10 @@ final class FaultWords {
 
     /** Returns a few words for a title, such as {@code the leader is paused}. */
     static String brief(FaultRecord fault, String role) {
+        if (crashedAtCall(fault)) {
+            Object call = fault.parameters().get("call");
+            return "a crash of " + role + " at " + (call == null ? "a system call" : call);
+        }
         String is = fault.target().size() > 1 ? " are " : " is ";
         return switch (fault.kind()) {
             case "kill" -> role + is + "killed";
