@@ -174,12 +174,13 @@ class HuntTest {
         violating("gap").perform(prepared, Hunt.PREPARATION_SEED);
 
         try (Hunt hunt = open(runs(2))) {
-            hunt.adopt(prepared);
+            hunt.adopt(prepared, Duration.ofSeconds(15));
             assertThat(hunt.perform().orElseThrow().exitCode()).isEqualTo(1);
         }
 
         assertThat(runner.performed).containsExactly(1L);
         assertThat(json().path("findings")).hasSize(1);
+        assertThat(json().at("/findings/0/foundAfterMillis").asLong()).isEqualTo(15_000);
         assertThat(prepared.resolve("scenario.yaml")).exists();
     }
 

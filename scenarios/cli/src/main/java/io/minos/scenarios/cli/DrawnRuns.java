@@ -128,22 +128,23 @@ final class DrawnRuns implements HuntRunner {
         }
         if (!Files.exists(directory.resolve(IoPointLearning.FILE))) {
             console.accept("Learning the store's I/O points, which takes about 15 s.");
+            long startNanos = System.nanoTime();
             try {
                 IoPointLearning.cached(subject, directory);
             } catch (IOException | RuntimeException e) {
                 console.accept("No I/O points were learned, so io-point aims at any call: " + FailureLog.line(e));
             }
-            clearLearningRun(hunt, directory);
+            clearLearningRun(hunt, directory, Duration.ofNanos(System.nanoTime() - startNanos));
         }
         useIoPoints(directory);
     }
 
     /** The run counts for the hunt only if it shows a violation. Otherwise a gate must not find it. */
-    private static void clearLearningRun(Hunt hunt, Path directory) throws IOException {
+    private static void clearLearningRun(Hunt hunt, Path directory, Duration took) throws IOException {
         Path run = directory.resolve(IoPointLearning.RUN);
         Path result = run.resolve(Reports.RESULT);
         if (Files.exists(result) && JudgementFile.read(result).verdict() == Verdict.INVALID) {
-            hunt.adopt(run);
+            hunt.adopt(run, took);
         } else if (Files.exists(directory.resolve(IoPointLearning.FILE))) {
             FileTrees.delete(run);
         } else { // its logs say why nothing was learned

@@ -103,8 +103,10 @@ public final class Hunt implements AutoCloseable {
     /**
      * Moves a judged run that prepared the hunt among its runs, as that of {@link #PREPARATION_SEED}, so that its
      * violations are findings like any other. Its scenario file stays behind too, for its replay command.
+     *
+     * @param took counts toward the hunt's time
      */
-    public void adopt(Path run) throws IOException {
+    public void adopt(Path run, Duration took) throws IOException {
         lock.lock();
         try {
             if (stopped || directory.isJudged(PREPARATION_SEED)) {
@@ -115,7 +117,7 @@ public final class Hunt implements AutoCloseable {
             Files.move(run, place, StandardCopyOption.REPLACE_EXISTING);
             Path scenario = place.resolve(HuntDirectory.SCENARIO);
             Files.copy(scenario, Files.createDirectories(run).resolve(HuntDirectory.SCENARIO));
-            HuntedRun adopted = directory.end(PREPARATION_SEED, Optional.of(ScenarioFile.read(scenario)), Duration.ZERO);
+            HuntedRun adopted = directory.end(PREPARATION_SEED, Optional.of(ScenarioFile.read(scenario)), took);
             HuntText.ofRun(adopted, before, directory.state(), directory.path()).forEach(console);
         } finally {
             lock.unlock();

@@ -32,8 +32,8 @@ final class HuntText {
         Shard shard = hunt.campaign().shard();
         return "Hunting on " + hunt.subject().title() + " from seed " + hunt.firstSeed()
                 + (shard.equals(Shard.WHOLE) ? "" : ", shard " + shard) + ", in " + directory
-                + (hunt.runs().isEmpty() ? "" : "; resuming after " + Units.count(hunt.runs().size(), "run") + " and "
-                        + time(hunt.spent()));
+                + (hunt.runs().stream().allMatch(run -> run.seed() == Hunt.PREPARATION_SEED) ? ""
+                        : "; resuming after " + Units.count(hunt.runs().size(), "run") + " and " + time(hunt.spent()));
     }
 
     /** It fits into 80 columns, since a terminal cannot rewrite a line that wraps. */
@@ -153,8 +153,8 @@ final class HuntText {
         int valid = hunt.runs(Ending.VALID).size();
         return switch (hunt.campaign().ending()) {
             case INVALID -> violations(hunt) + " in " + Units.count(hunt.runs(Ending.INVALID).size()) + " of " + runs
-                    + (hunt.findings().isEmpty() ? ", and nothing new. --avoid-known-bugs skips the requests that"
-                            + " are known to trigger them." : ".");
+                    + (hunt.findings().isEmpty() ? ", and nothing new. --avoid-known-bugs skips the triggers of"
+                            + " some known bugs, but not of all." : ".");
             case FAILED -> "Minos itself failed in " + hunt.runs(Ending.FAILED).size() + " of " + runs
                     + ". No run showed a violation.";
             case MISSING -> "No run showed a violation, but the hunt lacks the result of "
