@@ -7,6 +7,7 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import java.time.Duration;
 import java.util.HashMap;
@@ -20,7 +21,7 @@ import java.util.Set;
 import java.util.stream.StreamSupport;
 
 /**
- * Checks that the cluster comes back: once every fault is healed it takes writes again, and every node answers again. Only an
+ * Checks that the cluster comes back: once every fault is healed, every node accepts writes and answers reads again. Only an
  * outage that lasts to the end of the history is a violation; limits on passing outages belong to {@link AvailabilityCheck}.
  */
 public final class RecoveryCheck implements Check {
@@ -34,6 +35,28 @@ public final class RecoveryCheck implements Check {
     private record Outage(Operation first, Operation last) {
         long nanos() {
             return last.invokedNanos() - first.invokedNanos();
+        }
+
+        /** Returns the end of a sentence about the outage. */
+        String ending() {
+            return last.error() == null ? "." : " (last error: " + last.error() + ").";
+        }
+    }
+
+    /** A node can lose one of these and keep the other. */
+    private enum Service {
+        WRITES("node-no-writes", "accepted no write"), READS("node-no-reads", "answered no read");
+
+        private final String anomaly;
+        private final String missing;
+
+        Service(String anomaly, String missing) {
+            this.anomaly = anomaly;
+            this.missing = missing;
+        }
+
+        boolean includes(Operation operation) {
+            return this == READS ? operation.action().readOnly() : !Changes.requested(operation).isEmpty();
         }
     }
 
@@ -49,8 +72,8 @@ public final class RecoveryCheck implements Check {
 
     @Override
     public CheckResult check(History history, Budget budget) {
-        Ruling ruling = new Ruling(NAME, "Within " + BOUND.toSeconds() + " s after the last fault is healed, the cluster accepts writes "
-                + "and every node answers.", history);
+        Ruling ruling = new Ruling(NAME, "Within " + BOUND.toSeconds() + " s after the last fault is healed, every node accepts writes "
+                + "and answers reads.", history);
         long healed = WatchCheck.healedNanos(history);
         Optional<String> unhealed = healed == Long.MAX_VALUE ? Optional.of("a fault was never healed") : failedHeal(history);
         List<Operation> since = history.operations().stream().filter(operation -> operation.invokedNanos() >= healed && needsQuorum(operation)).toList();
@@ -63,21 +86,47 @@ public final class RecoveryCheck implements Check {
         }
         Set<String> looping = inCrashLoop(history, subjects, healed);
         boolean majorityLoops = looping.size() > history.run().path("nodes").size() / 2;
+        Set<String> down = new HashSet<>();
         subjects.forEach((node, requests) -> outage(requests).ifPresent(outage -> {
             String what = (node.isEmpty() ? "The cluster accepted no write" : node + " answered no request") + " for "
                     + outage.nanos() / 1_000_000_000 + " s " + when;
             String cause = looping.contains(node) ? ": it exited whenever it was started"
                     : majorityLoops ? ": a majority of the nodes exited whenever they were started" : "";
             if ((outage.nanos() >= BOUND.toNanos() || !cause.isEmpty()) && unhealed.isEmpty()) {
-                ruling.anomaly(node.isEmpty() ? "no-writes" : "node-down", what + ", and did not recover" + cause
-                        + (outage.last().error() == null ? "." : " (last error: " + outage.last().error() + ")."), null, outage.first(), outage.last());
+                down.add(node);
+                ruling.anomaly(node.isEmpty() ? "no-writes" : "node-down", what + ", and did not recover" + cause + outage.ending(),
+                        null, outage.first(), outage.last());
             } else if (requests.stream().noneMatch(Operation::ok)) {
                 ruling.doubt(unhealed.orElse((node.isEmpty() ? "no write" : "no request to " + node) + " succeeded " + when
                         + ", and the history ends too soon to call that permanent"));
             }
         }));
+        if (unhealed.isEmpty() && RunOrigin.of(history) != RunOrigin.FOREIGN) {
+            subjects.forEach((node, requests) -> {
+                if (node.isEmpty() || down.contains(node)) return;
+                if (!down.contains("")) checkPartialOutage(Service.WRITES, node, requests, when, ruling);
+                checkPartialOutage(Service.READS, node, requests, when, ruling);
+            });
+        }
         if (since.isEmpty()) ruling.doubt(unhealed.orElse("no request was sent " + when));
         return ruling.result(healed == 0 ? "the cluster served until the end" : "the cluster served again " + when);
+    }
+
+    /**
+     * Checks a node that may still answer other requests. Only Minos's own probes oblige it, because a user's client may
+     * send a node requests that it rightly refuses, such as writes to a follower.
+     */
+    private static void checkPartialOutage(Service service, String node, List<Operation> ofNode, String when, Ruling ruling) {
+        List<Operation> requests = ofNode.stream().filter(service::includes).toList();
+        outage(requests).filter(outage -> requests.stream().anyMatch(request -> request.index() >= outage.first().index()
+                && request.action().firstKey().startsWith(Anomaly.PROBE_PREFIX))).ifPresent(outage -> {
+            if (outage.nanos() >= BOUND.toNanos()) {
+                ruling.anomaly(service.anomaly, node + " " + service.missing + " for " + outage.nanos() / 1_000_000_000 + " s " + when
+                        + ", and did not recover" + outage.ending(), null, outage.first(), outage.last());
+            } else if (requests.stream().noneMatch(Operation::ok) && ofNode.stream().anyMatch(Operation::ok)) {
+                ruling.doubt(node + " " + service.missing + " " + when + ", and the history ends too soon to call that permanent");
+            }
+        });
     }
 
     /** Returns the nodes that have been in a crash loop since the heal and since their last success. */

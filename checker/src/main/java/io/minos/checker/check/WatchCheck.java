@@ -132,6 +132,7 @@ public final class WatchCheck implements Check {
 
     /** When the last fault was healed; never, if one was not. */
     static long healedNanos(History history) {
-        return Faults.of(history).stream().mapToLong(fault -> fault.healedNanos() == null ? Long.MAX_VALUE : fault.healedNanos()).max().orElse(0);
+        return Faults.of(history).stream().filter(fault -> fault.evidence().stream().noneMatch(seen -> seen.startsWith("not-injected")))
+                .mapToLong(fault -> fault.healedNanos() == null ? Long.MAX_VALUE : fault.healedNanos()).max().orElse(0);
     }
 }

@@ -14,6 +14,7 @@ import io.minos.checker.history.Notation;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.registry.CheckRegistry;
+import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.SkippedCheck;
@@ -84,6 +85,35 @@ class NoPassWithoutEvidenceTest {
             """)
     void a_cluster_that_does_not_come_back_is_invalid(String expected, String line) {
         expect(new RecoveryCheck(), expected, "nodes n1 n2 | " + line);
+    }
+
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(delimiter = ';', textBlock = """
+            INVALID node-no-writes; 1:n2? w p/n2 1 | +70000 | 2:n2? w p/n2 2 | 0:n2 r x 1
+            INVALID node-no-reads;  0:n2! r p/n2 | +70000 | 0:n2! r p/n2 | 0:n2 w p/n2 1
+            INVALID node-down;      0:n2! w p/n2 1 | 0:n2! r p/n2 | +70000 | 0:n2! w p/n2 2 | 0:n2! r p/n2
+            UNKNOWN;                0:n2! w p/n2 1 | +50000 | 0:n2! w p/n2 2 | 0:n2 r x 1
+            VALID;                  0:n2! w p/n2 1 | +70000 | 0:n2 w p/n2 2 | 0:n2 r x 1
+            VALID;                  0:n2! w x 2 | +70000 | 0:n2! w x 3 | 0:n2 r x 1
+            """)
+    void a_node_must_recover_for_the_probes_of_both_writes_and_reads(String expected, String line) {
+        List<Event> events = Notation.events("nodes n1 n2 | " + line + " | 0 w x 4");
+        ((ObjectNode) events.get(0).value()).put("target", "etcd").put("concurrency", 1);
+
+        CheckResult result = new RecoveryCheck().check(History.of(events), Budget.unlimited());
+
+        assertThat((result.verdict() + " " + String.join(" ", result.anomalies().stream().map(Anomaly::kind).toList())).strip())
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void a_fault_that_was_never_injected_is_not_the_last_one_to_be_healed() {
+        List<Event> events = Notation.events("fault f1 pause n1 | healed f1 true | 0 w x 1 | +5000 | fault m kill n1 | healed m false");
+        ((ObjectNode) events.get(events.size() - 1).value()).putArray("evidence").addObject()
+                .put("what", "not-injected").put("detail", "the load ended before it was due");
+        History history = History.of(events);
+
+        assertThat(WatchCheck.healedNanos(history)).isLessThanOrEqualTo(history.operations().get(0).invokedNanos());
     }
 
     @ParameterizedTest(name = "{0}: {1}")

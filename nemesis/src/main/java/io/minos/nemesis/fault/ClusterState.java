@@ -28,8 +28,8 @@ public interface ClusterState {
     }
 
     /**
-     * Returns whether every node has accepted a write that was sent after the first of a series of calls. The series
-     * ends with the answer true.
+     * Returns whether every node has served a write and a read that were sent after the first of a series of calls.
+     * The series ends with the answer true.
      */
     default boolean hasRecovered() {
         return false;

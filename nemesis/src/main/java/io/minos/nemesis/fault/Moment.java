@@ -106,12 +106,12 @@ public sealed interface Moment {
     record Recovered() implements Moment {
         @Override
         public String words() {
-            return "every node had accepted a write";
+            return "every node served writes and reads";
         }
 
         @Override
         public Optional<Seen> in(ClusterState now) {
-            return now.hasRecovered() ? Optional.of(new Seen(Optional.empty(), "every node has accepted a write")) : Optional.empty();
+            return now.hasRecovered() ? Optional.of(new Seen(Optional.empty(), "every node serves writes and reads")) : Optional.empty();
         }
     }
 

@@ -20,7 +20,7 @@ public sealed interface Trigger {
         return Optional.empty();
     }
 
-    /** Returns whether it waits until every node accepts writes. */
+    /** Returns whether it waits until every node serves writes and reads. */
     default boolean awaitsRecovery() {
         return moment().filter(Moment.Recovered.class::isInstance).isPresent();
     }

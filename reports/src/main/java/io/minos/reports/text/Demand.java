@@ -59,6 +59,8 @@ public final class Demand {
             Map.entry("behind", "Once every fault is healed, all members must reach the same revision."),
             Map.entry("no-writes", "Once every fault is healed, the cluster must accept writes again."),
             Map.entry("node-down", "Once every fault is healed, every node must answer again."),
+            Map.entry("node-no-writes", "Once every fault is healed, every node must accept writes again."),
+            Map.entry("node-no-reads", "Once every fault is healed, every node must answer reads again."),
             Map.entry("term-fell", "The term that a member reports must never decrease."),
             Map.entry("unwritten", "A response must show only values that were written."),
             Map.entry("other-request", "A response must answer the request that was sent."),

@@ -209,13 +209,14 @@ class RunTest {
         assertThat(idle.calls).contains("inject pause [n3]").doesNotContain("heal kill [n2]").endsWith("heal all");
     }
 
-    @Test
-    void a_fault_that_awaits_recovery_comes_after_a_recorded_write_has_succeeded_on_the_last_node() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {F.WRITE, F.READ})
+    void a_fault_that_awaits_recovery_comes_after_a_recorded_probe_has_succeeded_on_the_last_node(String f) throws Exception {
         var refusals = new AtomicInteger(5);
         var cluster = new MemoryCluster() {
             @Override
             Outcome<Answer> intercept(String node, Operation operation) {
-                boolean refuses = operation instanceof Operation.Write write && write.key().equals(OWN_PREFIX + "n3")
+                boolean refuses = operation.f().equals(f) && operation.asked().firstKey().equals(OWN_PREFIX + "n3")
                         && refusals.getAndDecrement() > 0;
                 return refuses ? Outcome.of(new CallError("no-leader", true, "")) : null;
             }

@@ -76,7 +76,7 @@ final class FaultTimetable {
     }
 
     /**
-     * Lets the first fault from this time on wait until every node accepts writes. An election or a restart cures most
+     * Lets the first fault from this time on wait until every node serves again. An election or a restart cures most
      * hangs, so the check {@code recovery} would otherwise see only those that the last fault leaves.
      */
     void awaitRecovery(long at) {

@@ -61,8 +61,8 @@ final class FinalPhase implements LoadDriver {
     private final ProcessIds ids;
     private final List<String> prefixes;
     private final Map<String, Long> lastRevisions = new HashMap<>();
-    private final RecoveryProbe recovery = new RecoveryProbe(this::write);
-    /** The nodes that have not taken a write since the heal. Nothing waits for them a second time. */
+    private final RecoveryProbe recovery = new RecoveryProbe(this::serves);
+    /** The nodes that have not served since the heal. Nothing waits for them a second time. */
     private final Set<String> down = recovery.down();
     /** How often each node had crashed when the recovery began. */
     private final Map<String, Integer> crashesBefore = new HashMap<>();
@@ -105,17 +105,20 @@ final class FinalPhase implements LoadDriver {
         return down.isEmpty();
     }
 
-    /** Returns whether every node accepts writes during the load, as {@link RecoveryProbe#pollRound} finds out. */
+    /** Returns whether every node serves during the load, as {@link RecoveryProbe#pollRound} finds out. */
     boolean pollRecovery() {
         return recovery.pollRound(system.nodes());
     }
 
-    private CompletableFuture<Outcome<Answer>> write(String node) {
-        return send(node, system::connect, timeout,
-                Operation.of(new Action.Write(SystemUnderTest.OWN_PREFIX + node, "recovered-" + written++)));
+    /** Sends a write and a read together, so that the history shows for how long each of them has failed. */
+    private CompletableFuture<Boolean> serves(String node) {
+        String key = SystemUnderTest.OWN_PREFIX + node;
+        return send(node, system::connect, timeout, Operation.of(new Action.Write(key, "recovered-" + written++)))
+                .thenCombine(send(node, system::connect, timeout, Operation.of(new Action.Read(key))),
+                        (write, read) -> write.success().isPresent() && read.success().isPresent());
     }
 
-    /** Restarts what is dead, and writes to the nodes that are down. */
+    /** Restarts what is dead, and probes the nodes that are down. */
     private void probe() {
         helpOut();
         recovery.send();

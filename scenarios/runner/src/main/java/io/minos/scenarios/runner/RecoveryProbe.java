@@ -1,7 +1,5 @@
 package io.minos.scenarios.runner;
 
-import io.minos.client.Outcome;
-import io.minos.client.operation.Answer;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -12,38 +10,38 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** Writes through each node until a write has succeeded there. One thread at a time may use it. */
+/** Probes each node until it serves. One thread at a time may use it. */
 final class RecoveryProbe {
-    private final Function<String, CompletableFuture<Outcome<Answer>>> write;
+    private final Function<String, CompletableFuture<Boolean>> serves;
     private final Set<String> down = new LinkedHashSet<>();
-    private final Map<String, CompletableFuture<Outcome<Answer>>> outstanding = new LinkedHashMap<>();
+    private final Map<String, CompletableFuture<Boolean>> outstanding = new LinkedHashMap<>();
 
-    /** @param write sends a write to a node, and completes within the request's timeout */
-    RecoveryProbe(Function<String, CompletableFuture<Outcome<Answer>>> write) {
-        this.write = write;
+    /** @param serves sends requests to a node, and completes within their timeout with whether all have succeeded */
+    RecoveryProbe(Function<String, CompletableFuture<Boolean>> serves) {
+        this.serves = serves;
     }
 
-    /** Counts these nodes as down. Writes that were sent before no longer prove anything. */
+    /** Counts these nodes as down. Probes that were sent before no longer prove anything. */
     void begin(Collection<String> nodes) {
         settle();
         down.addAll(nodes);
     }
 
-    /** Returns the nodes that have not accepted a write since {@link #begin}. */
+    /** Returns the nodes that have not served since {@link #begin}. */
     Set<String> down() {
         return Collections.unmodifiableSet(down);
     }
 
-    /** Sends a write to each node that is down and has none outstanding. */
+    /** Sends a probe to each node that is down and has none outstanding. */
     void send() {
-        down.forEach(node -> outstanding.computeIfAbsent(node, write));
+        down.forEach(node -> outstanding.computeIfAbsent(node, serves));
     }
 
     /**
-     * Writes through all of these nodes in rounds, one step with each call and without waiting. A success from an
-     * earlier round proves nothing, because that node may have hung while another was still down.
+     * Probes all of these nodes in rounds, one step with each call and without waiting. A success from an earlier
+     * round proves nothing, because that node may have hung while another was still down.
      *
-     * @return whether every write of a round has succeeded; the next call then starts a new round
+     * @return whether every probe of a round has succeeded; the next call then starts a new round
      */
     boolean pollRound(Collection<String> nodes) {
         if (outstanding.isEmpty()) {
@@ -60,13 +58,13 @@ final class RecoveryProbe {
         return take(outstanding.keySet().stream().filter(node -> outstanding.get(node).isDone()).toList());
     }
 
-    /** As {@link #collect}, but waits for all outstanding writes. */
+    /** As {@link #collect}, but waits for all outstanding probes. */
     List<String> settle() {
         return take(List.copyOf(outstanding.keySet()));
     }
 
     private List<String> take(List<String> nodes) {
-        List<String> recovered = nodes.stream().filter(node -> outstanding.get(node).join().success().isPresent()).toList();
+        List<String> recovered = nodes.stream().filter(node -> outstanding.get(node).join()).toList();
         nodes.forEach(outstanding::remove);
         recovered.forEach(down::remove);
         return recovered;

@@ -60,7 +60,9 @@ final class IssueDraft {
             entry("reliable", "a watch misses an event"), entry("resumable", "a resumed watch misses an event"),
             entry("refused-txn-applied", "a transaction that returned an error is applied"),
             entry("refused-write", "a write that returned an error is applied"),
-            entry("no-writes", "the cluster does not recover"), entry("node-down", "a node does not recover"));
+            entry("no-writes", "the cluster does not recover"), entry("node-down", "a node does not recover"),
+            entry("node-no-writes", "a node no longer accepts writes"),
+            entry("node-no-reads", "a node no longer answers reads"));
 
     private final FailingRun run;
     private final ShrinkResult result;
@@ -278,7 +280,8 @@ final class IssueDraft {
         add("## How to reproduce", "Save this as `scenario.yaml`"
                 + (run.scenario().cluster().target().contains(":") ? ", and adjust the path in `target`:" : ":"),
                 DraftText.block("yaml", SavedScenario.text(run.scenario())));
-        description().ifPresent(text -> add("`target` names this file, whose `cluster` says how the nodes are started:",
+        description().ifPresent(text -> add("`target` names this file, whose `cluster` says how the nodes are started."
+                        + " Any workloads and faults in it are not used:",
                 DraftText.block("yaml", text)));
         add(DraftText.block("sh", "minos " + mutant + "run scenario.yaml"),
                 "Minos " + DraftText.prose(run.fact("version")) + " starts the nodes, runs the load and the faults, and"
