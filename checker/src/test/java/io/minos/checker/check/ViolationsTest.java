@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ViolationsTest {
     private static CheckResult check(Check check, String line) {
@@ -46,10 +47,11 @@ class ViolationsTest {
         assertThat(result.violations()).anyMatch(violations -> violations.fingerprint().equals(Fingerprint.of("watch/watch/phantom")));
     }
 
-    @Test
-    void the_example_of_many_stale_reads_includes_the_write_that_was_missed() {
+    @ParameterizedTest
+    @ValueSource(strings = {"0 w K 1 | 1 r K -", "0 w K 1 | 0 w K 2 | 1 r K 1", "0 w K 1 | 0 w K 1 | 0 cas K 1 2 | 1 r K -"})
+    void many_stale_reads_have_one_fingerprint_and_an_example_with_the_write_that_was_missed(String ofKey) {
         CheckResult result = check(new LinearizableRegister(),
-                IntStream.range(0, 6).mapToObj(i -> "0 w K 1 | 0 w K 1 | 0 cas K 1 2 | 1 r K -".replace("K", "k" + i)).collect(Collectors.joining(" | ")));
+                IntStream.range(0, 6).mapToObj(i -> ofKey.replace("K", "k" + i)).collect(Collectors.joining(" | ")));
 
         assertThat(result.violations()).singleElement().satisfies(violations -> {
             assertThat(violations.count()).isEqualTo(6);

@@ -35,8 +35,10 @@ final class Zones {
 
     private static <A> List<Finding.Blocked> clash(Block<A> one, Block<A> other, Function<Span<A>, String> words) {
         List<Finding.Blocked> blocked = new ArrayList<>();
-        tell(one, other, words, blocked);
-        tell(other, one, words, blocked);
+        // The first is blamed. It is the one that was invoked last, since the history had no contradiction until then.
+        boolean otherIsLater = other.greatestCall() > one.greatestCall();
+        tell(otherIsLater ? one : other, otherIsLater ? other : one, words, blocked);
+        tell(otherIsLater ? other : one, otherIsLater ? one : other, words, blocked);
         return blocked;
     }
 
@@ -45,8 +47,8 @@ final class Zones {
         Span<A> second = after.lastToCall();
         if (second == null) return;
         String earlier = first == null ? "the initial value precedes all writes" : "#" + first.id() + " (" + words.apply(first) + ") had returned before it was called";
-        if (first != null) into.add(new Finding.Blocked(first.id(), words.apply(first) + " returned before #" + second.id() + " (" + words.apply(second) + ") was invoked, which orders their values; other operations require the opposite order"));
         into.add(new Finding.Blocked(second.id(), words.apply(second) + " comes too late: " + earlier + ", and its value was gone by then"));
+        if (first != null) into.add(new Finding.Blocked(first.id(), words.apply(first) + " returned before #" + second.id() + " (" + words.apply(second) + ") was invoked, which orders their values; other operations require the opposite order"));
     }
 
     /** Ids, first to last, if nothing clashes. */

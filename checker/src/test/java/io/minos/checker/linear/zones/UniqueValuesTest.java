@@ -116,18 +116,18 @@ final class UniqueValuesTest {
     @Test
     void a_value_that_was_there_before_and_after_another_is_told_by_those_that_show_it() {
         assertThat(blocked(write(1, 0, 9, "a"), read(2, 1, 2, "a"), write(3, 5, 6, "b"), read(4, 20, 22, "a"), read(5, 19, 21, "a"))).containsExactly(
-                new Finding.Blocked(2, "read x → a returned before #3 (write x=b) was invoked, which orders their values; other operations require the opposite order"),
-                new Finding.Blocked(3, "write x=b comes too late: #2 (read x → a) had returned before it was called, and its value was gone by then"),
+                new Finding.Blocked(4, "read x → a comes too late: #3 (write x=b) had returned before it was called, and its value was gone by then"),
                 new Finding.Blocked(3, "write x=b returned before #4 (read x → a) was invoked, which orders their values; other operations require the opposite order"),
-                new Finding.Blocked(4, "read x → a comes too late: #3 (write x=b) had returned before it was called, and its value was gone by then"));
+                new Finding.Blocked(3, "write x=b comes too late: #2 (read x → a) had returned before it was called, and its value was gone by then"),
+                new Finding.Blocked(2, "read x → a returned before #3 (write x=b) was invoked, which orders their values; other operations require the opposite order"));
     }
 
     @Test
     void what_was_there_at_first_does_not_come_back() {
         assertThat(blocked(new Span<>(1, 0, 1, new Action.Read(Cell.MISSING)), write(2, 2, 3, "a"), new Span<>(3, 4, 5, new Action.Read(Cell.MISSING)))).containsExactly(
-                new Finding.Blocked(2, "write x=a comes too late: the initial value precedes all writes, and its value was gone by then"),
+                new Finding.Blocked(3, "read x → missing comes too late: #2 (write x=a) had returned before it was called, and its value was gone by then"),
                 new Finding.Blocked(2, "write x=a returned before #3 (read x → missing) was invoked, which orders their values; other operations require the opposite order"),
-                new Finding.Blocked(3, "read x → missing comes too late: #2 (write x=a) had returned before it was called, and its value was gone by then"));
+                new Finding.Blocked(2, "write x=a comes too late: the initial value precedes all writes, and its value was gone by then"));
     }
 
     @Test
