@@ -53,18 +53,13 @@ public final class AvailabilityReckoning {
             if (active.value() != null) inForceNanos.putIfAbsent(active.value().path("id").asText(), active.timeNanos());
         }
         // Before and after these phases, Minos itself pauses between requests, such as to start the clients.
-        long begun = phaseIndex(history, "load").orElse(0);
-        long ended = Math.min(history.resumedIndex(), phaseIndex(history, "final").orElse(NEVER));
+        long begun = history.phaseIndex("load").orElse(0);
+        long ended = Math.min(history.resumedIndex(), history.phaseIndex("final").orElse(NEVER));
         this.asked = history.operations().stream()
                 .filter(operation -> operation.ofLoad() && operation.index() >= begun && operation.index() < ended).toList();
         this.successes = asked.stream().filter(Operation::ok).sorted(Comparator.comparingLong(Operation::completedNanos)).toList();
         this.succession = new Succession(history, successes);
         this.loadEndNanos = end(operation -> true).orElse(0);
-    }
-
-    private static OptionalLong phaseIndex(History history, String name) {
-        return history.notes(F.PHASE).stream().filter(phase -> phase.value() != null && phase.value().path("name").asText().equals(name))
-                .mapToLong(Event::index).findFirst();
     }
 
     /** Worked out once a history. */

@@ -61,7 +61,7 @@ final class ExcusePeriods {
         else KeyProjection.keys(operation.action(), consumer);
     }
 
-    private static Set<String> notInjected(History history) {
+    static Set<String> notInjected(History history) {
         Set<String> ids = new HashSet<>();
         for (Event note : history.notes(F.FAULT_HEALED)) {
             JsonNode value = note.value();

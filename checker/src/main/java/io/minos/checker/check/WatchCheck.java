@@ -132,7 +132,8 @@ public final class WatchCheck implements Check {
 
     /** When the last fault was healed; never, if one was not. */
     static long healedNanos(History history) {
-        return Faults.of(history).stream().filter(fault -> fault.evidence().stream().noneMatch(seen -> seen.startsWith("not-injected")))
+        Set<String> notInjected = ExcusePeriods.notInjected(history);
+        return Faults.of(history).stream().filter(fault -> !notInjected.contains(fault.id()))
                 .mapToLong(fault -> fault.healedNanos() == null ? Long.MAX_VALUE : fault.healedNanos()).max().orElse(0);
     }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
@@ -138,9 +139,14 @@ public final class History {
      * nothing while faults are healed, so rates and outages are measured before it.
      */
     public long resumedIndex() {
+        return phaseIndex("resumed").orElse(Long.MAX_VALUE);
+    }
+
+    /** Returns the index of the event with which this phase first begins. */
+    public OptionalLong phaseIndex(String name) {
         return notes(F.PHASE).stream()
-                .filter(phase -> phase.value() != null && phase.value().path("name").asText().equals("resumed"))
-                .mapToLong(Event::index).findFirst().orElse(Long.MAX_VALUE);
+                .filter(phase -> phase.value() != null && phase.value().path("name").asText().equals(name))
+                .mapToLong(Event::index).findFirst();
     }
 
     /** Whether the run names its nodes, as every run of a scenario does: then each is expected to have told revisions and its last state. */
