@@ -83,7 +83,7 @@ final class AuthDecisions {
         boolean mayAllow = states.stream().anyMatch(index -> missing(rights, bound(request, caller, index, true)).isEmpty());
         boolean mayDeny = states.stream().anyMatch(index -> !rights.stream().allMatch(bound(request, caller, index, false)::permit));
         if (wasAllowed && !mayAllow) {
-            reportAllowed(request, caller, rights, states.first());
+            reportAllowed(request, caller, rights, states);
         } else if (!wasAllowed && !mayDeny) {
             String summary = "#" + request.index() + " (" + request.f() + ") " + caller + " was denied by " + request.node()
                     + ", although the user had every permission that it needs.";
@@ -123,7 +123,12 @@ final class AuthDecisions {
         return rights.stream().filter(right -> right.certain() && !held.permit(right)).toList();
     }
 
-    private void reportAllowed(Operation request, Credentials caller, List<RequiredRight> rights, long state) {
+    /** Reports the state that comes closest to allowing the request, and prefers one in which a known bug would allow it. */
+    private void reportAllowed(Operation request, Credentials caller, List<RequiredRight> rights, NavigableSet<Long> states) {
+        Comparator<List<RequiredRight>> closest = Comparator.<List<RequiredRight>, Boolean>comparing(
+                lacking -> lacking.stream().anyMatch(right -> right.shape() == null)).thenComparing(List::size);
+        long state = states.stream()
+                .min(Comparator.comparing(index -> missing(rights, bound(request, caller, index, true)), closest)).orElseThrow();
         UserRights held = bound(request, caller, state, true);
         RequiredRight lacking = missing(rights, held).stream().min(Comparator.comparing(right -> right.shape() != null)).orElseThrow();
         String summary = "#" + request.index() + " (" + request.f() + ") " + caller + " was allowed by " + request.node()

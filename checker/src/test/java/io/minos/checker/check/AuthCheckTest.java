@@ -19,6 +19,7 @@ import io.minos.checker.known.KnownBugs;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Shapes;
 import io.minos.checker.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.List;
@@ -153,6 +154,19 @@ class AuthCheckTest {
             assertThat(anomaly.summary()).endsWith("as ann was allowed by n1, although it needs permission to read a.");
             assertThat(anomaly.operations()).contains(revocation.index());
             assertThat(anomaly.steps()).last().isEqualTo("The rights of ann were then at most: read [c, e); write [c, e), w.");
+        });
+    }
+
+    @Test
+    void a_concurrent_revocation_does_not_hide_the_right_that_was_missing_all_along() {
+        Event txn = invoke(ANN, "Txn", "{compare:[{key:'a'}],success:[{request_txn:{success:[{request_put:{key:'z'}}]}}]}");
+        change("UserRevokeRole", REVOKE);
+        complete(txn, OK, "{}");
+
+        assertThat(result().anomalies()).singleElement().satisfies(anomaly -> {
+            assertThat(anomaly.summary()).endsWith("although it needs permission to write z.");
+            assertThat(anomaly.shape()).isEqualTo(Shapes.NESTED_TXN);
+            assertThat(anomaly.steps()).last().asString().contains("read [a, c), [c, e)");
         });
     }
 
