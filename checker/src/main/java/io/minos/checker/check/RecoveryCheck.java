@@ -22,7 +22,7 @@ import java.util.stream.StreamSupport;
 
 /**
  * Checks that the cluster comes back: once every fault is healed, every node accepts writes and answers reads again. Only an
- * outage that lasts to the end of the history is a violation; limits on passing outages belong to {@link AvailabilityCheck}.
+ * outage that lasts until the final reads is a violation; limits on passing outages belong to {@link AvailabilityCheck}.
  */
 public final class RecoveryCheck implements Check {
     public static final String NAME = "recovery";
@@ -102,10 +102,11 @@ public final class RecoveryCheck implements Check {
             }
         }));
         if (unhealed.isEmpty() && RunOrigin.of(history) != RunOrigin.FOREIGN) {
+            long finalIndex = history.phaseIndex("final").orElse(Long.MAX_VALUE);
             subjects.forEach((node, requests) -> {
                 if (node.isEmpty() || down.contains(node)) return;
-                if (!down.contains("")) checkPartialOutage(Service.WRITES, node, requests, when, ruling);
-                checkPartialOutage(Service.READS, node, requests, when, ruling);
+                if (!down.contains("")) checkPartialOutage(Service.WRITES, node, requests, finalIndex, when, ruling);
+                checkPartialOutage(Service.READS, node, requests, finalIndex, when, ruling);
             });
         }
         if (since.isEmpty()) ruling.doubt(unhealed.orElse("no request was sent " + when));
@@ -115,10 +116,16 @@ public final class RecoveryCheck implements Check {
     /**
      * Checks a node that may still answer other requests. Only Minos's own probes oblige it, because a user's client may
      * send a node requests that it rightly refuses, such as writes to a follower.
+     *
+     * @param finalIndex where the final reads begin. They bypass the clients' route and may wait longer than clients do, so
+     *     their success does not undo an outage that has already exceeded the bound.
      */
-    private static void checkPartialOutage(Service service, String node, List<Operation> ofNode, String when, Ruling ruling) {
+    private static void checkPartialOutage(Service service, String node, List<Operation> ofNode, long finalIndex, String when,
+            Ruling ruling) {
         List<Operation> requests = ofNode.stream().filter(service::includes).toList();
-        outage(requests).filter(outage -> requests.stream().anyMatch(request -> request.index() >= outage.first().index()
+        Optional<Outage> beforeFinalReads = outage(requests.stream().filter(request -> request.index() < finalIndex).toList())
+                .filter(outage -> outage.nanos() >= BOUND.toNanos());
+        beforeFinalReads.or(() -> outage(requests)).filter(outage -> requests.stream().anyMatch(request -> request.index() >= outage.first().index()
                 && request.action().firstKey().startsWith(Anomaly.PROBE_PREFIX))).ifPresent(outage -> {
             if (outage.nanos() >= BOUND.toNanos()) {
                 ruling.anomaly(service.anomaly, node + " " + service.missing + " for " + outage.nanos() / 1_000_000_000 + " s " + when

@@ -91,6 +91,8 @@ class NoPassWithoutEvidenceTest {
     @CsvSource(delimiter = ';', textBlock = """
             INVALID node-no-writes; 1:n2? w p/n2 1 | +70000 | 2:n2? w p/n2 2 | 0:n2 r x 1
             INVALID node-no-reads;  0:n2! r p/n2 | +70000 | 0:n2! r p/n2 | 0:n2 w p/n2 1
+            INVALID node-no-reads;  0:n2! r p/n2 | +70000 | 0:n2! r p/n2 | 0:n2 w p/n2 1 | phase final | 0:n2 r x 1
+            VALID;                  0:n2! r p/n2 | +50000 | 0:n2! r p/n2 | 0:n2 w p/n2 1 | phase final | 0:n2 r x 1
             INVALID node-down;      0:n2! w p/n2 1 | 0:n2! r p/n2 | +70000 | 0:n2! w p/n2 2 | 0:n2! r p/n2
             UNKNOWN;                0:n2! w p/n2 1 | +50000 | 0:n2! w p/n2 2 | 0:n2 r x 1
             VALID;                  0:n2! w p/n2 1 | +70000 | 0:n2 w p/n2 2 | 0:n2 r x 1
