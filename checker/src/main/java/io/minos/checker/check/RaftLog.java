@@ -92,7 +92,9 @@ public final class RaftLog implements Check {
         Map<Long, TreeSet<String>> leaders = new TreeMap<>();
         logs.forEach((node, log) -> {
             try (Stream<String> lines = log.get()) {
-                lines.map(ELECTED::matcher).filter(Matcher::find).forEach(elected -> {
+                // Searching every line of a large log for the pattern would take longer than most checks.
+                Stream<String> candidates = lines.filter(line -> line.contains("LEADER") || line.contains("became leader"));
+                candidates.map(ELECTED::matcher).filter(Matcher::find).forEach(elected -> {
                     String term = elected.group(1) == null ? elected.group(2) : elected.group(1);
                     leaders.computeIfAbsent(Long.parseLong(term), absent -> new TreeSet<>()).add(node);
                 });

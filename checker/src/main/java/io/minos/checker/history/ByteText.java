@@ -71,9 +71,17 @@ public final class ByteText {
             while (end < text.length() && text.charAt(end) == c) {
                 end++;
             }
-            String one = c < ' ' || (c > '~' && c <= 0xff)
-                    ? "\\x" + Character.forDigit(c >> 4, 16) + Character.forDigit(c & 15, 16) : String.valueOf(c);
-            shown.append(end - start <= RUN_MIN ? one.repeat(end - start) : one + "{" + (end - start) + "}");
+            boolean shortened = end - start > RUN_MIN;
+            for (int left = shortened ? 1 : end - start; left > 0; left--) {
+                if (c < ' ' || (c > '~' && c <= 0xff)) {
+                    shown.append("\\x").append(Character.forDigit(c >> 4, 16)).append(Character.forDigit(c & 15, 16));
+                } else {
+                    shown.append(c);
+                }
+            }
+            if (shortened) {
+                shown.append('{').append(end - start).append('}');
+            }
             start = end;
         }
         return shown.toString();

@@ -12,7 +12,7 @@ final class Brief {
     private Brief() {}
 
     static String of(String text) {
-        if (text.length() <= WORD_MAX) return text;
+        if (isBrief(text)) return text;
         StringBuilder brief = new StringBuilder();
         int word = 0;
         for (int i = 0; i <= text.length(); i++) {
@@ -22,6 +22,16 @@ final class Brief {
             word = i + 1;
         }
         return cut(brief.toString(), TEXT_MAX);
+    }
+
+    private static boolean isBrief(String text) {
+        int word = 0;
+        while (text.length() - word > WORD_MAX) {
+            int space = text.lastIndexOf(' ', word + WORD_MAX);
+            if (space < word) return false;
+            word = space + 1;
+        }
+        return text.length() <= TEXT_MAX;
     }
 
     static List<String> each(@Nullable List<String> texts) {

@@ -17,6 +17,15 @@ class BriefTest {
     }
 
     @Test
+    void a_word_is_cut_from_161_characters_on_wherever_it_stands() {
+        String words = "some words ".repeat(30);
+        for (String place : List.of("%s", "%s " + words, words + "%s", words + "%s " + words)) {
+            assertThat(Brief.of(place.formatted("x".repeat(160)))).isEqualTo(place.formatted("x".repeat(160)));
+            assertThat(Brief.of(place.formatted("x".repeat(161)))).contains("…(161 characters)…");
+        }
+    }
+
+    @Test
     void many_short_values_are_cut_as_a_whole() {
         String list = "1 ".repeat(10_000);
         assertThat(Brief.of(list)).hasSizeLessThanOrEqualTo(2_000).contains("…(20000 characters)…").endsWith("1 ");
