@@ -2,13 +2,16 @@ package io.minos.scenarios.draw;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
+import io.minos.checker.known.KnownBugs;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.IoPoints;
 import io.minos.nemesis.fault.Target;
 import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.plan.Plan;
+import io.minos.scenarios.scenario.KnownBugTriggers;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.ScenarioText;
@@ -220,6 +223,16 @@ class ScenarioDrawTest {
                     .containsExactlyInAnyOrder("300", "300", "500");
             assertThat(churn).map(scenario -> scenario.compactEvery().toMillis()).anyMatch(millis -> millis > 0 && millis < 1_000);
         }
+    }
+
+    @Test
+    void requests_that_this_version_must_hold_back_are_drawn_less_often() throws Exception {
+        KnownBugTriggers old = new KnownBugTriggers("etcd", "3.4.23");
+        Predicate<Scenario> holdsBack = scenario -> !old.withoutCorruption(scenario).equals(scenario);
+        assumeThat(KnownBugs.of("etcd", Stores.program("etcd").version()).names()).contains("etcd issue 18667");
+
+        assertThat(drawn("cluster: {target: etcd}")).filteredOn(holdsBack).hasSizeBetween(SEEDS / 12, SEEDS / 6);
+        assertThat(drawn("")).filteredOn(holdsBack).hasSizeGreaterThan(SEEDS / 4);
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.minos.nemesis.fault.IoPoints;
 import io.minos.nemesis.fault.Moment;
 import io.minos.scenarios.scenario.Connections;
 import io.minos.scenarios.scenario.Experiment;
+import io.minos.scenarios.scenario.KnownBugTriggers;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.ScenarioText;
@@ -55,6 +56,8 @@ public final class ScenarioDraw {
     private static final Duration SLOW_ELECTION = Duration.ofSeconds(2);
     /** Faults last several election timeouts, so a slow store's load is longer by this many. */
     private static final int LOAD_PER_SLOW_ELECTION = 6;
+    /** Held-back requests make a run several seconds longer, and are there to show a bug that is already known. */
+    private static final double KEEPS_HELD_BACK = 0.375;
 
     private final Subject subject;
     private final MixedVersions versions;
@@ -62,6 +65,7 @@ public final class ScenarioDraw {
     private final Set<String> workloads = new TreeSet<>();
     private final SettingsDraw settings;
     private final List<FaultRecipe> damage;
+    private final Optional<KnownBugTriggers> knownBugs;
     private final IoPoints learned;
     private final IoPointDraw ioPoints;
     /** The drawn flags decide what the store guarantees, and so which actions a point allows. */
@@ -73,6 +77,7 @@ public final class ScenarioDraw {
         this.learned = learned;
         ioPoints = new IoPointDraw(subject, learned);
         damage = FaultRecipes.damage(subject);
+        knownBugs = subject.program().map(program -> new KnownBugTriggers(program.name(), program.version()));
         unsupportedWorkloads = subject.unsupportedWorkloads();
         ScenarioFile.workloads().forEach(workload -> workloads.add(workload.kind()));
         workloads.removeAll(unsupportedWorkloads.keySet());
@@ -126,7 +131,8 @@ public final class ScenarioDraw {
         Duration election = subject.program().flatMap(program -> program.electionTimeout(flags))
                 .orElse(ELECTION_WITHOUT_SETTING);
         var setup = new Setup(nodes, election.toMillis(), start.toMillis(), load, subject.offer(nodes));
-        Duration duration = Duration.ofSeconds(dice.between(10, 16) + (election.toMillis() >= 1_000 ? 4L : 0L));
+        Duration duration = Duration.ofSeconds(dice.between(8, 14) + (election.toMillis() >= 1_000 ? 4L : 0L)
+                + (startsSlowly ? 2L : 0L));
         boolean electsSlowly = election.compareTo(SLOW_ELECTION) > 0;
         if (electsSlowly) {
             duration = duration.plus(election.multipliedBy(LOAD_PER_SLOW_ELECTION));
@@ -158,7 +164,9 @@ public final class ScenarioDraw {
                 subject.offer().supports(F.COMPACT) && !ownPace ? compactEvery(dice) : Duration.ZERO,
                 List.of(), base.limits(), OptionalLong.of(seed), Experiment.NONE, configured.promises(),
                 base.avoidKnownBugs());
-        return new DrawnScenario(ScenarioText.of(scenario).toString(), scenario);
+        Scenario drawn = Dice.of(seed, "held-back").chance(KEEPS_HELD_BACK) ? scenario
+                : knownBugs.map(triggers -> triggers.withoutCorruption(scenario)).orElse(scenario);
+        return new DrawnScenario(ScenarioText.of(drawn).toString(), drawn);
     }
 
     private List<Workload> load(Dice dice, boolean light, Set<String> always) {
