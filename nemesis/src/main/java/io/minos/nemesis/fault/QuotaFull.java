@@ -99,6 +99,8 @@ final class QuotaFull implements Fault {
         // A put that was under way while the store was full may raise the alarm again after it was disarmed.
         for (int recovery = 1; written; recovery++) {
             cluster.writes().recoverSpace(PREFIX);
+            // A member that is still over its quota raises the alarm only at its next write.
+            cluster.names().stream().filter(name -> cluster.pid(name).isPresent()).forEach(cluster.writes()::takesWrites);
             written = !cluster.writes().noSpaceAlarms().isEmpty();
             if (written && recovery == RECOVERIES_MAX) {
                 throw new IOException("NOSPACE comes back although space was freed " + recovery + " times");

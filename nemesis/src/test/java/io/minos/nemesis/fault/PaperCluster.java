@@ -19,6 +19,8 @@ final class PaperCluster implements ClusterControl {
     final Deque<String> refusals = new ArrayDeque<>();
     Predicate<String> silent = node -> false;
     Set<String> alarms = Set.of();
+    /** Nodes at which a put raises the alarm. */
+    Set<String> overQuota = Set.of();
     Optional<String> leader = Optional.of("n1");
     Path outputs = Path.of("target", "commands");
     Host machine = Host.HERE;
@@ -66,6 +68,9 @@ final class PaperCluster implements ClusterControl {
 
     @Override
     public Optional<String> put(String node, String key, byte[] value) {
+        if (overQuota.contains(node)) {
+            alarms = Set.of(node);
+        }
         return Optional.ofNullable(refusals.poll());
     }
 

@@ -54,6 +54,18 @@ final class QuotaFullTest {
     }
 
     @Test
+    void a_member_that_raises_the_alarm_again_at_its_next_write_is_not_healed() throws IOException {
+        cluster.refusals.add(FULL);
+        cluster.alarms = Set.of("n1");
+        var fault = new QuotaFull(cluster.capabilities(), List.of("n1"), 64 << 20, Optional.empty());
+        fault.inject(seen::add);
+        cluster.alarms = Set.of();
+        cluster.overQuota = Set.of("n3");
+
+        assertThatThrownBy(() -> fault.heal(seen::add)).hasMessageStartingWith("NOSPACE comes back");
+    }
+
+    @Test
     void an_alarm_that_always_comes_back_is_not_healed() throws IOException {
         cluster.refusals.add(FULL);
         cluster.alarms = Set.of("n1");

@@ -77,13 +77,20 @@ final class Operator {
         if (deleted.problem().isPresent()) {
             return deleted.problem().map(error -> "delete: " + error);
         }
-        return compact(member, deleted.orElseThrow().getHeader().getRevision())
-                .or(this::defragment)
-                .or(() -> disarm(member));
+        long revision = deleted.orElseThrow().getHeader().getRevision();
+        Optional<String> notCompacted = compact(member, revision);
+        if (notCompacted.isPresent()) {
+            return notCompacted;
+        }
+        // Each member deletes old revisions at its own pace, and a defragmentation before that frees nothing. It answers
+        // a physical compaction, even a repeated one, only once it has finished. One that cannot is defragmented anyway.
+        nodes.running().filter(other -> !other.equals(member) && nodes.serves(other.name()))
+                .forEach(other -> compact(other, revision));
+        return defragment().or(() -> disarm(member));
     }
 
     private Optional<String> compact(Member member, long revision) {
-        return ask(member, member.operator(), Operation.of(new Action.Compact(revision))).problem()
+        return ask(member, member.operator(), Operation.of(new Action.Compact(revision, true))).problem()
                 .filter(error -> !error.name().equals("compacted"))
                 .map(error -> "compact: " + error);
     }
