@@ -11,5 +11,7 @@ enum Circumstance {
     /** It found a compaction in its database that had begun and not finished. */
     INTERRUPTED_COMPACTION,
     /** It installed a leader's snapshot in a run with users and roles. */
-    SNAPSHOT_WITH_AUTH
+    SNAPSHOT_WITH_AUTH,
+    /** It applied the alarm NOSPACE in a run with users and roles. */
+    ALARM_WITH_AUTH
 }

@@ -36,6 +36,7 @@ public final class Circumstances {
             Pattern.compile("compaction encountered error.*future revision|resume scheduled compaction at ");
     /** The cache of permissions is stale from this line on, which comes before the snapshot is reported as applied. */
     private static final Pattern AUTH_RESTORED = Pattern.compile("\"restoring auth store\"|recovering auth store");
+    private static final Pattern ALARM_RAISED = Pattern.compile("alarm NOSPACE raised|\"alarm raised\".*\"NOSPACE\"");
 
     private final Supplier<History> history;
     private final Map<String, Supplier<Stream<String>>> logs;
@@ -87,6 +88,7 @@ public final class Circumstances {
             read.interruptedCompactions.forEach(nanos -> add(found, Circumstance.INTERRUPTED_COMPACTION, node, nanos));
             if (hasAuth) {
                 read.snapshots.forEach(nanos -> add(found, Circumstance.SNAPSHOT_WITH_AUTH, node, nanos));
+                read.alarms.forEach(nanos -> add(found, Circumstance.ALARM_WITH_AUTH, node, nanos));
             }
             long previous = Long.MIN_VALUE;
             for (long nanos : crashes.getOrDefault(node, List.of())) {
@@ -120,6 +122,7 @@ public final class Circumstances {
         private final LogClock clock;
         private final List<Long> interruptedCompactions = new ArrayList<>();
         private final List<Long> snapshots = new ArrayList<>();
+        private final List<Long> alarms = new ArrayList<>();
         /** For each time at which a defragmentation began or ended, whether it began. */
         private final TreeMap<Long, Boolean> defragmentations = new TreeMap<>();
         private boolean knowsZone;
@@ -130,7 +133,8 @@ public final class Circumstances {
 
         void take(String line) {
             // The clock learns the time zone from the first timestamp; after that, few lines need one.
-            if (knowsZone && !line.contains("defragment") && !line.contains("compaction") && !line.contains("auth store")) {
+            if (knowsZone && !line.contains("defragment") && !line.contains("compaction") && !line.contains("auth store")
+                    && !line.contains("NOSPACE")) {
                 return;
             }
             clock.nanos(line).ifPresent(nanos -> {
@@ -143,6 +147,8 @@ public final class Circumstances {
                     interruptedCompactions.add(nanos);
                 } else if (AUTH_RESTORED.matcher(line).find()) {
                     snapshots.add(nanos);
+                } else if (ALARM_RAISED.matcher(line).find()) {
+                    alarms.add(nanos);
                 }
             });
         }

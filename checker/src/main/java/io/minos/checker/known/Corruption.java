@@ -14,6 +14,7 @@ import java.util.Set;
  * @param symptoms names of checks, or {@code check/what} for the anomalies of one shape or kind
  */
 record Corruption(Circumstance circumstance, Set<String> symptoms) {
+    private static final String AUTH = "auth";
     /** The checks that judge keys, values and revisions. */
     private static final Set<String> CONSEQUENCES = Set.of("api", "linearizable-register", "linearizable-txn",
             "serializable-txn", "bank", "list-append", "counter", "long-fork", "set", "durable-writes", "watch", "lease",
@@ -28,7 +29,9 @@ record Corruption(Circumstance circumstance, Set<String> symptoms) {
 
     /** Returns whether the anomaly is a symptom or a consequence, given that the bug {@linkplain #showsIn shows}. */
     boolean explains(String check, Anomaly anomaly, Circumstances run) {
-        return isSymptom(check, anomaly, run) || (CONSEQUENCES.contains(check) && run.precedes(circumstance, anomaly));
+        // Damaged users and roles explain later decisions, unless a shape points to a bug of their own.
+        boolean ofAuth = check.equals(AUTH) && anomaly.shape() == null && symptoms.contains(AUTH + "/unauthorized");
+        return isSymptom(check, anomaly, run) || ((CONSEQUENCES.contains(check) || ofAuth) && run.precedes(circumstance, anomaly));
     }
 
     private boolean isSymptom(String check, Anomaly anomaly, Circumstances run) {

@@ -38,6 +38,10 @@ public final class KnownBugs {
             return new Row(store, bug, affected, checks, looks, regex, corruption);
         }
 
+        Row corrupting(Circumstance circumstance, Set<String> symptoms) {
+            return new Row(store, bug, affected, checks, looks, words, new Corruption(circumstance, symptoms));
+        }
+
         boolean fits(String check, Anomaly anomaly) {
             return checks.contains(check) && looks.contains(KnownBugs.looks(anomaly)) && (words.isEmpty()
                     || Pattern.compile(words).matcher(anomaly.summary() + "\n" + String.join("\n", anomaly.steps())).find());
@@ -70,6 +74,10 @@ public final class KnownBugs {
 
     /** The first that fits is named, so the narrower of two comes first. */
     private static final List<Row> ROWS = List.of(
+            row("etcd", "etcd pull request 22386", "https://github.com/etcd-io/etcd/pull/22386",
+                    "under the alarm NOSPACE, deletions and changes of users and roles need no permission, except at a restarted member",
+                    Set.of(), Set.of(), "3.4 to 3.4.99", "3.5 until 3.5.36")
+                    .corrupting(Circumstance.ALARM_WITH_AUTH, Set.of("auth/unauthorized")),
             corruption(17780, "the revision goes back after a crash during a compaction, if the last revisions were deletions",
                     Circumstance.INTERRUPTED_COMPACTION,
                     Set.of("convergence/diverged", "convergence/behind", "revision/went-back", "revision/shared", "revision/not-new"),
@@ -279,8 +287,7 @@ public final class KnownBugs {
     }
 
     private static Row corruption(int issue, String what, Circumstance circumstance, Set<String> symptoms, String... affected) {
-        Row row = etcd(issue, what, Set.of(), Set.of(), affected);
-        return new Row(row.store, row.bug, row.affected, row.checks, row.looks, "", new Corruption(circumstance, symptoms));
+        return etcd(issue, what, Set.of(), Set.of(), affected).corrupting(circumstance, symptoms);
     }
 
     private static Row etcd(int issue, String what, Set<String> checks, Set<String> looks, String... affected) {

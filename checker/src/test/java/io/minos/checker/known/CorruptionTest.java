@@ -43,7 +43,8 @@ class CorruptionTest {
             "done", "\"msg\":\"finished defragment\"",
             "ahead", "\"msg\":\"compaction encountered error\",\"error\":\"mvcc: required revision is a future revision\"",
             "resumed", "\"msg\":\"resume scheduled compaction\",\"scheduled-compact-revision\":7",
-            "snapshot", "\"msg\":\"restoring auth store\"");
+            "snapshot", "\"msg\":\"restoring auth store\"",
+            "alarm", "\"msg\":\"alarm raised\",\"alarm\":\"NOSPACE\"");
 
     /** n2 crashes after 5 s, and differs from n1 after 10 s. Its log has these lines at these milliseconds. */
     @ParameterizedTest(name = "{0} with {2}: {1}")
@@ -101,18 +102,38 @@ class CorruptionTest {
     @CsvSource({"3.5.5, Range, snapshot@2000, 14571", "3.5.5, Range, defrag@2000, -", "3.5.6, Range, snapshot@2000, -",
         "3.5.5, Watch, snapshot@2000, 12385", "3.5.0, Watch, defrag@2000, 12385"})
     void a_wrong_denial_is_told_by_its_request_and_by_a_snapshot_before_it(String version, String rpc, String log, String issues) {
+        Anomaly denied = new Anomaly("wrongly-denied", "#9 was denied by n2.", null, List.of(9L),
+                List.of("#9 process 1 on n2: as ann: " + rpc + " key=a, failed.", "The rights of ann were then at least: read a."));
+
+        assertThat(issues(judgedByAuth(version, log, denied))).isEqualTo(issues);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.5.35, alarm@2000, 22386", "3.4.45, alarm@2000, 22386", "3.5.35, alarm@4000, -", "3.5.35, defrag@2000, -",
+        "3.5.36, alarm@2000, -"})
+    void a_request_that_is_allowed_after_the_alarm_explains_wrong_users_too(String version, String log, String issues) {
+        Anomaly allowed = new Anomaly("unauthorized", "#9 was allowed by n2.", null, List.of(9L), List.of());
+        Anomaly wrongUser = new Anomaly("wrong-response", "#9 lists a role that ann does not have.", null, List.of(9L), List.of());
+
+        List<CheckResult> both = judgedByAuth(version, log, allowed, wrongUser);
+
+        assertThat(issues(both)).isEqualTo(issues);
+        assertThat(both.get(0).anomalies().get(1).looksLike()).isEqualTo(both.get(0).anomalies().get(0).looksLike());
+        assertThat(issues(judgedByAuth(version, log, wrongUser))).isEqualTo("-");
+    }
+
+    /** Each anomaly is seen at n2 after 3 s. */
+    private static List<CheckResult> judgedByAuth(String version, String log, Anomaly... anomalies) {
         Run run = new Run(version, "nodes n1 n2 n3", 0, log);
         List<Event> events = new ArrayList<>(run.history().events());
         ObjectNode change = JsonNodeFactory.instance.objectNode().put("rpc", "AuthEnable");
         change.putObject("request");
         events.add(new Event(1, 1_000_000_000, "0", "n1", Event.Type.INVOKE, AuthCall.CHANGE, change, null, null));
-        Anomaly denied = new Anomaly("wrongly-denied", "#9 was denied by n2.", null, List.of(9L),
-                List.of("#9 process 1 on n2: as ann: " + rpc + " key=a, failed.", "The rights of ann were then at least: read a."))
-                .with(List.of(new Call(9, 10L, "1", "n2", rpc, Call.Outcome.FAIL, 3_000_000_000L, 3_100_000_000L, 0)));
-        CheckResult auth = new CheckResult("auth", "", Verdict.INVALID, "", List.of(denied), 1, Map.of(), 0);
+        List<Call> calls = List.of(new Call(9, 10L, "1", "n2", "request", Call.Outcome.FAIL, 3_000_000_000L, 3_100_000_000L, 0));
+        CheckResult auth = new CheckResult("auth", "", Verdict.INVALID, "", Stream.of(anomalies).map(one -> one.with(calls)).toList(),
+                anomalies.length, Map.of(), 0);
 
-        assertThat(issues(KnownBugs.of("etcd", version).namedIn(List.of(auth), new Circumstances(() -> History.of(events), run.logs()))))
-                .isEqualTo(issues);
+        return KnownBugs.of("etcd", version).namedIn(List.of(auth), new Circumstances(() -> History.of(events), run.logs()));
     }
 
     @ParameterizedTest
