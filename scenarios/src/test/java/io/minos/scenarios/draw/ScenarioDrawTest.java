@@ -246,7 +246,7 @@ class ScenarioDrawTest {
     void a_light_load_has_no_workload_whose_check_needs_many_operations() {
         assertThat(drawn("")).filteredOn(scenario -> scenario.rate() < 50)
                 .hasSizeGreaterThan(SEEDS / 20).flatMap(Scenario::workloads).map(workload -> workload.kind())
-                .contains("register", "watch").doesNotContain("lease", "lock", "auth");
+                .contains("register", "watch").doesNotContain("lease", "lock", "lock-service", "election", "auth");
     }
 
     @Test

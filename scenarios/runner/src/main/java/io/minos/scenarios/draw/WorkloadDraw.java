@@ -21,7 +21,7 @@ final class WorkloadDraw {
 
     /** More would leave each workload too few operations in a short run. */
     private static final int SHARING_MAX = 6;
-    private static final Set<String> NEED_MANY_OPERATIONS = Set.of("lease", "lock", "auth");
+    private static final Set<String> NEED_MANY_OPERATIONS = Set.of("lease", "lock", "lock-service", "election", "auth");
 
     private static final List<Recipe> RECIPES = List.of(
             new Recipe(0.75, dice -> new Workload.Register(dice.between(2, 5), dice.between(1, 6),
