@@ -59,7 +59,9 @@ final class Leadership implements Standing {
             return true;
         }
         electionElapsed = 0;
-        return followers.wasMajorityActive() || !config.checkQuorum();
+        // Until its addition of a second voter is on disk, the only voter is its own majority. A follower could not
+        // commit that entry, and the second is not started before it is committed.
+        return followers.wasMajorityActive() || !config.checkQuorum() || log.secondVoterIndex(config.id()) > 0;
     }
 
     /** A transfer is given up after an election timeout, so that proposals are taken again (Raft thesis §3.10). */

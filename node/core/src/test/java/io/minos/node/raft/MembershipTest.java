@@ -79,6 +79,23 @@ final class MembershipTest {
     }
 
     @Test
+    void the_only_voter_leads_until_it_has_added_the_second_however_slow_its_disk_is() {
+        RaftConfig checkingQuorum = RaftConfig.of(1);
+        Core core = Core.leader(checkingQuorum, 0, ONE);
+        assertThat(core.raft.proposeMembership(Membership.ofVoters(List.of(1L, 2L)))).isEmpty();
+        for (int tick = 0; tick < 3 * checkingQuorum.electionTicks(); tick++) {
+            core.raft.tick();
+        }
+        core.sync();
+        assertThat(core.raft.status().commit()).isEqualTo(core.raft.membershipIndex());
+
+        for (int tick = 0; tick < checkingQuorum.electionTicks(); tick++) {
+            core.raft.tick();
+        }
+        assertThat(core.raft.status().role()).as("from then on it needs the second").isEqualTo(Role.FOLLOWER);
+    }
+
+    @Test
     void that_the_only_voter_added_a_second_stands_after_a_crash() {
         List<Entry> log = List.of(change(1, 1, Membership.ofVoters(List.of(1L, 2L))), entry(1, 2));
         Raft raft = new Raft(RaftConfig.of(1), new HardState(1, 1, 0), new SnapshotMark(0, 0, ONE), log, new java.util.SplittableRandom(1));
