@@ -240,6 +240,7 @@ class MembersTest {
             put(cluster, 0, 0, 1);
             int leader = cluster.leader();
             int other = cluster.follower();
+            awaitHolds(cluster, other, 1); // a transfer is given up if its target has not caught up within an election timeout
             String target = "{\"targetID\":\"" + cluster.id(other) + "\"}";
             assertThat(cluster.post(other, "/v3/maintenance/transfer-leadership", target)).isEqualTo(error(412, "etcdserver: not leader", 9));
             assertThat(cluster.post(leader, "/v3/maintenance/transfer-leadership", "{\"targetID\":\"7\"}")).isEqualTo(error(412, "etcdserver: bad leader transferee", 9));
