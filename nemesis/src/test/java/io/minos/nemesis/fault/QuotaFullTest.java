@@ -22,6 +22,14 @@ final class QuotaFullTest {
         return Evidence.prove(seen);
     }
 
+    private QuotaFull injectedWithAlarm() throws IOException {
+        cluster.refusals.add(FULL);
+        cluster.alarms = Set.of("n1");
+        var fault = new QuotaFull(cluster.capabilities(), List.of("n1"), 64 << 20, Optional.empty());
+        fault.inject(seen::add);
+        return fault;
+    }
+
     @Test
     void a_put_that_fails_for_another_reason_says_nothing_of_the_quota() throws IOException {
         cluster.refusals.addAll(List.of("timeout", "no-leader", "timeout", FULL));
@@ -55,10 +63,7 @@ final class QuotaFullTest {
 
     @Test
     void a_member_that_raises_the_alarm_again_at_its_next_write_is_not_healed() throws IOException {
-        cluster.refusals.add(FULL);
-        cluster.alarms = Set.of("n1");
-        var fault = new QuotaFull(cluster.capabilities(), List.of("n1"), 64 << 20, Optional.empty());
-        fault.inject(seen::add);
+        QuotaFull fault = injectedWithAlarm();
         cluster.alarms = Set.of();
         cluster.overQuota = Set.of("n3");
 
@@ -67,10 +72,7 @@ final class QuotaFullTest {
 
     @Test
     void an_alarm_that_always_comes_back_is_not_healed() throws IOException {
-        cluster.refusals.add(FULL);
-        cluster.alarms = Set.of("n1");
-        var fault = new QuotaFull(cluster.capabilities(), List.of("n1"), 64 << 20, Optional.empty());
-        fault.inject(seen::add);
+        QuotaFull fault = injectedWithAlarm();
 
         assertThatThrownBy(() -> fault.heal(seen::add)).hasMessageStartingWith("NOSPACE comes back");
     }
