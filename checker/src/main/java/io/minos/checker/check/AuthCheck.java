@@ -1,5 +1,6 @@
 package io.minos.checker.check;
 
+import io.minos.checker.history.Action;
 import io.minos.checker.history.AuthCall;
 import io.minos.checker.history.Credentials;
 import io.minos.checker.history.History;
@@ -14,7 +15,7 @@ import java.util.Set;
 public final class AuthCheck implements Check {
     public static final String NAME = "auth";
 
-    /** A VALID needs so many allowed and so many denied requests for which the other outcome was impossible. */
+    /** A VALID needs so many allowed and so many denied requests of the load for which the other outcome was impossible. */
     private static final int DECISIONS_MIN = 10;
     private static final Set<String> REFUSALS =
             Set.of(AuthDecisions.DENIED, AuthDecisions.NO_USER, AuthDecisions.OLD_REVISION, AuthTokens.INVALID);
@@ -27,6 +28,15 @@ public final class AuthCheck implements Check {
     /** Returns whether a healthy store answers with this error because of who asks, or of its users and roles. */
     public static boolean isAboutTheCaller(String error) {
         return REFUSALS.contains(error) || AuthResponses.ERRORS.contains(error);
+    }
+
+    /**
+     * Returns whether the error is the member's decision about a request, so that sending it again would show nothing
+     * new. A refusal of root's token passes, because Minos renews it. A login is refused if authentication is off.
+     */
+    public static boolean isDecision(Action request, String error) {
+        return Credentials.of(request) == null ? error.endsWith("-not-found")
+                : isAboutTheCaller(error) || error.equals("users-and-roles");
     }
 
     @Override
@@ -44,12 +54,14 @@ public final class AuthCheck implements Check {
         AuthTokens tokens = new AuthTokens(calls, members);
         AuthResponses responses = new AuthResponses(store, ruling);
         AuthDecisions decisions = new AuthDecisions(history, store, members, tokens, ruling);
+        AuditRequests audit = new AuditRequests(history);
         for (Operation operation : history.operations()) {
             if (!budget.spend(0, 64)) {
                 ruling.unfinished("the time budget ran out at operation #" + operation.index());
                 break;
             }
             Credentials caller = Credentials.of(operation.action());
+            boolean ofLoad = !audit.add(operation);
             if (operation.action() instanceof AuthCall) {
                 responses.check(operation);
             }
@@ -57,10 +69,13 @@ public final class AuthCheck implements Check {
                 ruling.anomaly("wrongly-denied", "#" + operation.index() + " (" + operation.f() + ") was denied to root.", null, operation);
             } else if (caller != null && !operation.f().equals(AuthCall.LOGIN)) {
                 tokens.add(operation, caller, ruling);
-                decisions.check(operation, caller);
+                decisions.check(operation, caller, ofLoad);
             }
         }
         tokens.checkRefusals(ruling);
+        audit.undecided().forEach(request -> ruling.doubt("the audit of " + request.node() + " after its recovery is incomplete, "
+                + "because #" + request.index() + " ended with " + request.error()));
+        ruling.fact("membersAudited", audit.members());
         return conclude(ruling, calls, decisions, tokens);
     }
 

@@ -63,7 +63,8 @@ final class AuthDecisions {
         return undecided;
     }
 
-    void check(Operation request, Credentials caller) {
+    /** @param counted whether a correct decision counts as evidence */
+    void check(Operation request, Credentials caller, boolean counted) {
         String error = String.valueOf(request.error());
         boolean wasAllowed = request.ok() || REVEALING.contains(error) || error.equals("key-not-found") && request.f().equals(ApiCall.PUT);
         if (error.equals(OLD_REVISION)) {
@@ -72,11 +73,11 @@ final class AuthDecisions {
             ruling.anomaly("wrongly-denied", "#" + request.index() + " was sent " + caller + ", and was refused for having no user.",
                     null, request);
         } else if (wasAllowed || error.equals(DENIED) || error.equals(NO_USER)) {
-            checkDecision(request, caller, wasAllowed);
+            checkDecision(request, caller, wasAllowed, counted);
         }
     }
 
-    private void checkDecision(Operation request, Credentials caller, boolean wasAllowed) {
+    private void checkDecision(Operation request, Credentials caller, boolean wasAllowed, boolean counted) {
         long from = request.action().serializable() ? localState(request, caller) : request.index();
         List<RequiredRight> rights = required.of(request, from);
         NavigableSet<Long> states = store.states(from, request);
@@ -88,7 +89,13 @@ final class AuthDecisions {
             String summary = "#" + request.index() + " (" + request.f() + ") " + caller + " was denied by " + request.node()
                     + ", although the user had every permission that it needs.";
             report("wrongly-denied", summary, request, caller, states.first(), bound(request, caller, states.first(), false), null);
-        } else if (mayAllow && mayDeny) {
+        } else if (counted) {
+            count(wasAllowed, mayAllow && mayDeny);
+        }
+    }
+
+    private void count(boolean wasAllowed, boolean eitherPossible) {
+        if (eitherPossible) {
             undecided++;
         } else if (wasAllowed) {
             allowed++;

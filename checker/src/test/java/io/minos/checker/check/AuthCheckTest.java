@@ -99,6 +99,18 @@ class AuthCheckTest {
                 new Value.Json(json("{node:'" + node + "',state:'exited'}")), null, null));
     }
 
+    private void phase(String name) {
+        events.add(new Event(events.size(), events.size(), Event.RUNNER, null, Event.Type.INFO, F.PHASE,
+                new Value.Json(json("{name:'" + name + "'}")), null, null));
+    }
+
+    private void enoughDecisions() {
+        for (int i = 0; i < 10; i++) {
+            ann("Range", "{key:'a'}", OK);
+            ann("Range", "{key:'z'}", DENIED);
+        }
+    }
+
     private CheckResult result() {
         return new AuthCheck().check(History.of(events), Budget.unlimited());
     }
@@ -305,6 +317,33 @@ class AuthCheckTest {
 
         assertThat(KnownBugs.of("etcd", has).namedIn(result()).anomalies().get(0).looksLike().name()).isEqualTo(bug);
         assertThat(KnownBugs.of("etcd", fixed).namedIn(result()).anomalies().get(0).looksLike()).isNull();
+    }
+
+    @Test
+    void the_audit_is_checked_but_is_no_evidence_about_the_load() {
+        phase("recovery");
+        enoughDecisions();
+        assertThat(result().verdict()).isEqualTo(Verdict.UNKNOWN);
+
+        call(Credentials.ANONYMOUS, "Range", "{key:'a'}", OK, "{}");
+        assertThat(anomalies()).containsExactly("unauthorized");
+    }
+
+    @Test
+    void a_valid_needs_a_decision_about_the_last_request_of_each_audit() {
+        enoughDecisions();
+        phase("recovery");
+        call(Credentials.ANONYMOUS, "Range", "{key:'a'}", "timeout", "");
+        node = "n2";
+        call(Credentials.ANONYMOUS, "Range", "{key:'a'}", "user-name-empty", "");
+        assertThat(result().verdict()).isEqualTo(Verdict.UNKNOWN);
+
+        node = "n1";
+        call(Credentials.ANONYMOUS, "Range", "{key:'a'}", "user-name-empty", "");
+        phase("resumed");
+        ann("Range", "{key:'a'}", "timeout");
+        assertThat(result().verdict()).isEqualTo(Verdict.VALID);
+        assertThat(result().facts()).containsEntry("membersAudited", 2L);
     }
 
     @Test

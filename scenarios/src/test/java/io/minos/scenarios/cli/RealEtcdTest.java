@@ -98,8 +98,10 @@ class RealEtcdTest {
         List<CheckResult> checks = JudgementFile.read(directory.resolve("run/result.json")).checks();
         assertThat(checks).filteredOn(check -> List.of("linearizable-register", "durability", "recovery").contains(check.check()))
                 .as(out.toString()).hasSize(3).allMatch(check -> check.verdict() == Verdict.VALID);
-        assertThat(checks).filteredOn(check -> check.check().equals("auth")).singleElement().satisfies(auth ->
-                assertThat(auth.anomalies()).as(out.toString()).allMatch(anomaly -> anomaly.looksLike() != null));
+        assertThat(checks).filteredOn(check -> check.check().equals("auth")).singleElement().satisfies(auth -> {
+            assertThat(auth.anomalies()).as(out.toString()).allMatch(anomaly -> anomaly.looksLike() != null);
+            assertThat(auth.facts()).containsEntry("membersAudited", 1L);
+        });
         assertThat(HistoryReader.read(directory.resolve("run/history.jsonl")).operations())
                 .filteredOn(operation -> operation.ok() && Credentials.of(operation.action()) != null)
                 .extracting(operation -> Credentials.of(operation.action()))

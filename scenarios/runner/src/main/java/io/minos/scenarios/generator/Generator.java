@@ -4,6 +4,8 @@ import io.minos.checker.history.Action;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
+import java.util.List;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /** Decides what to do next. Immutable: the same state and the same random numbers give the same operation. */
@@ -25,6 +27,15 @@ public interface Generator {
     /** Returns whether an operation outside its workload's prefix is this generator's, which then observes it. */
     default boolean claims(Operation operation) {
         return false;
+    }
+
+    /**
+     * Returns new audits for one node, by what is known now.
+     *
+     * @param supported whether a request can be sent to the store
+     */
+    default List<Audit> audits(Predicate<Operation> supported) {
+        return List.of();
     }
 
     /** What is known after one of this generator's operations has ended. */

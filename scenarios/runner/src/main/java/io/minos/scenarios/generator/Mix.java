@@ -8,6 +8,7 @@ import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /** Several generators side by side, each drawn as often as its share says. */
@@ -65,6 +66,11 @@ public record Mix(List<Part> parts) implements Generator {
             }
         }
         return this;
+    }
+
+    @Override
+    public List<Audit> audits(Predicate<Operation> supported) {
+        return parts.stream().flatMap(part -> part.generator().audits(supported).stream()).toList();
     }
 
     /** Most of these name no key, but a lease, and whose it is the part knows. */

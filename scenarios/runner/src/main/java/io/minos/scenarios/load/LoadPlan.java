@@ -8,6 +8,7 @@ import io.minos.checker.history.F;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
+import io.minos.scenarios.generator.Audit;
 import io.minos.scenarios.generator.Generator;
 import io.minos.scenarios.generator.Mix;
 import io.minos.scenarios.generator.Pace;
@@ -193,6 +194,11 @@ public final class LoadPlan<C> {
     /** Until the first of the leases that clients hold runs out, unless it is renewed; empty: they hold none. For any thread. */
     public Optional<Duration> leaseEnds(long nowNanos) {
         return leases.end(nowNanos);
+    }
+
+    /** Returns the workloads' audits for one node. No order may be under way. */
+    public List<Audit> audits() {
+        return generator.audits(answers);
     }
 
     /** Orders that have not ended. */

@@ -17,6 +17,7 @@ import io.minos.client.operation.RecordedStore;
 import io.minos.client.operation.Store;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
+import io.minos.scenarios.generator.Audit;
 import io.minos.scenarios.load.FinalReads;
 import java.io.IOException;
 import java.time.Duration;
@@ -32,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** After the heal: waits until every node serves again, then reads everything from every node. Each attempt is recorded. */
@@ -103,6 +105,24 @@ final class FinalPhase implements LoadDriver {
             recovery.settle().forEach(this::readBack);
         }
         return down.isEmpty();
+    }
+
+    /** Sends new audits to each node that has recovered. An audit ends early if one of its requests stays undecided. */
+    void audit(Supplier<List<Audit>> audits) throws InterruptedException {
+        for (String node : system.nodes().stream().filter(node -> !down.contains(node)).toList()) {
+            for (Audit audit : audits.get()) {
+                long deadline = System.nanoTime() + READ_WITHIN.toNanos();
+                while (audit.pending().isPresent()) {
+                    if (audit.accept(send(node, system::connectDirectly, READ_TIMEOUT, audit.pending().get()).join())) {
+                        deadline = System.nanoTime() + READ_WITHIN.toNanos();
+                    } else if (System.nanoTime() - deadline < 0) {
+                        Thread.sleep(REST_MILLIS);
+                    } else {
+                        break;
+                    }
+                }
+            }
+        }
     }
 
     /** Returns whether every node serves during the load, as {@link RecoveryProbe#pollRound} finds out. */

@@ -113,7 +113,9 @@ final class GeneratedLoad implements TimedLoad {
 
     @Override
     public boolean awaitRecovery() throws InterruptedException {
-        return finals.awaitRecovery();
+        boolean recovered = finals.awaitRecovery();
+        finals.audit(clients()::audits);
+        return recovered;
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
+import io.minos.scenarios.generator.Audit;
 import io.minos.scenarios.load.LoadPlan;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
@@ -145,6 +146,11 @@ final class Load implements AutoCloseable {
     /** Returns how many requests the clients that share the load have sent. */
     long sent() {
         return worked;
+    }
+
+    /** As {@link LoadPlan#audits}. */
+    List<Audit> audits() {
+        return plan.audits();
     }
 
     /** As {@link LoadPlan#leaseEnds}. */

@@ -12,6 +12,7 @@ import io.minos.node.sim.BrokenPromise;
 import io.minos.node.sim.SimulatedCluster;
 import io.minos.node.sim.SimulatedMember;
 import io.minos.node.sim.WorldOptions;
+import io.minos.scenarios.generator.Audit;
 import io.minos.scenarios.load.FinalReads;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -119,6 +120,25 @@ final class Settling {
             return isFull ? Operation.of(new Action.Delete(write.key())) : Operation.of(new Action.Write(write.key(), "recovered-" + written++));
         }
         return operation;
+    }
+
+    /** Sends new audits to every survivor. */
+    void audit(Supplier<List<Audit>> audits) {
+        Map<Long, List<Audit>> byMember = new TreeMap<>();
+        survivors().forEach(member -> byMember.put(member, audits.get()));
+        byMember.forEach((member, own) -> own.forEach(audit -> continueAudit(member, audit)));
+        Supplier<List<Long>> waiting = () -> survivors().stream().filter(member -> byMember.getOrDefault(member, List.of())
+                .stream().anyMatch(audit -> audit.pending().isPresent())).toList();
+        await("read", () -> waiting.get().isEmpty(), () -> "no answer to a request of the audit from " + waiting.get());
+    }
+
+    private void continueAudit(long member, Audit audit) {
+        audit.pending().ifPresent(request -> system.perform(member, TIMEOUT, request, outcome -> {
+            long restNanos = audit.accept(outcome) ? 0 : REST_NANOS;
+            if (survivors().contains(member)) {
+                system.agenda().after(restNanos, () -> continueAudit(member, audit));
+            }
+        }));
     }
 
     /** Whoever has the right to something is given it. */

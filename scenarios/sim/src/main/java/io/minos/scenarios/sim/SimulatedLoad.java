@@ -4,6 +4,7 @@ import io.minos.client.Outcome;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.RecordedStore;
 import io.minos.node.sim.SimulatedMember;
+import io.minos.scenarios.generator.Audit;
 import io.minos.scenarios.load.LoadPlan;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
@@ -52,6 +53,11 @@ final class SimulatedLoad {
     /** As {@link LoadPlan#leaseEnds}. */
     Optional<Duration> leaseEnds() {
         return plan.leaseEnds(system.agenda().now());
+    }
+
+    /** As {@link LoadPlan#audits}. */
+    List<Audit> audits() {
+        return plan.audits();
     }
 
     long invoked() {

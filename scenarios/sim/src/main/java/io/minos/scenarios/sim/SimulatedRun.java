@@ -140,7 +140,8 @@ public final class SimulatedRun {
         LeaseHolders leases = new LeaseHolders(system, simulated.leases(), scenario.timeout());
         new SpaceKeeper(system);
         Phase.LOAD.record(recorder);
-        SortedSet<Long> healed = load();
+        SimulatedLoad load = new SimulatedLoad(system, scenario, simulated.operationsMax());
+        SortedSet<Long> healed = load(load);
         leases.end();
         tenants.end();
         Settling settling = new Settling(system, healed, memberships::newest, simulated.settleWithin(), this::aLittle);
@@ -148,6 +149,7 @@ public final class SimulatedRun {
         Phase.RECOVERY.record(recorder);
         settling.recover(RECOVERY_PREFIX);
         setNodes(settling.survivors());
+        settling.audit(load::audits);
         settling.admit(tenants);
         settling.runOut(longestLease(leases));
         Phase.FINAL.record(recorder);
@@ -167,8 +169,7 @@ public final class SimulatedRun {
     }
 
     /** Under faults, until it is over and a part is healed: that part. */
-    private SortedSet<Long> load() {
-        SimulatedLoad load = new SimulatedLoad(system, scenario, simulated.operationsMax());
+    private SortedSet<Long> load(SimulatedLoad load) {
         operations = load::invoked;
         SimulatedFaults faults = new SimulatedNemesis(cluster, recorder, load::invoked, load::leaseEnds);
         faults.schedule(scenario.faults());

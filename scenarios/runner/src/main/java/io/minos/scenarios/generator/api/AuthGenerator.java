@@ -11,11 +11,14 @@ import io.minos.client.operation.ApiJson;
 import io.minos.client.operation.AuthCalls;
 import io.minos.client.operation.Operation;
 import io.minos.etcd.api.*;
+import io.minos.scenarios.generator.Audit;
 import io.minos.scenarios.generator.Generator;
 import io.minos.scenarios.generator.api.Accounts.Account;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The generator of the workload {@code auth}: an administrator who makes one change at a time, and users who work. */
@@ -155,6 +158,12 @@ public final class AuthGenerator implements Generator {
             operation = RequestOp.newBuilder().setRequestTxn(draw.percent(75) ? txn.addSuccess(operation) : txn.addFailure(operation));
         }
         return operation.getRequestTxn();
+    }
+
+    @Override
+    public List<Audit> audits(Predicate<Operation> supported) {
+        List<ByteString> keys = IntStream.range(0, options.keys()).mapToObj(index -> Operands.key(AuthCall.SPACE, index)).toList();
+        return List.of(new AuthAudit(accounts, keys, supported));
     }
 
     @Override

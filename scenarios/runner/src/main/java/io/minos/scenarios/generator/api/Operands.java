@@ -51,7 +51,11 @@ final class Operands {
     }
 
     ByteString validKey() {
-        int index = random.nextInt(keyCount);
+        return key(space, random.nextInt(keyCount));
+    }
+
+    /** Returns the key of a space that has this index. */
+    static ByteString key(String space, int index) {
         return bytes(space + (index < ODD_KEYS.size() ? ODD_KEYS.get(index) : "c" + index));
     }
 

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 final class RootLogin implements AutoCloseable {
     private static final long CHECK_EVERY_MILLIS = 100;
     private static final Set<String> NEEDS_LOGIN = Set.of("invalid-token", "user-name-empty", "auth-revision-old", "permission-denied");
+    private static final String NOT_ENABLED = "authentication is not enabled";
     private static final AuthenticateRequest LOGIN =
             AuthenticateRequest.newBuilder().setName(AuthCall.ROOT).setPassword(AuthCalls.ROOT_PASSWORD).build();
     private static final RangeRequest CHECK =
@@ -37,7 +38,7 @@ final class RootLogin implements AutoCloseable {
     });
     private volatile String token = "";
 
-    /** Returns the newest token; empty before the first login. */
+    /** Returns the newest token; empty before the first login, and while authentication is off. */
     String token() {
         return token;
     }
@@ -51,6 +52,10 @@ final class RootLogin implements AutoCloseable {
     Outcome<AuthenticateResponse> attempt(Endpoint member) {
         Outcome<AuthenticateResponse> outcome = member.withToken(() -> "").call(Rpc.AUTHENTICATE, LOGIN).join();
         outcome.success().ifPresent(response -> token = response.getToken());
+        // Without authentication, etcd rejects every token. To keep one would make a cluster that serves look dead.
+        if (outcome.problem().filter(error -> error.detail().contains(NOT_ENABLED)).isPresent()) {
+            token = "";
+        }
         return outcome;
     }
 
