@@ -25,6 +25,12 @@ import java.util.stream.Stream;
  * {@code io-tracer.pl}. It ends with the process, with this JVM, or when the one call that it was to hit has returned.
  */
 public final class IoTracer implements AutoCloseable {
+    /**
+     * The first line of a shell script by which Minos prepares a node's files and then executes the store. Until then
+     * no call is selected, because a fault in that script would not test the store.
+     */
+    public static final String START_SCRIPT = "# Minos starts a node.\n";
+
     private static final long SECONDS_MAX = 10;
     private static final long POLL_MILLIS = 2;
     /** PTRACE_GET_SYSCALL_INFO came with Linux 5.3. */
@@ -56,6 +62,7 @@ public final class IoTracer implements AutoCloseable {
     public static IoTracer prepare(IoRule rule, Path output) throws IOException {
         Files.createDirectories(output.toAbsolutePath().getParent());
         List<String> command = new ArrayList<>(List.of("perl", "-", "architecture=" + System.getProperty("os.arch")));
+        command.add("script=" + START_SCRIPT);
         command.addAll(rule.arguments());
         var builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("PERL"));

@@ -26,6 +26,9 @@ final class IoTrap {
     /** Longer than a start or an operator's request can take. */
     private static final Duration ACTIVITY_WITHIN = Duration.ofSeconds(150);
     private static final Duration ENDS_WITHIN = Duration.ofSeconds(3);
+    /** Short, because another fault may keep the node from its peers, and cannot be healed meanwhile. */
+    private static final Duration CATCH_UP_WITHIN = Duration.ofSeconds(4);
+    private static final Duration RECORDED_CATCH_UP_WITHIN = Duration.ofSeconds(15);
     private static final Duration LAUNCHED_WITHIN = Duration.ofSeconds(20);
 
     private final Injection injection;
@@ -78,7 +81,10 @@ final class IoTrap {
         });
         Deadline.pause(spec.down().toMillis());
         crash = null;
-        CompletableFuture<?> start = inBackground(() -> kill.heal(started -> { }));
+        CompletableFuture<?> start = inBackground(() -> {
+            kill.heal(started -> { });
+            awaitCatchUp(prepared);
+        });
         long endNanos = System.nanoTime() + LAUNCHED_WITHIN.toNanos();
         while (cluster.pid(node).isEmpty() && !start.isDone() && System.nanoTime() - endNanos < 0) {
             Deadline.pause(1);
@@ -88,6 +94,13 @@ final class IoTrap {
         } finally {
             accompany(start, seen);
         }
+    }
+
+    /** Some stores, such as ZooKeeper, answer before they have recovered and joined the others. */
+    private void awaitCatchUp(IoTracer started) {
+        Duration within = spec.action() == IoAction.RECORD ? RECORDED_CATCH_UP_WITHIN : CATCH_UP_WITHIN;
+        cluster.find(Restarts.class).ifPresent(restarts -> Deadline.await(within,
+                () -> started.trace().hit().isPresent() || cluster.pid(node).isEmpty() || restarts.serves(node)));
     }
 
     /** Has the node do the activity, again and again while the point is not reached. */

@@ -41,6 +41,7 @@ my %selected = map { $_->[$intel ? 2 : 3] => $_ } grep { $wanted{$_->[0]} && $_-
 my $pattern = join '.*', map { quotemeta } split /\*/, $rule{file}, -1;
 my @directories = split /\n/, $rule{directories};
 
+my ($root, @descendants);
 my %threads;    # all that are traced
 my %inside;     # by thread, the selected call that it is in
 my %held;       # by thread, [until when, what to do then]
@@ -201,10 +202,18 @@ sub finish {
     resume($thread);
 }
 
+# Returns whether the node's process is still the script that prepares its files, and not yet the store.
+sub in_start_script {
+    open my $file, '<', "/proc/$root/cmdline" or return 0;
+    local $/ = "\0";
+    return scalar grep { index($_, $rule{script}) == 0 } <$file>;
+}
+
 sub enter {
     my ($thread, $number, @arguments) = @_;
     my ($name, $form) = @{$selected{$number}};
     my ($file) = selected_file($thread, $name, $form, @arguments) or return resume($thread);
+    return resume($thread) if in_start_script();
     my $call = {name => $name, file => $file, fd => descriptor($arguments[0]), began => now()};
     if ($rule{effect} eq 'tear') {
         $call->{tear} = tear($thread, $number, @arguments) or return resume($thread);
@@ -254,7 +263,7 @@ sub attach {
     die "cannot trace pid $pid: it has ended\n" if $required && !%threads;
 }
 
-my ($root, @descendants) = split ' ', <DATA> // exit;
+($root, @descendants) = split ' ', <DATA> // exit;
 $SIG{TERM} = sub { $done = 1 };
 $SIG{INT} = $SIG{HUP} = 'IGNORE';
 $SIG{ALRM} = sub { $ticked = 1 };

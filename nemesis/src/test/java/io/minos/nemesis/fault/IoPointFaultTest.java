@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Nodes;
 import io.minos.nemesis.cluster.Processes;
+import io.minos.nemesis.disk.IoTracer;
 import io.minos.nemesis.disk.NodeDisks;
 import io.minos.nemesis.testkit.ListRecorder;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,8 +34,16 @@ final class IoPointFaultTest {
             }
             """;
 
+    /** The first sleep lets the tracer attach. */
+    private static final String CATCHING_UP = IoTracer.START_SCRIPT + """
+            sleep 0.5; cd "$0"; echo > config; mkdir -p store
+            exec perl -e '$| = 1; print "ready\\n"; sleep 1; open my $log, ">", "log"; <STDIN>'
+            """;
+
     private final class Store implements Nodes, Processes, Operators {
         private volatile Process process;
+        /** Whether it is started by a script, and writes to its log only a while after it has begun to answer. */
+        private volatile boolean catchesUp;
 
         @Override
         public List<String> nodes() {
@@ -62,7 +72,9 @@ final class IoPointFaultTest {
 
         @Override
         public void start(String node) throws IOException {
-            process = new ProcessBuilder(disks.wrap(List.of("perl", "-e", STORE, disks.dataDir(node).toString()))).start();
+            String data = disks.dataDir(node).toString();
+            process = new ProcessBuilder(disks.wrap(catchesUp ? List.of("sh", "-c", CATCHING_UP, data)
+                    : List.of("perl", "-e", STORE, data))).start();
             process.inputReader().readLine();
         }
 
@@ -90,8 +102,10 @@ final class IoPointFaultTest {
                 "skipped: this machine cannot trace processes, or cannot make disks that lose power");
         disks = NodeDisks.open(directory.resolve("disks"), List.of("n1"), 16 << 20, devices);
         store.start("n1");
+        Restarts servesWithLog = (Restarts) Proxy.newProxyInstance(Restarts.class.getClassLoader(),
+                new Class<?>[] {Restarts.class}, (self, method, arguments) -> Files.exists(log()));
         nemesis = new Nemesis(Capabilities.of(store).with(Processes.class, store).with(Operators.class, store)
-                .with(NodeDisks.class, disks), new ListRecorder(), new SplittableRandom(7));
+                .with(Restarts.class, servesWithLog).with(NodeDisks.class, disks), new ListRecorder(), new SplittableRandom(7));
         return spec;
     }
 
@@ -139,6 +153,14 @@ final class IoPointFaultTest {
     @Test
     void a_node_that_ends_of_an_error_is_started_again() throws IOException {
         assertThat(run(point("eio").with("call", "write"), true)).startsWith("n1: write on log failed with EIO (");
+    }
+
+    @Test
+    void a_start_lasts_until_the_node_serves_and_excludes_the_script_that_starts_it() throws IOException {
+        FaultSpec spec = point("kill").with("during", "start").with("position", "after");
+        store.catchesUp = true;
+
+        assertThat(run(spec, true)).startsWith("n1: killed after create on log (call 1 of ");
     }
 
     @Test

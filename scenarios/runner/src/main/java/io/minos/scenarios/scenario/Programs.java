@@ -1,5 +1,6 @@
 package io.minos.scenarios.scenario;
 
+import io.minos.nemesis.disk.IoTracer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -158,7 +159,7 @@ public record Programs(String name, Path directory, Template start, Template ada
 
     /** Returns a logged command that first writes these files, so that they are written where the command runs. */
     public List<String> loggedCommand(Template template, Map<String, List<String>> values, Map<Path, String> files) {
-        List<String> words = new ArrayList<>(List.of("sh", "-c", WRITE_AND_RUN, directory.toString()));
+        List<String> words = new ArrayList<>(List.of("sh", "-c", IoTracer.START_SCRIPT + WRITE_AND_RUN, directory.toString()));
         files.forEach((file, text) -> words.addAll(List.of(file.toAbsolutePath().toString(), text)));
         words.add("--");
         words.addAll(template.arguments(values));

@@ -3,6 +3,7 @@ package io.minos.scenarios.store.kine;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.F;
 import io.minos.nemesis.cluster.Capability;
+import io.minos.nemesis.disk.IoTracer;
 import io.minos.scenarios.process.Question;
 import io.minos.scenarios.store.ApiSupport;
 import io.minos.scenarios.store.Backends;
@@ -142,7 +143,7 @@ record KineProgram(Path executable, ApiSupport support, Optional<Postgres> postg
         all.remove(PLAIN_PUTS);
         Optional.ofNullable(all.remove(SYNCHRONOUS)).ifPresent(value -> all.put("endpoint", SQLITE + value.toUpperCase(Locale.ROOT)));
         all.put("listen-address", node.client().getAddress().getHostAddress() + ":" + node.client().getPort());
-        List<String> words = new ArrayList<>(List.of("sh", "-c", IN_DIRECTORY, "kine", node.data().toString(),
+        List<String> words = new ArrayList<>(List.of("sh", "-c", IoTracer.START_SCRIPT + IN_DIRECTORY, "kine", node.data().toString(),
                 executable.toAbsolutePath().toString()));
         all.forEach((flag, value) -> words.add("--" + flag + "=" + value));
         return words;

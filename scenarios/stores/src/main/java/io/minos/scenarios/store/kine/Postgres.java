@@ -1,5 +1,6 @@
 package io.minos.scenarios.store.kine;
 
+import io.minos.nemesis.disk.IoTracer;
 import io.minos.scenarios.process.Question;
 import io.minos.scenarios.store.Executables;
 import io.minos.scenarios.store.NodePlace;
@@ -80,7 +81,7 @@ record Postgres(Path programs) {
         Map<String, String> all = new TreeMap<>(settings);
         all.putAll(Map.of("listen_addresses", node.client().getAddress().getHostAddress(), "port",
                 Integer.toString(node.client().getPort()), "unix_socket_directories", ""));
-        List<String> words = new ArrayList<>(List.of("sh", "-c", START, NAME, programs.toString(), node.data().toString()));
+        List<String> words = new ArrayList<>(List.of("sh", "-c", IoTracer.START_SCRIPT + START, NAME, programs.toString(), node.data().toString()));
         all.forEach((name, value) -> words.addAll(List.of("-c", name + "=" + value)));
         return words;
     }

@@ -3,6 +3,7 @@ package io.minos.scenarios.store.kubernetes;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.F;
 import io.minos.nemesis.cluster.Capability;
+import io.minos.nemesis.disk.IoTracer;
 import io.minos.scenarios.store.Backends;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
@@ -78,7 +79,7 @@ record KubernetesProgram(Path server, String version, StoreProgram backend) impl
                 "cert-dir", "certificates", "token-auth-file", "tokens.csv", "service-account-issuer", "https://minos.invalid",
                 "service-account-key-file", "accounts.key", "service-account-signing-key-file", "accounts.key",
                 "service-cluster-ip-range", "10.0.0.0/24"));
-        List<String> words = new ArrayList<>(List.of("sh", "-c", START, "kubernetes-node", node.data().toString(),
+        List<String> words = new ArrayList<>(List.of("sh", "-c", IoTracer.START_SCRIPT + START, "kubernetes-node", node.data().toString(),
                 server.toAbsolutePath().toString()));
         all.forEach((flag, value) -> words.add("--" + flag + "=" + value));
         return words;

@@ -3,6 +3,7 @@ package io.minos.scenarios.store.nats;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.F;
 import io.minos.nemesis.cluster.Capability;
+import io.minos.nemesis.disk.IoTracer;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.SettingRange;
@@ -43,7 +44,7 @@ record NatsProgram(Path server, String version) implements StoreProgram {
 
     @Override
     public List<String> command(NodePlace node, Map<String, String> flags) {
-        return List.of("sh", "-c", START, "nats-node", server.toAbsolutePath().toString(), node.data().toString(),
+        return List.of("sh", "-c", IoTracer.START_SCRIPT + START, "nats-node", server.toAbsolutePath().toString(), node.data().toString(),
                 new NatsSettings(flags).configuration(node));
     }
 

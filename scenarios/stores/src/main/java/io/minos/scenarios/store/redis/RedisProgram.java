@@ -3,6 +3,7 @@ package io.minos.scenarios.store.redis;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.F;
 import io.minos.nemesis.cluster.Capability;
+import io.minos.nemesis.disk.IoTracer;
 import io.minos.scenarios.process.Question;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
@@ -66,7 +67,7 @@ record RedisProgram(String name, Path server) implements StoreProgram {
     @Override
     public List<String> command(NodePlace node, Map<String, String> flags) {
         List<InetSocketAddress> reached = node.reached().get(node.name());
-        List<String> words = new ArrayList<>(List.of("sh", "-c", script(), "redis-node", server.toString(), node.data().toString()));
+        List<String> words = new ArrayList<>(List.of("sh", "-c", IoTracer.START_SCRIPT + script(), "redis-node", server.toString(), node.data().toString()));
         for (InetSocketAddress address : List.of(node.client(), node.peerPorts().get(1), reached.get(0), reached.get(1), node.peers().values().iterator().next())) {
             words.add(address.getAddress().getHostAddress() + " " + address.getPort());
         }
