@@ -13,5 +13,7 @@ enum Circumstance {
     /** It installed a leader's snapshot in a run with users and roles. */
     SNAPSHOT_WITH_AUTH,
     /** It applied the alarm NOSPACE in a run with users and roles. */
-    ALARM_WITH_AUTH
+    ALARM_WITH_AUTH,
+    /** It, or another ZooKeeper server that may lead it later, caught up by a DIFF sync with transactions. */
+    DIFF_SYNC
 }

@@ -38,6 +38,10 @@ public final class Circumstances {
     private static final Pattern AUTH_RESTORED = Pattern.compile("\"restoring auth store\"|recovering auth store");
     private static final Pattern ALARM_RAISED = Pattern.compile("alarm NOSPACE raised|\"alarm raised\".*\"NOSPACE\"");
 
+    private static final String DIFF = "Getting a diff from the leader ";
+    /** The servers of a new ensemble sync too, from the zxid 0. */
+    private static final String EMPTY_DIFF = DIFF + "0x0";
+
     private final Supplier<History> history;
     private final Map<String, Supplier<Stream<String>>> logs;
     /** For each circumstance, the members that met it, and when they first did. */
@@ -86,6 +90,7 @@ public final class Circumstances {
                 // The check node-logs reports a log that cannot be read. What was read so far stands.
             }
             read.interruptedCompactions.forEach(nanos -> add(found, Circumstance.INTERRUPTED_COMPACTION, node, nanos));
+            read.diffs.forEach(nanos -> logs.keySet().forEach(any -> add(found, Circumstance.DIFF_SYNC, any, nanos)));
             if (hasAuth) {
                 read.snapshots.forEach(nanos -> add(found, Circumstance.SNAPSHOT_WITH_AUTH, node, nanos));
                 read.alarms.forEach(nanos -> add(found, Circumstance.ALARM_WITH_AUTH, node, nanos));
@@ -117,12 +122,13 @@ public final class Circumstances {
         return crashes;
     }
 
-    /** The times of the lines that matter in one etcd member's log. */
+    /** The times of the lines that matter in one member's log. */
     private static final class MemberLog {
         private final LogClock clock;
         private final List<Long> interruptedCompactions = new ArrayList<>();
         private final List<Long> snapshots = new ArrayList<>();
         private final List<Long> alarms = new ArrayList<>();
+        private final List<Long> diffs = new ArrayList<>();
         /** For each time at which a defragmentation began or ended, whether it began. */
         private final TreeMap<Long, Boolean> defragmentations = new TreeMap<>();
         private boolean knowsZone;
@@ -134,7 +140,7 @@ public final class Circumstances {
         void take(String line) {
             // The clock learns the time zone from the first timestamp; after that, few lines need one.
             if (knowsZone && !line.contains("defragment") && !line.contains("compaction") && !line.contains("auth store")
-                    && !line.contains("NOSPACE")) {
+                    && !line.contains("NOSPACE") && !line.contains(DIFF)) {
                 return;
             }
             clock.nanos(line).ifPresent(nanos -> {
@@ -149,6 +155,8 @@ public final class Circumstances {
                     snapshots.add(nanos);
                 } else if (ALARM_RAISED.matcher(line).find()) {
                     alarms.add(nanos);
+                } else if (line.contains(DIFF) && !line.contains(EMPTY_DIFF)) {
+                    diffs.add(nanos);
                 }
             });
         }

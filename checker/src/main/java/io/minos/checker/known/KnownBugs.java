@@ -30,7 +30,7 @@ public final class KnownBugs {
      * @param checks whose anomalies look like it
      * @param looks the shapes of these anomalies, or their kinds, where kinds have no shapes
      * @param words a regular expression for a part of the anomaly's summary or steps; empty if any words fit
-     * @param corruption how it shows if no single anomaly tells; {@code checks} and {@code looks} are empty then
+     * @param corruption how it shows in a whole run, if it damages data and so explains later anomalies too
      */
     private record Row(String store, KnownBug bug, List<Span> affected, Set<String> checks, Set<String> looks,
             String words, @Nullable Corruption corruption) {
@@ -301,7 +301,9 @@ public final class KnownBugs {
     /** Both of ZooKeeper's lose committed transactions, on all nodes or on some. */
     private static Row zookeeper(int issue, String what, String... affected) {
         return row("zookeeper", "ZOOKEEPER-" + issue, "https://issues.apache.org/jira/browse/ZOOKEEPER-" + issue, what,
-                Set.of("durability", "set", "convergence", "linearizable-register", "linearizable-txn"), Set.of("lost", "lost-write", "diverged"), affected);
+                Set.of("durability", "set", "convergence", "linearizable-register", "linearizable-txn"), Set.of("lost", "lost-write", "diverged"), affected)
+                .corrupting(Circumstance.DIFF_SYNC, Set.of("durability/lost", "set/lost", "convergence/diverged",
+                        "linearizable-register/lost-write", "linearizable-txn/lost-write"));
     }
 
     private static Row row(String store, String name, String link, String what, Set<String> checks, Set<String> looks, String... affected) {

@@ -43,6 +43,8 @@ class CorruptionTest {
             "done", "\"msg\":\"finished defragment\"",
             "ahead", "\"msg\":\"compaction encountered error\",\"error\":\"mvcc: required revision is a future revision\"",
             "resumed", "\"msg\":\"resume scheduled compaction\",\"scheduled-compact-revision\":7",
+            "diff", "\"msg\":\"Getting a diff from the leader 0x500000091\"",
+            "first", "\"msg\":\"Getting a diff from the leader 0x0\"",
             "snapshot", "\"msg\":\"restoring auth store\"",
             "alarm", "\"msg\":\"alarm raised\",\"alarm\":\"NOSPACE\"");
 
@@ -144,6 +146,15 @@ class CorruptionTest {
         assertThat(issues(new Run(version, line, 137, "").judged())).isEqualTo(issues);
     }
 
+    @ParameterizedTest
+    @CsvSource({"3.8.0, diff@2000, true", "3.8.0, first@2000, false", "3.8.0, diff@60000, false", "3.8.5, diff@2000, false"})
+    void a_stale_read_of_zookeeper_is_a_consequence_of_a_loss_after_a_diff_sync(String version, String log, boolean named) {
+        String line = N2_CRASHES + STALE_READ + " | " + DIVERGED;
+
+        assertThat(new Run("zookeeper", version, line, 137, log).judged().get(0).anomalies())
+                .isNotEmpty().allMatch(anomaly -> anomaly.looksLike() != null == named);
+    }
+
     @Test
     void a_symptom_is_recognised_in_a_fixed_release_if_its_bug_is_suspected() {
         Run run = new Run("3.5.36", N2_CRASHES + DIVERGED, 137, "defrag@4990");
@@ -165,12 +176,16 @@ class CorruptionTest {
     }
 
     /** @param log of n2 */
-    private record Run(String version, String line, int exitStatus, String log) {
+    private record Run(String store, String version, String line, int exitStatus, String log) {
+        Run(String version, String line, int exitStatus, String log) {
+            this("etcd", version, line, exitStatus, log);
+        }
+
         History history() {
             List<Event> events = Notation.events(line);
             for (Event event : events) {
                 if (event.f().equals(F.RUN) && event.value() instanceof ObjectNode run) {
-                    run.put("target", "etcd").put("targetVersion", version).put("started", STARTED.toString());
+                    run.put("target", store).put("targetVersion", version).put("started", STARTED.toString());
                 } else if (event.f().equals(F.NODE_STATE) && event.value() instanceof ObjectNode state) {
                     state.put("detail", "wanted, exit status " + exitStatus);
                 }
