@@ -7,6 +7,8 @@ import io.minos.checker.history.History;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Decides when a node that exits whenever it is started is dead for good. A node that runs may only be slow, and has
@@ -16,6 +18,8 @@ import java.util.List;
 public final class CrashLoop {
     /** How long a node must have gone on exiting. A port or a lock that is still taken is free again sooner. */
     public static final Duration BOUND = Duration.ofSeconds(15);
+    /** The field of an unexpected exit that quotes the last error in the node's log. */
+    public static final String LOGGED = "logged";
     private static final int EXITS_MIN = 3;
 
     private CrashLoop() {}
@@ -24,6 +28,13 @@ public final class CrashLoop {
     public static boolean isShownBy(List<Long> exitsNanos) {
         int exits = exitsNanos.size();
         return exits >= EXITS_MIN && exitsNanos.get(exits - 1) - exitsNanos.get(0) >= BOUND.toNanos();
+    }
+
+    /** Returns a sentence that quotes why the node last exited by itself; empty if the history does not say. */
+    static Optional<String> lastCause(History history, String node) {
+        return history.notes(F.NODE_STATE).stream().map(Event::value).filter(Objects::nonNull)
+                .filter(value -> value.path("node").asText().equals(node) && value.hasNonNull(LOGGED))
+                .reduce((earlier, later) -> later).map(value -> node + " logged: " + value.path(LOGGED).asText());
     }
 
     /** Returns when the node has exited by itself, from this time on. */

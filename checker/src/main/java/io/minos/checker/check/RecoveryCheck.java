@@ -94,8 +94,10 @@ public final class RecoveryCheck implements Check {
                     : majorityLoops ? ": a majority of the nodes exited whenever they were started" : "";
             if ((outage.nanos() >= BOUND.toNanos() || !cause.isEmpty()) && unhealed.isEmpty()) {
                 down.add(node);
-                ruling.anomaly(node.isEmpty() ? "no-writes" : "node-down", what + ", and did not recover" + cause + outage.ending(),
-                        null, outage.first(), outage.last());
+                String logged = looping.stream().filter(other -> other.equals(node) || majorityLoops && !looping.contains(node))
+                        .sorted().findFirst().flatMap(other -> CrashLoop.lastCause(history, other)).map(" "::concat).orElse("");
+                ruling.anomaly(node.isEmpty() ? "no-writes" : "node-down", what + ", and did not recover" + cause + outage.ending()
+                        + logged, null, outage.first(), outage.last());
             } else if (requests.stream().noneMatch(Operation::ok)) {
                 ruling.doubt(unhealed.orElse((node.isEmpty() ? "no write" : "no request to " + node) + " succeeded " + when
                         + ", and the history ends too soon to call that permanent"));

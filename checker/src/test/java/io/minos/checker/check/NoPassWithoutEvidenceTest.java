@@ -20,6 +20,7 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -133,6 +134,18 @@ class NoPassWithoutEvidenceTest {
                 .forEach(value -> ((ObjectNode) value).put("detail", "unexpected, exit status 2"));
 
         assertThat(new RecoveryCheck().check(History.of(events), Budget.unlimited()).verdict()).isEqualTo(expected);
+    }
+
+    @Test
+    void a_crash_loop_is_reported_with_the_error_of_its_last_exit() {
+        List<Event> events = Notation.events("nodes n1 n2 | 0 w x 1 | 0:n2! r x | node n2 exited | +8000 | node n2 exited"
+                + " | +8000 | node n2 exited | 0:n2! r x");
+        Iterator<String> errors = List.of("port in use", "port in use", "no snapshot found").iterator();
+        events.stream().map(Event::value).filter(value -> value != null && value.has("state")).forEach(value ->
+                ((ObjectNode) value).put("detail", "unexpected, exit status 1").put(CrashLoop.LOGGED, errors.next()));
+
+        assertThat(new RecoveryCheck().check(History.of(events), Budget.unlimited()).anomalies()).singleElement()
+                .satisfies(anomaly -> assertThat(anomaly.summary()).endsWith(". n2 logged: no snapshot found"));
     }
 
     @ParameterizedTest(name = "{0}: {1}")

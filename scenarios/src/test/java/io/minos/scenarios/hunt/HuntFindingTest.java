@@ -12,6 +12,21 @@ class HuntFindingTest {
         return new HuntedRun(seed, Ending.INVALID, "", "", List.of(violation), null);
     }
 
+    private static HuntedRun crashLoop(long seed, String error) {
+        var violation = new HuntedRun.SeenViolation("recovery/read/node-down",
+                "n" + seed + " exited whenever it was started. n" + seed + " logged: " + error, null);
+        return new HuntedRun(seed, Ending.INVALID, "", "", List.of(violation), null);
+    }
+
+    @Test
+    void crash_loops_with_different_errors_are_different_findings() {
+        List<HuntFinding> findings = HuntFinding.in(List.of(crashLoop(1, "log.12 is empty"),
+                crashLoop(2, "No snapshot found"), crashLoop(3, "log.300000001 is empty")));
+
+        assertThat(findings).map(finding -> finding.runs().stream().map(HuntedRun::seed).toList())
+                .containsExactly(List.of(1L, 3L), List.of(2L));
+    }
+
     @Test
     void panics_are_one_finding_only_if_their_messages_differ_in_nothing_but_numbers() {
         List<HuntFinding> findings = HuntFinding.in(List.of(

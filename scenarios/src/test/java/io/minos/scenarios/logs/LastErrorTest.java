@@ -49,6 +49,13 @@ class LastErrorTest {
                         """),
                 Arguments.of("raft: 91bc3c398fb3c146 became leader at term 2", "2026-12-21 04:26:22.1 W | pkg/fileutil: check file permission\n"
                         + "2026-12-21 04:26:22.2 I | raft: 91bc3c398fb3c146 became leader at term 2\n".repeat(10)),
+                Arguments.of("java.io.EOFException", """
+                        2026-12-29 13:05:36.389 [main] ERROR QuorumPeerMain - Unexpected exception, exiting abnormally
+                        java.io.EOFException
+                        \tat java.base/java.io.DataInputStream.readInt(DataInputStream.java:386)
+                        2026-12-29 13:05:36.391 [main] INFO ZKAuditProvider - ZooKeeper audit is disabled.
+                        2026-12-29 13:05:36.396 [main] ERROR ServiceUtils - Exiting JVM with code 1
+                        """),
                 Arguments.of("wrapper: 2: etcdd: not found", "starting\nwrapper: 2: etcdd: not found\n"),
                 Arguments.of("out of order", "begins\nout of order\n\n"),
                 Arguments.of("{cut", "{cut"),

@@ -1,11 +1,13 @@
 package io.minos.scenarios.cluster;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.minos.checker.check.CrashLoop;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
 import io.minos.nemesis.cluster.Processes;
 import io.minos.scenarios.process.Pause;
+import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.StoreNodes;
 import java.io.IOException;
@@ -139,7 +141,7 @@ final class NodeLifecycle implements Processes {
     void launch(Member member) throws IOException {
         if (member.process().start()) {
             record(member.name(), "started", member.process().pid().isPresent() ? "pid " + member.process().pid().getAsLong() : "",
-                    member.start().described());
+                    Map.of("command", member.start().described()));
         }
     }
 
@@ -168,7 +170,8 @@ final class NodeLifecycle implements Processes {
     }
 
     void exited(String node, int status, boolean wanted) {
-        Event exit = record(node, "exited", (wanted ? "wanted" : "unexpected") + ", exit status " + status);
+        Event exit = record(node, "exited", (wanted ? "wanted" : "unexpected") + ", exit status " + status,
+                wanted ? Map.of() : Map.of(CrashLoop.LOGGED, Passwords.masked(roster.member(node).process().lastError())));
         if (exit != null && !wanted) {
             crashesNanos.merge(node, List.of(exit.timeNanos()),
                     (earlier, last) -> Stream.concat(earlier.stream(), last.stream()).toList());
@@ -180,16 +183,16 @@ final class NodeLifecycle implements Processes {
     }
 
     private @Nullable Event record(String node, String state, String detail) {
-        return record(node, state, detail, "");
+        return record(node, state, detail, Map.of());
     }
 
-    private @Nullable Event record(String node, String state, String detail, String command) {
+    /** @param optional further fields, which are omitted if they are empty */
+    private @Nullable Event record(String node, String state, String detail, Map<String, String> optional) {
         Recorder to = recorder;
         if (to != null) {
             var value = JsonNodeFactory.instance.objectNode().put("node", node).put("state", state).put("detail", detail);
-            if (!command.isEmpty()) {
-                value.put("command", command);
-            }
+            optional.entrySet().stream().filter(field -> !field.getValue().isEmpty())
+                    .forEach(field -> value.put(field.getKey(), field.getValue()));
             return to.record(Event.RUNNER, null, Event.Type.INFO, F.NODE_STATE, value, null, null);
         }
         return null;

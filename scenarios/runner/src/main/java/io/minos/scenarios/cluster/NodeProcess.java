@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * one node, which lives as long as what was started. Its output goes to one log, appended. Thread-safe.
  */
 class NodeProcess {
+    private static final long LAST_LOG_BYTES = 256 << 10;
+
     private final String node;
     private final Supplier<List<String>> command;
     private final Set<String> unset;
@@ -157,9 +159,14 @@ class NodeProcess {
         return log;
     }
 
+    /** Returns the line at the end of the last process's log that says best what went wrong. */
+    synchronized String lastError() {
+        return LastError.of(log, Math.max(earlierLogBytes, log.toFile().length() - LAST_LOG_BYTES));
+    }
+
     /** Why it does not serve, as far as its end and its log tell, on one line. */
     synchronized String lastWords() {
-        String logged = "its log " + log + " says last: " + LastError.of(log, earlierLogBytes);
+        String logged = "its log " + log + " says last: " + lastError();
         if (process == null || isAlive()) {
             return logged;
         }

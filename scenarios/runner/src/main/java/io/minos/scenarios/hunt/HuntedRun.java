@@ -1,6 +1,7 @@
 package io.minos.scenarios.hunt;
 
 import io.minos.checker.check.NodeLogs;
+import io.minos.checker.check.RecoveryCheck;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
@@ -36,10 +37,11 @@ record HuntedRun(long seed, Ending ending, String cause, String reason, List<See
         /** A summary is cut at a fixed length, which keeps less of a message whose numbers are longer. */
         private static final int MESSAGE_LENGTH_MAX = 120;
 
-        /** Returns what findings are grouped by. All panics share a fingerprint, so their messages are added to it. */
+        /** Returns what findings are grouped by. Panics share a fingerprint, as do crash loops, so their messages are added. */
         String identity() {
             int logged = summary.indexOf(LOGGED);
-            if (!fingerprint.startsWith(NodeLogs.NAME + "/") || logged < 0) {
+            boolean quotesLog = fingerprint.startsWith(NodeLogs.NAME + "/") || fingerprint.startsWith(RecoveryCheck.NAME + "/");
+            if (!quotesLog || logged < 0) {
                 return fingerprint;
             }
             String line = summary.substring(logged + LOGGED.length());

@@ -26,10 +26,13 @@ public final class LastError {
     private static final JsonMapper JSON = new JsonMapper();
     /** etcd's older logger: {@code 2026-01-31 12:00:00.000000 C | etcdmain: …}. */
     private static final Pattern TEXT = Pattern.compile("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d\\.\\d+ ([A-Z]) \\| (.*)");
-    private static final Pattern GRAVE = Pattern.compile("^(panic|fatal error|minos node): |\\b(ERROR|FATAL)\\b|^Exception in thread |^Caused by: ");
+    private static final Pattern GRAVE = Pattern.compile("^(panic|fatal error|minos node): |\\b(ERROR|FATAL)\\b|^Exception in thread |^Caused by: "
+            + "|^(\\w+\\.)+[\\w$]*(Exception|Error)(: |$)");
     private static final Pattern COMPLAINT = Pattern.compile(
             "(?i)\\b(error|exception|fatal|cannot|can't|couldn't|could not|unable|failed|denied|refus\\w*|invalid|unknown|unsupported|no such|not (found|defined|permitted))\\b");
     private static final Pattern FRAME = Pattern.compile("^\\s|^goroutine \\d|^$");
+    /** ZooKeeper logs this as an error, after the error that it exits for. */
+    private static final String EXITS = " - Exiting JVM with code ";
 
     private enum Weight { TELLS, COMPLAINS, GRAVE }
 
@@ -55,7 +58,8 @@ public final class LastError {
         } catch (UncheckedIOException e) {
             return "nothing readable (" + e.getCause() + ")";
         }
-        List<Said> said = new ArrayList<>(tail.stream().filter(line -> !FRAME.matcher(line).find()).map(LastError::weigh).toList());
+        List<Said> said = new ArrayList<>(tail.stream().filter(line -> !FRAME.matcher(line).find() && !line.contains(EXITS))
+                .map(LastError::weigh).toList());
         Collections.reverse(said);
         return first(said, Weight.GRAVE, first(said.subList(0, Math.min(said.size(), COMPLAINTS_MAX)), Weight.COMPLAINS, first(said, Weight.TELLS, "nothing")));
     }
