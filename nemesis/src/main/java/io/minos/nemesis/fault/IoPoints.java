@@ -13,11 +13,15 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The distinct places at which a store changes its files, as faults with the action {@code record} have seen them. */
@@ -27,6 +31,7 @@ public record IoPoints(List<Point> points) {
     private static final Pattern HEXADECIMAL = Pattern.compile("(?=.*\\d)\\p{XDigit}+|\\p{XDigit}{8,}");
     /** Digits and letters take turns, or small letters and capitals do. */
     private static final Pattern RANDOM = Pattern.compile("(?=.{6})(.*\\d[A-Za-z]+\\d.*|.*([a-z][A-Z].*){2})");
+    private static final Pattern TEMPORARY = Pattern.compile("(.+)([._-])[A-Za-z0-9]{6}");
     private static final Comparator<Point> ORDER =
             Comparator.comparing(Point::activity).thenComparing(Point::file).thenComparing(Point::call);
 
@@ -60,14 +65,29 @@ public record IoPoints(List<Point> points) {
             try (Stream<Path> files = Files.list(directory)) {
                 for (Path file : files.filter(one -> one.toString().endsWith(traceSuffix(activity))).toList()) {
                     Map<Point, Integer> counts = new TreeMap<>(ORDER);
-                    IoTrace.read(file).calls().forEach(call ->
-                            counts.merge(new Point(activity, call.name(), pattern(call.file()), 0), 1, Integer::sum));
+                    List<IoTrace.Call> calls = IoTrace.read(file).calls();
+                    UnaryOperator<String> patterns = patterns(calls);
+                    calls.forEach(call ->
+                            counts.merge(new Point(activity, call.name(), patterns.apply(call.file()), 0), 1, Integer::sum));
                     counts.forEach((point, count) -> most.merge(point, count, Math::max));
                 }
             }
         }
         return new IoPoints(most.entrySet().stream().map(entry ->
                 new Point(entry.getKey().activity(), entry.getKey().call(), entry.getKey().file(), entry.getValue())).toList());
+    }
+
+    /**
+     * Returns what makes patterns of the files in these calls. The six characters of mkstemp(3) can look like a word, so
+     * such an ending counts as random if it follows the name of another file, and its own file is renamed.
+     */
+    private static UnaryOperator<String> patterns(List<IoTrace.Call> calls) {
+        Set<String> files = calls.stream().map(IoTrace.Call::file).collect(Collectors.toSet());
+        Map<String, String> temporary = new HashMap<>();
+        calls.stream().filter(call -> call.name().equals("rename")).map(call -> TEMPORARY.matcher(call.file()))
+                .filter(name -> name.matches() && files.contains(name.group(1)))
+                .forEach(name -> temporary.put(name.group(), name.group(1) + name.group(2) + "*"));
+        return file -> pattern(temporary.getOrDefault(file, file));
     }
 
     /** Replaces the numbers and random words in a path, which differ from run to run, by {@code *}. */

@@ -7,6 +7,8 @@ import io.minos.nemesis.fault.IoPoints.Point;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +40,16 @@ final class IoPointsTest {
         assertThat(learned.points()).containsExactly(new Point(IoActivity.LOAD, "fsync", "*.wal", 1),
                 new Point(IoActivity.LOAD, "write", "*.wal", 2), new Point(IoActivity.START, "write", "*.wal", 1));
         assertThat(IoPoints.read(directory.resolve("points.json"))).isEqualTo(learned);
+    }
+
+    @Test
+    void a_temporary_copy_of_a_file_gets_a_pattern_even_if_its_ending_looks_like_a_word() throws IOException {
+        Files.writeString(directory.resolve(IoPoints.traceName("f1", "n1", IoActivity.START)), Stream.of(
+                "write\tmy.conf.orwmyf", "rename\tmy.conf.orwmyf", "rename\tmy.conf.Reoj1t", "fsync\tmy.conf", "rename\t7.saving")
+                .map(call -> "call\t" + call + "\t5\n").collect(Collectors.joining()));
+
+        assertThat(IoPoints.ofTraces(directory).points()).extracting(point -> point.call() + " " + point.file() + " " + point.count())
+                .containsExactly("rename *.saving 1", "fsync my.conf 1", "rename my.conf.* 2", "write my.conf.* 1");
     }
 
     @ParameterizedTest
