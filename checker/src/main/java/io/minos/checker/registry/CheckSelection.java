@@ -16,6 +16,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.registry.CheckDefinition.Trait;
+import io.minos.checker.txn.Phenomenon;
 import io.minos.checker.verdict.SkippedCheck;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -82,9 +83,13 @@ public record CheckSelection(List<Check> checks, List<SkippedCheck> skipped) {
      * {@code register}, {@code set}, {@code txn} and {@code sessions} have checks for every level of promises.
      *
      * @param notJudged as in {@link Prospect}
+     * @param supported whether the store supports the operations of a name
      */
-    public static Optional<String> whyUnjudged(String workload, Guarantees guarantees, Collection<String> notJudged) {
+    public static Optional<String> whyUnjudged(String workload, Guarantees guarantees, Collection<String> notJudged,
+            Predicate<String> supported) {
         return switch (workload) {
+            case "list-append", "counter" -> Optional.of("its updates are built from reads and writes, which the store may lose")
+                    .filter(reason -> supported.test(F.GUARDED_TXN) && !guarantees.isolation().forbids(Phenomenon.LOST_UPDATE));
             case "bank", "long-fork" -> CheckRegistry.checks().stream().filter(check -> check.name().equals(workload))
                     .findFirst().flatMap(check -> check.unmetNeed(guarantees));
             case "watch" -> Optional.of(WatchCheck.NO_ORDER)

@@ -157,6 +157,16 @@ class PlanTest {
     }
 
     @Test
+    void lists_and_counters_are_skipped_where_their_updates_may_be_lost() {
+        String workloads = "\nworkloads: [{kind: set}, {kind: list-append}, {kind: counter}]";
+        Offer everything = new Offer() {};
+
+        assertThat(Plan.of(ScenarioFile.parse("f.yaml", "name: s\npromises: {reads: eventual}" + workloads), everything)
+                .skippedWorkloads()).containsOnlyKeys("list-append", "counter");
+        assertThat(Plan.of(ScenarioFile.parse("f.yaml", "name: s" + workloads), everything).skippedWorkloads()).isEmpty();
+    }
+
+    @Test
     void what_the_user_can_supply_refuses_the_run_although_other_faults_are_left() {
         assertThatThrownBy(() -> Plan.of(withFaults("{kind: kill}, {kind: loss}"), REDIS))
                 .hasMessage("s: faults[1].kind cannot be loss, which needs an address for each node:"
