@@ -15,7 +15,6 @@ import io.minos.scenarios.scenario.ScenarioFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,14 +41,24 @@ final class IoPointLearningTest {
     }
 
     @Test
+    void the_run_is_checked_only_for_what_the_store_guarantees() {
+        StoreRuns.assumeInstalled("redis-server");
+        Scenario redis = ScenarioFile.parse("redis.yaml",
+                "name: redis\ncluster: {target: redis}\nworkloads: [{kind: register}]\nduration: 10s\n");
+
+        assertThat(IoPointLearning.scenario(IoPointLearning.configured(redis), "n1", WITHOUT_OPERATORS).promises())
+                .matches(promises -> promises.stated() && !promises.durable());
+    }
+
+    @Test
     void only_the_activities_that_a_store_has_are_recorded() {
-        assertThat(IoPointLearning.scenario(ETCD, "n1", Map.of(), WITHOUT_OPERATORS).faults())
+        assertThat(IoPointLearning.scenario(ETCD, "n1", WITHOUT_OPERATORS).faults())
                 .extracting(fault -> fault.parameters().get("during")).containsExactly("load", "start");
     }
 
     @Test
     void a_point_in_an_activity_that_the_store_lacks_is_refused() {
-        Scenario scenario = ETCD.withFaults(IoPointLearning.scenario(ETCD, "n1", Map.of(), WITHOUT_OPERATORS).faults().stream()
+        Scenario scenario = ETCD.withFaults(IoPointLearning.scenario(ETCD, "n1", WITHOUT_OPERATORS).faults().stream()
                 .map(fault -> fault.with("during", "compaction")).toList());
 
         assertThatThrownBy(() -> Plan.of(scenario, WITHOUT_OPERATORS)).isInstanceOf(ScenarioException.class)

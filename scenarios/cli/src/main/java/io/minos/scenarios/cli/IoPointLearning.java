@@ -67,7 +67,7 @@ final class IoPointLearning {
         Scenario placed = program.isSingleNode() ? subject.onFirstNode() : subject;
         Offer offer = Plan.offer(subject.name(), placed.cluster(), program, false);
         Plan.require(FaultKind.IO_POINT, offer);
-        Scenario scenario = scenario(placed, nodeWithData(program, placed), eagerFlags(placed), offer);
+        Scenario scenario = scenario(configured(placed), nodeWithData(program, placed), offer);
         FileTrees.delete(run); // of an attempt that was interrupted
         Path file = Files.writeString(Destination.empty(run).resolve("scenario.yaml"), ScenarioText.of(scenario).toString());
         String again = new RunLine("run", file.toString()).toString();
@@ -86,11 +86,15 @@ final class IoPointLearning {
         return Backends.names(program.backends(subject.cluster().nodes())).stream().findFirst().orElse("n1");
     }
 
-    /** Adds the first value of each of the store's ranges, with which it takes and sends snapshots soonest. */
-    private static Map<String, String> eagerFlags(Scenario subject) {
+    /**
+     * Adds the first value of each of the store's ranges, with which it takes and sends snapshots soonest. A violation
+     * in this run counts for the hunt, so it gets the guarantees of a drawn run.
+     */
+    static Scenario configured(Scenario subject) {
+        ScenarioDraw draw = ScenarioDraw.of(subject, List.of());
         Map<String, String> flags = new TreeMap<>(subject.cluster().flags());
-        ScenarioDraw.of(subject, List.of()).settings().forEach(range -> flags.putAll(range.choices().get(0)));
-        return flags;
+        draw.settings().forEach(range -> flags.putAll(range.choices().get(0)));
+        return subject.withFlags(flags).withPromises(draw.promises(flags));
     }
 
     /** Returns the points as a table whose columns are the parameters of the fault. */
@@ -103,7 +107,7 @@ final class IoPointLearning {
     }
 
     /** Returns the subject's store and workloads under a light load, with each activity that the store has. */
-    static Scenario scenario(Scenario subject, String node, Map<String, String> flags, Offer offer) {
+    static Scenario scenario(Scenario subject, String node, Offer offer) {
         List<FaultSpec> faults = new ArrayList<>();
         Duration at = WARM_UP;
         for (IoActivity activity : IoActivity.values()) {
@@ -117,7 +121,7 @@ final class IoPointLearning {
         }
         Scenario light = Catalogue.scenario("smoke");
         Scenario.Cluster given = subject.cluster();
-        var cluster = new Scenario.Cluster(given.target(), given.nodes(), flags, given.diskBytes(), given.hosts(),
+        var cluster = new Scenario.Cluster(given.target(), given.nodes(), given.flags(), given.diskBytes(), given.hosts(),
                 given.connections());
         return new Scenario("io-points", "records the calls by which a node changes its files", cluster,
                 subject.workloads(), faults, at, light.rate(), light.concurrency(), subject.timeout(), Duration.ZERO,

@@ -185,6 +185,11 @@ public final class ScenarioDraw {
         return settings.ranges();
     }
 
+    /** Returns what a run with these flags is checked for: the subject's guarantees, or else those that its store documents. */
+    public Guarantees promises(Map<String, String> flags) {
+        return subject.with(flags).promises();
+    }
+
     /** A node that starts slowly takes several times as long while the others use all processors. */
     private static double rate(Dice dice, Setup setup, boolean startsSlowly) {
         int rate = setup.hasLargeValues() ? dice.oneOf(150, 300) : dice.oneOf(150, 300, 300, 500, 500, 1_000);
