@@ -36,6 +36,9 @@ import org.jspecify.annotations.Nullable;
 final class Session {
     private static final int TIMEOUT_MILLIS = 4_000;
     private static final int RESPONSE_BYTES_MAX = 64 << 20;
+    private static final int LEAVE_ATTEMPTS = 20;
+    /** The client's thread sleeps for 100 ms as it ends. */
+    private static final long LEAVE_MILLIS = 500;
     private static final String TIMEOUT = "timeout";
     private static final CallError NO_SESSION = new CallError("no-session", true, "");
     /** Why changes are refused that suppose something else than what is there. */
@@ -158,7 +161,20 @@ final class Session {
 
     /** Disconnects in the background. The session then expires, unless another client takes it over. */
     void leave() {
-        PrefixWatch.inBackground(client::leave);
+        leave(LEAVE_ATTEMPTS);
+    }
+
+    /**
+     * ZooKeeper's client forgets that it was closed if its handshake completes just then (ClientCnxn.changeZkState). It
+     * would renew the session for good, so it is closed again until its thread has ended.
+     */
+    private void leave(int attempts) {
+        CompletableFuture.runAsync(client::leave, PrefixWatch::inBackground).orTimeout(LEAVE_MILLIS, TimeUnit.MILLISECONDS)
+                .whenComplete((left, late) -> {
+                    if (late != null && attempts > 1) {
+                        leave(attempts - 1);
+                    }
+                });
     }
 
     private long leftNanos() {
