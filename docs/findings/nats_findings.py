@@ -3,8 +3,10 @@
 
     nats_findings.py NATS_SERVER refused-update
     nats_findings.py NATS_SERVER slow-catch-up UNCOMMITTED
+    nats_findings.py NATS_SERVER crash s2|none
 
-It starts three servers on loopback, and removes them in the end. The exit code is 1 if a refused update was applied.
+It starts three servers on loopback, and removes them in the end. The exit code is 1 if a refused update was applied,
+or if the bucket does not come back after the crash.
 """
 
 import asyncio
@@ -146,6 +148,38 @@ async def slow_catch_up(cluster: Cluster, uncommitted: int) -> int:
     return 0
 
 
+async def crash(cluster: Cluster, compression: str) -> int:
+    """All servers are killed after the block that holds the last snapshot's sequence has been filled."""
+    await create_bucket(cluster)
+    jetstream = (await connect(1)).jetstream(timeout=5)
+    stream = await jetstream.stream_info("KV_test")
+    await jetstream.update_stream(stream.config, compression=compression)
+    bucket = await bucket_at(1)
+    for number in range(10):
+        await bucket.put(f"early-{number}", b"x" * 8192)
+    for server in cluster.servers.values():  # Each takes a snapshot as it shuts down.
+        server.terminate()
+        server.wait()
+
+    cluster.start(*NODES)
+    await asyncio.sleep(1)
+    bucket = await bucket_at(1)
+    for number in range(600):
+        await bucket.put(f"late-{number}", b"x" * 8192)
+    await asyncio.sleep(1)
+    cluster.kill(*NODES)
+
+    cluster.start(*NODES)
+    await asyncio.sleep(1)
+    try:
+        entry = await (await bucket_at(1)).get("late-599")
+    except nats.errors.Error as error:
+        print(f"with compression {compression}, the bucket does not come back: {error}")
+        return 1
+    print(f"with compression {compression}, the bucket is back at revision {entry.revision}")
+    return 0
+
+
 def main(arguments: list[str]) -> int:
     with tempfile.TemporaryDirectory() as directory:
         cluster = Cluster(arguments[0] if arguments else "", Path(directory))
@@ -155,6 +189,8 @@ def main(arguments: list[str]) -> int:
                     return asyncio.run(refused_update(cluster))
                 case ["slow-catch-up", uncommitted]:
                     return asyncio.run(slow_catch_up(cluster, int(uncommitted)))
+                case ["crash", compression]:
+                    return asyncio.run(crash(cluster, compression))
         finally:
             cluster.kill(*cluster.servers)
     print(__doc__, file=sys.stderr)
