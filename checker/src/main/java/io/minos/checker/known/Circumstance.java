@@ -14,6 +14,6 @@ enum Circumstance {
     SNAPSHOT_WITH_AUTH,
     /** It applied the alarm NOSPACE in a run with users and roles. */
     ALARM_WITH_AUTH,
-    /** It, or another ZooKeeper server that may lead it later, caught up by a DIFF sync with transactions. */
-    DIFF_SYNC
+    /** A server of its ZooKeeper ensemble was elected after it had caught up by a DIFF sync with transactions. */
+    LEADER_AFTER_DIFF
 }

@@ -41,6 +41,7 @@ public final class Circumstances {
     private static final String DIFF = "Getting a diff from the leader ";
     /** The servers of a new ensemble sync too, from the zxid 0. */
     private static final String EMPTY_DIFF = DIFF + "0x0";
+    private static final String ELECTED = "LEADING - LEADER ELECTION TOOK";
 
     private final Supplier<History> history;
     private final Map<String, Supplier<Stream<String>>> logs;
@@ -90,7 +91,8 @@ public final class Circumstances {
                 // The check node-logs reports a log that cannot be read. What was read so far stands.
             }
             read.interruptedCompactions.forEach(nanos -> add(found, Circumstance.INTERRUPTED_COMPACTION, node, nanos));
-            read.diffs.forEach(nanos -> logs.keySet().forEach(any -> add(found, Circumstance.DIFF_SYNC, any, nanos)));
+            read.electionsAfterDiff.forEach(nanos ->
+                    logs.keySet().forEach(any -> add(found, Circumstance.LEADER_AFTER_DIFF, any, nanos)));
             if (hasAuth) {
                 read.snapshots.forEach(nanos -> add(found, Circumstance.SNAPSHOT_WITH_AUTH, node, nanos));
                 read.alarms.forEach(nanos -> add(found, Circumstance.ALARM_WITH_AUTH, node, nanos));
@@ -128,10 +130,11 @@ public final class Circumstances {
         private final List<Long> interruptedCompactions = new ArrayList<>();
         private final List<Long> snapshots = new ArrayList<>();
         private final List<Long> alarms = new ArrayList<>();
-        private final List<Long> diffs = new ArrayList<>();
+        private final List<Long> electionsAfterDiff = new ArrayList<>();
         /** For each time at which a defragmentation began or ended, whether it began. */
         private final TreeMap<Long, Boolean> defragmentations = new TreeMap<>();
         private boolean knowsZone;
+        private boolean gotDiff;
 
         MemberLog(LogClock clock) {
             this.clock = clock;
@@ -140,7 +143,7 @@ public final class Circumstances {
         void take(String line) {
             // The clock learns the time zone from the first timestamp; after that, few lines need one.
             if (knowsZone && !line.contains("defragment") && !line.contains("compaction") && !line.contains("auth store")
-                    && !line.contains("NOSPACE") && !line.contains(DIFF)) {
+                    && !line.contains("NOSPACE") && !line.contains(DIFF) && !line.contains(ELECTED)) {
                 return;
             }
             clock.nanos(line).ifPresent(nanos -> {
@@ -156,7 +159,9 @@ public final class Circumstances {
                 } else if (ALARM_RAISED.matcher(line).find()) {
                     alarms.add(nanos);
                 } else if (line.contains(DIFF) && !line.contains(EMPTY_DIFF)) {
-                    diffs.add(nanos);
+                    gotDiff = true;
+                } else if (gotDiff && line.contains(ELECTED)) {
+                    electionsAfterDiff.add(nanos);
                 }
             });
         }

@@ -30,7 +30,7 @@ public final class KnownBugs {
      * @param checks whose anomalies look like it
      * @param looks the shapes of these anomalies, or their kinds, where kinds have no shapes
      * @param words a regular expression for a part of the anomaly's summary or steps; empty if any words fit
-     * @param corruption how it shows in a whole run, if it damages data and so explains later anomalies too
+     * @param corruption how it shows if no single anomaly tells; {@code checks} and {@code looks} are empty then
      */
     private record Row(String store, KnownBug bug, List<Span> affected, Set<String> checks, Set<String> looks,
             String words, @Nullable Corruption corruption) {
@@ -154,6 +154,10 @@ public final class KnownBugs {
                     Shapes.PUT_OPTIONS_IN_TXN, "3.4 until 3.4.44", "3.5 until 3.5.30", "3.6 until 3.6.11"),
             advisory("GHSA-xg4h-6gfc-h4m8", "GHSA-xg4h-6gfc-h4m8", "a user who may read one key can watch all keys from that one on",
                     Shapes.OPEN_ENDED_WATCH, "3.4 to 3.4.99", "3.5 until 3.5.33", "3.6 until 3.6.14", "3.7 until 3.7.1"),
+            row("zookeeper", "ZOOKEEPER-2354", "https://github.com/apache/zookeeper/pull/1110",
+                    "a server that crashes after it has saved a leader's snapshot, and before it has saved the new epoch, exits at every start",
+                    Set.of("recovery"), Set.of("node-down", "no-writes"), "3.6 to 3.10.99")
+                    .saying("The current epoch, \\w+, is older than the last zxid"),
             zookeeper(4785, "a follower takes a new epoch before the transactions of its DIFF sync are on disk, and committed transactions are lost if it is then elected",
                     "3.6 until 3.8.5", "3.9 until 3.9.2"),
             zookeeper(4925, "a follower that caught up by a DIFF sync has a hole in its committed log, and passes the hole on when it leads", "3.9.3 until 3.9.4"));
@@ -301,8 +305,8 @@ public final class KnownBugs {
     /** Both of ZooKeeper's lose committed transactions, on all nodes or on some. */
     private static Row zookeeper(int issue, String what, String... affected) {
         return row("zookeeper", "ZOOKEEPER-" + issue, "https://issues.apache.org/jira/browse/ZOOKEEPER-" + issue, what,
-                Set.of("durability", "set", "convergence", "linearizable-register", "linearizable-txn"), Set.of("lost", "lost-write", "diverged"), affected)
-                .corrupting(Circumstance.DIFF_SYNC, Set.of("durability/lost", "set/lost", "convergence/diverged",
+                Set.of(), Set.of(), affected)
+                .corrupting(Circumstance.LEADER_AFTER_DIFF, Set.of("durability/lost", "set/lost", "convergence/diverged",
                         "linearizable-register/lost-write", "linearizable-txn/lost-write"));
     }
 

@@ -44,6 +44,7 @@ class CorruptionTest {
             "ahead", "\"msg\":\"compaction encountered error\",\"error\":\"mvcc: required revision is a future revision\"",
             "resumed", "\"msg\":\"resume scheduled compaction\",\"scheduled-compact-revision\":7",
             "diff", "\"msg\":\"Getting a diff from the leader 0x500000091\"",
+            "elected", "\"msg\":\"LEADING - LEADER ELECTION TOOK - 256 MS\"",
             "first", "\"msg\":\"Getting a diff from the leader 0x0\"",
             "snapshot", "\"msg\":\"restoring auth store\"",
             "alarm", "\"msg\":\"alarm raised\",\"alarm\":\"NOSPACE\"");
@@ -147,12 +148,23 @@ class CorruptionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3.8.0, diff@2000, true", "3.8.0, first@2000, false", "3.8.0, diff@60000, false", "3.8.5, diff@2000, false"})
-    void a_stale_read_of_zookeeper_is_a_consequence_of_a_loss_after_a_diff_sync(String version, String log, boolean named) {
-        String line = N2_CRASHES + STALE_READ + " | " + DIVERGED;
+    @CsvSource(delimiter = ';', textBlock = """
+            3.7.2; 4785; diff@2000 elected@3000
+            3.8.4; 4785; diff@2000 elected@3000
+            3.8.5; -;    diff@2000 elected@3000
+            3.9.1; 4785; diff@2000 elected@3000
+            3.9.2; -;    diff@2000 elected@3000
+            3.9.3; 4925; diff@2000 elected@3000
+            3.9.4; -;    diff@2000 elected@3000
+            3.8.4; -;    elected@2000 diff@3000
+            3.8.4; -;    first@2000 elected@3000
+            3.8.4; -;    diff@2000 elected@60000
+            """)
+    void a_loss_of_zookeeper_and_its_consequences_need_an_election_after_a_diff_sync(String version, String issues, String log) {
+        List<CheckResult> results = new Run("zookeeper", version, N2_CRASHES + STALE_READ + " | " + DIVERGED, 137, log).judged();
 
-        assertThat(new Run("zookeeper", version, line, 137, log).judged().get(0).anomalies())
-                .isNotEmpty().allMatch(anomaly -> anomaly.looksLike() != null == named);
+        assertThat(issues(results)).isEqualTo(issues);
+        assertThat(issues(results.subList(0, 1))).as("the stale read").isEqualTo(issues);
     }
 
     @Test

@@ -6,7 +6,6 @@ import io.minos.checker.check.Check;
 import io.minos.checker.check.LeaseCheck;
 import io.minos.checker.check.LinearizableRegister;
 import io.minos.checker.check.NodeLogs;
-import io.minos.checker.check.SetCheck;
 import io.minos.checker.check.WatchCheck;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Notation;
@@ -103,13 +102,6 @@ class KnownBugsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3.7.2, 4785", "3.8.4, 4785", "3.8.5, -", "3.9.1, 4785", "3.9.2, -", "3.9.3, 4925", "3.9.4, -"})
-    void a_write_that_zookeeper_lost_looks_like_a_bug_of_its_diff_sync(String version, String issues) {
-        assertThat(named("zookeeper", version, new SetCheck(), "0 add s/a | 0 members s/")).isEqualTo(issues);
-        assertThat(named("zookeeper", version, new LinearizableRegister(), "0 w x 1 | 1 r x 7")).as("a value that nobody wrote").isEqualTo("-");
-    }
-
-    @ParameterizedTest
     @CsvSource({"3.5.4, context canceled, 14110 14110 14110 - -", "3.5.4, lease not found, - - - - -",
         "3.5.5, context canceled, - - - - -"})
     void a_known_panic_names_its_own_lines_and_not_those_of_another_panic(String version, String error, String issues) {
@@ -171,6 +163,16 @@ class KnownBugsTest {
         assertThat(bug.sentence())
                 .isEqualTo("This looks like etcd issue 20221, a known bug: a watch on a future revision receives older events; fixed in 3.4.38, 3.5.22 and 3.6.2.");
         assertThat(bug.link()).isEqualTo("https://github.com/etcd-io/etcd/issues/20221");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', value = {"true; The current epoch, a, is older than the last zxid, 47244640300",
+        "false; No snapshot found, but there are log entries."})
+    void a_crash_loop_of_zookeeper_is_named_by_its_error(boolean named, String error) {
+        Anomaly down = new Anomaly("node-down", "n2 exited whenever it was started. n2 logged: " + error, null, List.of(), List.of());
+        CheckResult recovery = new CheckResult("recovery", "", Verdict.INVALID, "", List.of(down), 1, Map.of(), 0);
+
+        assertThat(KnownBugs.of("zookeeper", "3.10.0").namedIn(recovery).anomalies().get(0).looksLike() != null).isEqualTo(named);
     }
 
     @Test
