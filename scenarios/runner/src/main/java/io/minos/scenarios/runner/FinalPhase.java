@@ -107,20 +107,28 @@ final class FinalPhase implements LoadDriver {
         return down.isEmpty();
     }
 
-    /** Sends new audits to each node that has recovered. An audit ends early if one of its requests stays undecided. */
+    /** Sends new audits to each node that has recovered, by the way clients go, where users have their certificates. */
     void audit(Supplier<List<Audit>> audits) throws InterruptedException {
         for (String node : system.nodes().stream().filter(node -> !down.contains(node)).toList()) {
             for (Audit audit : audits.get()) {
-                long deadline = System.nanoTime() + READ_WITHIN.toNanos();
-                while (audit.pending().isPresent()) {
-                    if (audit.accept(send(node, system::connectDirectly, READ_TIMEOUT, audit.pending().get()).join())) {
-                        deadline = System.nanoTime() + READ_WITHIN.toNanos();
-                    } else if (System.nanoTime() - deadline < 0) {
-                        Thread.sleep(REST_MILLIS);
-                    } else {
-                        break;
-                    }
+                var client = new RecordedStore(recorder, system.connect(node, READ_TIMEOUT), node);
+                try {
+                    perform(audit, client);
+                } finally {
+                    client.disconnect();
                 }
+            }
+        }
+    }
+
+    /** Gives the audit up if one of its requests stays undecided. The check then has its doubts. */
+    private void perform(Audit audit, RecordedStore client) throws InterruptedException {
+        long deadline = System.nanoTime() + READ_WITHIN.toNanos();
+        while (audit.pending().isPresent() && System.nanoTime() - deadline < 0) {
+            if (audit.accept(client.perform(ids.next(), audit.pending().get()).join())) {
+                deadline = System.nanoTime() + READ_WITHIN.toNanos();
+            } else {
+                Thread.sleep(REST_MILLIS);
             }
         }
     }
