@@ -8,6 +8,7 @@ import io.minos.checker.known.KnownBugs;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.IoPoints;
+import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.fault.Target;
 import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.plan.Plan;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -77,6 +79,18 @@ class ScenarioDrawTest {
         assertThat(reached).containsExactlyElementsOf(draw.possible());
         assertThat(reached).contains(new Feature("nodes", "1"), new Feature("nodes", "5"),
                 new Feature("setting", "ETCD_VERIFY=all"));
+    }
+
+    @Test
+    void a_crash_during_a_snapshot_waits_for_the_line_that_its_receiver_logs() {
+        Moment.LogLine arrival = (Moment.LogLine) MomentRecipe.snapshotArrives(Dice.of(1, "any"));
+        Predicate<String> fires = Pattern.compile(arrival.regex()).asPredicate();
+
+        assertThat(List.of("\"msg\":\"receiving database snapshot\"", "n1 received a snapshot at index 104",
+                "Learner - Getting a snapshot from leader 0x200000142")).allMatch(fires);
+        assertThat(List.of("\"msg\":\"saved snapshot\"", "\"msg\":\"sending database snapshot to client\"")).noneMatch(fires);
+        assertThat(drawn("")).flatMap(Scenario::faults).anyMatch(fault -> fault.trigger().event()
+                .filter(event -> event instanceof Moment.LogLine line && line.regex().equals(arrival.regex())).isPresent());
     }
 
     @Test

@@ -85,7 +85,7 @@ final class FaultDraw {
         windows = !exclusive.isEmpty() || crashes.isEmpty() || !withWindows ? List.of()
                 : MomentRecipe.RECIPES.stream().filter(moment -> cause(moment).isPresent() && canCome(moment)).toList();
         faults = new FaultTimetable(dice, setup, allowed);
-        sequences = new FaultSequences(dice, setup, faults);
+        sequences = new FaultSequences(dice, setup, faults, exclusive.isEmpty());
     }
 
     /** @param allowed the recipes whose faults the cluster can have and the store's promises cover */

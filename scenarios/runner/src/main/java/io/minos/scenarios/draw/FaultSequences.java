@@ -13,6 +13,7 @@ import static io.minos.scenarios.draw.Aim.ALL;
 import static io.minos.scenarios.draw.Aim.FOLLOWER;
 import static io.minos.scenarios.draw.Aim.FOLLOWERS;
 import static io.minos.scenarios.draw.Aim.LEADER;
+import static io.minos.scenarios.draw.Aim.RANDOM;
 
 import io.minos.nemesis.fault.Moment;
 import java.util.ArrayList;
@@ -31,9 +32,12 @@ final class FaultSequences {
     private final Dice dice;
     private final Setup setup;
     private final FaultTimetable faults;
+    private final boolean mayWaitForEvents;
     private final List<LongUnaryOperator> left = new ArrayList<>();
 
-    FaultSequences(Dice dice, Setup setup, FaultTimetable faults) {
+    /** @param mayWaitForEvents false if the run has an exclusive fault, which a fault that waits for an event could overlap */
+    FaultSequences(Dice dice, Setup setup, FaultTimetable faults, boolean mayWaitForEvents) {
+        this.mayWaitForEvents = mayWaitForEvents;
         this.dice = dice;
         this.setup = setup;
         this.faults = faults;
@@ -116,11 +120,20 @@ final class FaultSequences {
                 Math.max(dice.scaled(1_500, 2_500), faults.elections(250, 300)), PARTITION, PARTITION, KILL, PAUSE);
         long length = faults.elections(180, 300);
         switch (dice.between(1, 4)) {
-            case 1 -> faults.addWhen(new Moment.SnapshotOnItsWay(), FOLLOWER, back, faults.elections(10, 100), KILL,
-                    POWER_CUT);
+            case 1 -> crashWhileCatchingUp(back);
             case 2 -> faults.add(FOLLOWER, back + faults.elections(20, 100), 100, TRANSFER_LEADER);
             default -> faults.add(LEADER, back + faults.elections(0, 100), length, PARTITION, PAUSE, KILL);
         }
         return back + length + faults.elections(50, 100);
+    }
+
+    /** The stores that report their snapshots also log them. In others, a follower crashes as the node comes back. */
+    private void crashWhileCatchingUp(long back) {
+        long length = faults.elections(10, 100);
+        if (mayWaitForEvents && setup.offer().reveals(new Moment.SnapshotOnItsWay())) {
+            faults.addWhen(MomentRecipe.snapshotArrives(dice), RANDOM, back - 100, length, KILL, POWER_CUT);
+        } else {
+            faults.add(FOLLOWER, back, length, KILL, POWER_CUT);
+        }
     }
 }

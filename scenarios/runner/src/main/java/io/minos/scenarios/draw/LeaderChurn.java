@@ -29,7 +29,7 @@ final class LeaderChurn {
     /** @param allowed the recipes whose faults the cluster can have and the store's guarantees cover */
     static List<FaultSpec> of(Dice dice, Setup setup, List<FaultRecipe> allowed, Duration load) {
         var running = new FaultTimetable(dice, setup, allowed.stream().filter(recipe -> !recipe.restarts()).toList());
-        var sequences = new FaultSequences(dice, setup, running);
+        var sequences = new FaultSequences(dice, setup, running, true);
         long at = FIRST_MILLIS;
         while (at + running.overheadMillis() / 2 < load.toMillis() - LAST_MILLIS) {
             at = sequences.addWithoutCrash(at) + running.elections(50, 150);
@@ -37,7 +37,7 @@ final class LeaderChurn {
         }
         var ending = new FaultTimetable(dice, setup, allowed);
         ending.awaitRecovery(at);
-        new FaultSequences(dice, setup, ending).crashWhileFollowersLag(at);
+        new FaultSequences(dice, setup, ending, true).crashWhileFollowersLag(at);
         return Stream.of(running, ending).flatMap(faults -> faults.before(load.toMillis()).stream())
                 .sorted(Comparator.comparing(fault -> fault.trigger().first())).toList();
     }

@@ -29,7 +29,7 @@ record MomentRecipe(double weight, Aim aim, Function<Dice, Moment> draw, Predica
                     setup -> setup.nodes() > 1),
             new MomentRecipe(1.5, Aim.FOLLOWER, dice -> new Moment.FollowerLags(dice.oneOf(20, 100)),
                     setup -> setup.nodes() > 1),
-            new MomentRecipe(1.5, Aim.FOLLOWER, dice -> new Moment.SnapshotOnItsWay(), setup -> setup.nodes() > 1),
+            new MomentRecipe(1.5, Aim.RANDOM, MomentRecipe::snapshotArrives, setup -> setup.nodes() > 1),
             new MomentRecipe(2, Aim.LEADER, dice -> new Moment.LeaseEnds(Duration.ofMillis(500)), Setup::hasLeases),
             new MomentRecipe(2, Aim.RANDOM, dice -> new Moment.LogLine(dice.pick(LOG_LINES), delay(dice, 0, 0, 5, 30)),
                     setup -> true),
@@ -43,6 +43,14 @@ record MomentRecipe(double weight, Aim aim, Function<Dice, Moment> draw, Predica
 
     MomentRecipe(double weight, Aim aim, Function<Dice, Moment> draw, Predicate<Setup> applies) {
         this(weight, aim, draw, applies, Set.of());
+    }
+
+    /**
+     * Returns the line by which a node logs that it gets a snapshot. {@link Moment.SnapshotOnItsWay} is polled between
+     * faults, so it misses a small snapshot, which arrives while the outage that made it necessary is being healed.
+     */
+    static Moment snapshotArrives(Dice dice) {
+        return new Moment.LogLine("(?i)(receiving|received|getting) (a |database )?snapshot", delay(dice, 0, 0, 5, 30));
     }
 
     /** On a small store such a request takes a few milliseconds. */
