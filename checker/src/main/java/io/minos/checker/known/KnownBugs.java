@@ -43,7 +43,9 @@ public final class KnownBugs {
         }
 
         boolean fits(String check, Anomaly anomaly) {
-            return checks.contains(check) && looks.contains(KnownBugs.looks(anomaly)) && (words.isEmpty()
+            // A node that panics at every start does not recover, and that anomaly quotes the panic.
+            boolean quotesPanic = check.equals(RECOVERY) && checks.contains(NODE_LOGS) && !words.isEmpty();
+            return (quotesPanic || checks.contains(check) && looks.contains(KnownBugs.looks(anomaly))) && (words.isEmpty()
                     || Pattern.compile(words).matcher(anomaly.summary() + "\n" + String.join("\n", anomaly.steps())).find());
         }
 
@@ -71,6 +73,7 @@ public final class KnownBugs {
     }
 
     private static final String NODE_LOGS = "node-logs";
+    private static final String RECOVERY = "recovery";
 
     /** The first that fits is named, so the narrower of two comes first. */
     private static final List<Row> ROWS = List.of(
@@ -144,8 +147,8 @@ public final class KnownBugs {
                     "a read-only transaction is refused when the database exceeds its quota",
                     Set.of("quota"), Set.of("read-refused"), "3.4 until 3.4.20", "3.5 until 3.5.7").saying("^#[^:]*: txn "),
             etcd(20426, "a leader whose database is ahead of its commit index after a crash fails an assertion of ETCD_VERIFY when it sends a snapshot",
-                    Set.of(NODE_LOGS), Set.of("panic"), "3.7 to 3.7.99")
-                    .saying("consistent_index isn't equal to snapshot index"),
+                    Set.of(NODE_LOGS), Set.of("panic"), "3.6 to 3.7.99")
+                    .saying("consistent_index(\\(\\d+\\))? isn't equal to snapshot index"),
             advisory("CVE-2023-32082", "GHSA-3p4g-rcw5-8298", "the keys of a lease are listed for a user who may not read them",
                     Shapes.LISTED_LEASE_KEYS, "3.4 until 3.4.26", "3.5 until 3.5.9"),
             advisory("CVE-2026-33343", "GHSA-rfx7-8w68-q57q", "a transaction inside a transaction needs no permission",
@@ -156,7 +159,7 @@ public final class KnownBugs {
                     Shapes.OPEN_ENDED_WATCH, "3.4 to 3.4.99", "3.5 until 3.5.33", "3.6 until 3.6.14", "3.7 until 3.7.1"),
             row("zookeeper", "ZOOKEEPER-2354", "https://github.com/apache/zookeeper/pull/1110",
                     "a server that crashes after it has saved a leader's snapshot, and before it has saved the new epoch, exits at every start",
-                    Set.of("recovery"), Set.of("node-down", "no-writes"), "3.6 to 3.10.99")
+                    Set.of(RECOVERY), Set.of("node-down", "no-writes"), "3.6 to 3.10.99")
                     .saying("The current epoch, \\w+, is older than the last zxid"),
             zookeeper(4785, "a follower takes a new epoch before the transactions of its DIFF sync are on disk, and committed transactions are lost if it is then elected",
                     "3.6 until 3.8.5", "3.9 until 3.9.2"),

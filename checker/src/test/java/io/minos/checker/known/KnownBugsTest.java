@@ -166,13 +166,17 @@ class KnownBugsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = ';', value = {"true; The current epoch, a, is older than the last zxid, 47244640300",
-        "false; No snapshot found, but there are log entries."})
-    void a_crash_loop_of_zookeeper_is_named_by_its_error(boolean named, String error) {
+    @CsvSource(delimiter = ';', textBlock = """
+            zookeeper; 3.10.0; true;  The current epoch, a, is older than the last zxid, 47244640300
+            zookeeper; 3.10.0; false; No snapshot found, but there are log entries.
+            etcd;      3.6.17; true;  panic: consistent_index(466) isn't equal to snapshot index (464) [recovered]
+            etcd;      3.6.17; false; panic: runtime error: invalid memory address
+            """)
+    void a_crash_loop_is_named_by_its_error(String store, String version, boolean named, String error) {
         Anomaly down = new Anomaly("node-down", "n2 exited whenever it was started. n2 logged: " + error, null, List.of(), List.of());
         CheckResult recovery = new CheckResult("recovery", "", Verdict.INVALID, "", List.of(down), 1, Map.of(), 0);
 
-        assertThat(KnownBugs.of("zookeeper", "3.10.0").namedIn(recovery).anomalies().get(0).looksLike() != null).isEqualTo(named);
+        assertThat(KnownBugs.of(store, version).namedIn(recovery).anomalies().get(0).looksLike() != null).isEqualTo(named);
     }
 
     @Test
