@@ -92,6 +92,8 @@ final class GrpcStream<Q extends Message, R extends Message> implements Streams.
         cancelled = true;
         whileOpen(open -> {
             call = null;
+            // On a connection that is gone, the cancellation is lost, and gRPC ends the call only when all is read.
+            open.request(Integer.MAX_VALUE);
             open.cancel("closed by the client", null);
         });
     }
