@@ -10,10 +10,6 @@ public interface Audit {
     /** Returns the request to send now; empty if the audit is complete. */
     Optional<Operation> pending();
 
-    /**
-     * Takes the outcome of the pending request.
-     *
-     * @return whether the node decided the request; otherwise it stays pending, and should be sent again after a rest
-     */
-    boolean accept(Outcome<Answer> outcome);
+    /** Takes the node's decision about the pending request, and goes on to the next. */
+    void advance(Outcome<Answer> outcome);
 }

@@ -201,6 +201,20 @@ public final class LoadPlan<C> {
         return generator.audits(answers);
     }
 
+    /**
+     * Passes the outcome of its pending request to an audit, if the node has decided that request.
+     *
+     * @return false if the request is still pending, and should be sent again after a rest
+     */
+    public static boolean advance(Audit audit, Outcome<Answer> outcome) {
+        Action request = audit.pending().orElseThrow().asked();
+        boolean decided = outcome.problem().map(error -> AuthCheck.isDecision(request, error.name())).orElse(true);
+        if (decided) {
+            audit.advance(outcome);
+        }
+        return decided;
+    }
+
     /** Orders that have not ended. */
     public int underWay() {
         return underWay;

@@ -19,6 +19,7 @@ import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.generator.Audit;
 import io.minos.scenarios.load.FinalReads;
+import io.minos.scenarios.load.LoadPlan;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -125,7 +126,7 @@ final class FinalPhase implements LoadDriver {
     private void perform(Audit audit, RecordedStore client) throws InterruptedException {
         long deadline = System.nanoTime() + READ_WITHIN.toNanos();
         while (audit.pending().isPresent() && System.nanoTime() - deadline < 0) {
-            if (audit.accept(client.perform(ids.next(), audit.pending().get()).join())) {
+            if (LoadPlan.advance(audit, client.perform(ids.next(), audit.pending().get()).join())) {
                 deadline = System.nanoTime() + READ_WITHIN.toNanos();
             } else {
                 Thread.sleep(REST_MILLIS);

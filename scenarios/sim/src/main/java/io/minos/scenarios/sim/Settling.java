@@ -14,6 +14,7 @@ import io.minos.node.sim.SimulatedMember;
 import io.minos.node.sim.WorldOptions;
 import io.minos.scenarios.generator.Audit;
 import io.minos.scenarios.load.FinalReads;
+import io.minos.scenarios.load.LoadPlan;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -134,7 +135,7 @@ final class Settling {
 
     private void continueAudit(long member, Audit audit) {
         audit.pending().ifPresent(request -> system.perform(member, TIMEOUT, request, outcome -> {
-            long restNanos = audit.accept(outcome) ? 0 : REST_NANOS;
+            long restNanos = LoadPlan.advance(audit, outcome) ? 0 : REST_NANOS;
             if (survivors().contains(member)) {
                 system.agenda().after(restNanos, () -> continueAudit(member, audit));
             }

@@ -2,7 +2,6 @@ package io.minos.scenarios.generator.api;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.minos.checker.check.AuthCheck;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.AuthCall;
 import io.minos.checker.history.Credentials;
@@ -80,16 +79,11 @@ final class AuthAudit implements Audit {
     }
 
     @Override
-    public boolean accept(Outcome<Answer> outcome) {
-        Action request = requests.element().asked();
-        if (outcome.problem().filter(error -> !AuthCheck.isDecision(request, error.name())).isPresent()) {
-            return false;
-        }
+    public void advance(Outcome<Answer> outcome) {
         requests.remove();
         if (outcome instanceof Outcome.Ok<Answer> ok && ok.value().told() instanceof AuthCall login
                 && login.f().equals(AuthCall.LOGIN) && login.response() != null && login.response().has("token")) {
             tryKeys(new Credentials(login.user(), login.response().path("token").asText()));
         }
-        return true;
     }
 }
