@@ -100,7 +100,7 @@ class RealEtcdTest {
                 .as(out.toString()).hasSize(3).allMatch(check -> check.verdict() == Verdict.VALID);
         assertThat(checks).filteredOn(check -> check.check().equals("auth")).singleElement().satisfies(auth -> {
             assertThat(auth.anomalies()).as(out.toString()).allMatch(anomaly -> anomaly.looksLike() != null);
-            assertThat(auth.facts()).containsEntry("membersAudited", 1L);
+            assertThat(auth.facts()).containsEntry("membersAudited", 1);
         });
         assertThat(HistoryReader.read(directory.resolve("run/history.jsonl")).operations())
                 .filteredOn(operation -> operation.ok() && Credentials.of(operation.action()) != null)
