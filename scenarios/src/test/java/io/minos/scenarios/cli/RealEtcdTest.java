@@ -152,8 +152,9 @@ class RealEtcdTest {
 
         assertThat(JudgementFile.read(run.resolve("result.json")).faults()).hasSize(2)
                 .allSatisfy(fault -> assertThat(fault.evidence()).noneMatch(seen -> seen.startsWith("heal-failed")));
-        assertThat(run.resolve("history.jsonl")).content()
-                .containsSubsequence("fault-healed\",\"value\":{\"id\":\"f2", "fault-heal\",\"value\":{\"id\":\"f1");
+        assertThat(HistoryReader.read(run.resolve("history.jsonl")).notes()).filteredOn(note -> note.f().startsWith("fault-heal"))
+                .extracting(note -> note.f() + " " + note.value().path("id").asText())
+                .containsSubsequence("fault-healed f2", "fault-heal f1");
     }
 
     @Test
