@@ -34,7 +34,8 @@ public final class CrashLoop {
     static Optional<String> lastCause(History history, String node) {
         return history.notes(F.NODE_STATE).stream().map(Event::value).filter(Objects::nonNull)
                 .filter(value -> value.path("node").asText().equals(node) && value.hasNonNull(LOGGED))
-                .reduce((earlier, later) -> later).map(value -> node + " logged: " + value.path(LOGGED).asText());
+                .reduce((earlier, later) -> later).map(value -> node + " logged: " + value.path(LOGGED).asText())
+                .map(sentence -> sentence.endsWith(".") ? sentence : sentence + ".");
     }
 
     /** Returns when the node has exited by itself, from this time on. */

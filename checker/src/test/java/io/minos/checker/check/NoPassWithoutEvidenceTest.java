@@ -145,7 +145,7 @@ class NoPassWithoutEvidenceTest {
                 ((ObjectNode) value).put("detail", "unexpected, exit status 1").put(CrashLoop.LOGGED, errors.next()));
 
         assertThat(new RecoveryCheck().check(History.of(events), Budget.unlimited()).anomalies()).singleElement()
-                .satisfies(anomaly -> assertThat(anomaly.summary()).endsWith(". n2 logged: no snapshot found"));
+                .satisfies(anomaly -> assertThat(anomaly.summary()).endsWith(". n2 logged: no snapshot found."));
     }
 
     @ParameterizedTest(name = "{0}: {1}")
