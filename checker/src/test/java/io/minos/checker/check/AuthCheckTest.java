@@ -346,6 +346,19 @@ class AuthCheckTest {
         assertThat(result().facts()).containsEntry("membersAudited", 2L);
     }
 
+    @ParameterizedTest
+    @CsvSource({"UNKNOWN, invalid-token", "VALID, ok"})
+    void an_audit_shows_nothing_of_a_member_that_refuses_every_token(Verdict expected, String firstOutcome) {
+        enoughDecisions();
+        phase("recovery");
+        node = "n2";
+        call(Credentials.ANONYMOUS, "Range", "{key:'a'}", "user-name-empty", "");
+        ann("Range", "{key:'a'}", firstOutcome);
+        ann("Range", "{key:'b'}", "invalid-token");
+
+        assertThat(result().verdict()).isEqualTo(expected);
+    }
+
     @Test
     void a_valid_needs_both_allowed_and_denied_requests() {
         for (int i = 0; i < 10; i++) {
