@@ -11,6 +11,7 @@ import io.minos.checker.history.WatchStream;
 import io.minos.checker.verdict.Impossible;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,8 @@ final class LeaseLives {
     private final Ruling ruling;
     /** By key: what a leased key's watchers were told first. */
     private final Map<String, Deletion> deletions = new HashMap<>();
+    /** The index of the first response that showed a lease to be gone too early. */
+    private final Map<Lease, Long> seenGone = new IdentityHashMap<>();
     private long looksWhileCovered;
 
     LeaseLives(History history, double drift, Ruling ruling) {
@@ -39,10 +42,7 @@ final class LeaseLives {
     }
 
     void judge(Lease lease) {
-        if (current) {
-            grantedTwice(lease);
-            comesBack(lease);
-        }
+        if (current) comesBack(lease);
         Cover cover = lease.cover(drift).orElse(null);
         if (cover == null) return;
         for (Operation refused : lease.refused) told(lease, cover, refused, "a response said that there is no such lease");
@@ -52,12 +52,13 @@ final class LeaseLives {
         lease.keys.forEach((key, put) -> {
             if (leases.ofKey(key) == lease) key(lease, cover, key, put);
         });
+        if (current) grantedTwice(lease);
     }
 
     /** An answer that the lease is gone. */
     private void told(Lease lease, Cover cover, Operation answer, String what) {
         boolean granted = !lease.grants.isEmpty() && lease.grants.get(0).completed() < answer.index();
-        if (current && granted && answer.completedNanos() < cover.untilNanos() && lives(lease, answer.completed())) gone(lease, cover, what, null, answer, List.of(answer.describe() + "."));
+        if (current && granted && answer.completedNanos() < cover.untilNanos() && lives(lease, answer.completed())) gone(lease, cover, what, null, answer, answer.completed(), List.of(answer.describe() + "."));
     }
 
     private static boolean lives(Lease lease, long index) {
@@ -72,18 +73,19 @@ final class LeaseLives {
             if (!judged) continue;
             looksWhileCovered++;
             if (look.there().containsKey(key)) continue;
-            gone(lease, cover, key + " was gone", key, read, List.of(put.describe() + ".", read.describe() + ": without " + key + "."));
+            gone(lease, cover, key + " was gone", key, read, read.completed(), List.of(put.describe() + ".", read.describe() + ": without " + key + "."));
             return;
         }
         Deletion deletion = deletions.get(key);
         if (deletion == null) return;
         WatchStream.Response response = deletion.response();
         if (response.timeNanos() < cover.untilNanos() && lives(lease, response.index()) && !leases.mayBeDeletedBy(key, response.index())) {
-            gone(lease, cover, "a watcher observed that " + key + " was gone", key, deletion.stream().request(), List.of(put.describe() + ".", "Response #" + response.index() + " at revision " + response.revision() + " deletes " + key + "."));
+            gone(lease, cover, "a watcher observed that " + key + " was gone", key, deletion.stream().request(), response.index(), List.of(put.describe() + ".", "Response #" + response.index() + " at revision " + response.revision() + " deletes " + key + "."));
         }
     }
 
-    private void gone(Lease lease, Cover cover, String what, @Nullable String key, Operation witness, List<String> steps) {
+    private void gone(Lease lease, Cover cover, String what, @Nullable String key, Operation witness, long seenAt, List<String> steps) {
+        seenGone.merge(lease, seenAt, Math::min);
         Operation by = cover.by();
         long left = (cover.untilNanos() - witness.completedNanos()) / 1_000_000;
         String summary = "Lease " + lease.id + ": " + what + (left > 0 ? " at least " + left + " ms" : "") + " before the end of the time that an answered " + (by.f().equals(F.LEASE_GRANT) ? "grant" : "keep-alive") + " covers.";
@@ -112,6 +114,7 @@ final class LeaseLives {
         Operation second = lease.grants.get(1);
         boolean both = first.ok() && second.ok() && first.completed() < second.index();
         if (!both || second.completedNanos() >= lease.cover(drift).map(Cover::untilNanos).orElse(0L) || lease.mayBeRevokedFrom() < second.completed()) return;
+        if (seenGone.getOrDefault(lease, Long.MAX_VALUE) < second.completed()) return; // the early end is the anomaly, and has freed the id
         ruling.anomaly("granted-twice", "Lease " + lease.id + " was granted again while it was live.", null, first, second);
     }
 

@@ -88,6 +88,15 @@ class SessionChecksTest {
     }
 
     @Test
+    void the_id_of_a_lease_that_was_seen_to_end_early_is_not_granted_twice() {
+        CheckResult after = new LeaseCheck().check(Notation.history(HELD + "0 range l/ @7 | 0 grant 7 2"), Budget.unlimited());
+        CheckResult before = new LeaseCheck().check(Notation.history(HELD + "0 grant 7 2 | 0 range l/ @7"), Budget.unlimited());
+
+        assertThat(after.anomalies()).extracting(Anomaly::kind).containsOnly("gone");
+        assertThat(before.anomalies()).extracting(Anomaly::kind).contains("granted-twice");
+    }
+
+    @Test
     void a_clock_that_is_faster_by_no_more_than_the_slack_is_no_anomaly() {
         String line = HELD + "+1795 | 0 range l/ @7";
         expect(new LeaseCheck(0.1, Duration.ofSeconds(8)), "valid", "0 grant 6 2 | " + line);
