@@ -30,7 +30,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -102,6 +101,14 @@ public final class Judge {
         return judge(history, CheckSelection.forRun(history, context), context.logs());
     }
 
+    /**
+     * Judges a run that is still going on as {@link #judgeRun} would judge it if it were interrupted now, but without the
+     * nodes' logs, and returns the first check that is INVALID.
+     */
+    public Optional<CheckResult> firstViolation(History soFar) {
+        return judgeRun(soFar, CheckContext.NONE).checks().stream().filter(check -> check.verdict() == Verdict.INVALID).findFirst();
+    }
+
     /** Judges a history by the chosen checks, and reports the others as skipped. */
     public Judgement judge(History history, CheckSelection selection, Map<String, Supplier<Stream<String>>> logs) {
         return judge(history, selection.checks(), logs, selection.skipped());
@@ -133,7 +140,12 @@ public final class Judge {
         if (nothing) verdict = verdict.and(Verdict.UNKNOWN);
         AvailabilityReckoning reckoning = AvailabilityReckoning.of(main);
         Counts counts = counts(history);
-        String reason = reason(verdict, results, counts, reckoning.faults()) + failFast(history);
+        String reason = reason(verdict, results, counts, reckoning.faults());
+        Optional<FailFastNote> failFast = FailFastNote.in(history);
+        if (failFast.isPresent()) {
+            reason = failFast.get().explain(verdict, reason);
+            if (failFast.get().endedLoad()) verdict = verdict.and(Verdict.UNKNOWN);
+        }
         Experiments experiments = new Experiments(history, reckoning.faults());
         Abort abort = experiments.abort();
         if (abort != null) {
@@ -183,12 +195,6 @@ public final class Judge {
         }
         String more = deciding.size() == 1 ? "" : " (and " + (deciding.size() - 1) + " more)";
         return deciding.get(0).check() + ": " + deciding.get(0).reason() + more;
-    }
-
-    private static String failFast(History history) {
-        return history.notes(F.FAIL_FAST).stream().findFirst().map(note -> note.value() != null && note.value().has("gaveUp")
-                ? " Nothing was checked during the run: " + note.value().path("gaveUp").asText() + "."
-                : String.format(Locale.ROOT, " The load was ended there, %.1f s into the run.", note.timeNanos() / 1e9)).orElse("");
     }
 
     private static Map<String, Object> run(History history, List<String> excused) {

@@ -25,8 +25,8 @@ public record CheckDefinition(String name, Function<CheckContext, Check> factory
         NEEDS_LOGS,
         /** It compares nodes with each other. */
         NEEDS_TWO_NODES,
-        /** It runs during the load, with {@code --fail-fast}. It must hold of any prefix of any set of keys. */
-        ONLINE,
+        /** It holds of any prefix of any set of keys, so it can judge the periods that no fault excuses. */
+        PER_PERIOD,
         /** What it says of all keys it says of any set of them, up to their final reads. */
         PER_KEY,
         /** It judges the store's data, so a fault that the store's promises do not cover can excuse a violation. */
@@ -76,7 +76,7 @@ public record CheckDefinition(String name, Function<CheckContext, Check> factory
         Check check = factory.apply(context);
         if (!has(Trait.EXCUSABLE) && !has(Trait.VIOLATED_BY_LOSS)) return check;
         // A stream of a watch cannot be cut into periods.
-        ExcusingCheck.Scope scope = has(Trait.ONLINE) && !operations.contains(F.WATCH) ? ExcusingCheck.Scope.ANY_PREFIX
+        ExcusingCheck.Scope scope = has(Trait.PER_PERIOD) && !operations.contains(F.WATCH) ? ExcusingCheck.Scope.ANY_PREFIX
                 : has(Trait.PER_KEY) ? ExcusingCheck.Scope.ANY_KEYS : ExcusingCheck.Scope.WHOLE_HISTORY;
         return ExcusingCheck.around(check, scope, has(Trait.VIOLATED_BY_LOSS), guarantees);
     }

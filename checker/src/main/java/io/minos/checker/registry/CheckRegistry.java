@@ -4,8 +4,8 @@ import static io.minos.checker.registry.CheckDefinition.Trait.EXCUSABLE;
 import static io.minos.checker.registry.CheckDefinition.Trait.IMPLIED;
 import static io.minos.checker.registry.CheckDefinition.Trait.NEEDS_LOGS;
 import static io.minos.checker.registry.CheckDefinition.Trait.NEEDS_TWO_NODES;
-import static io.minos.checker.registry.CheckDefinition.Trait.ONLINE;
 import static io.minos.checker.registry.CheckDefinition.Trait.PER_KEY;
+import static io.minos.checker.registry.CheckDefinition.Trait.PER_PERIOD;
 import static io.minos.checker.registry.CheckDefinition.Trait.SIMULATED;
 import static io.minos.checker.registry.CheckDefinition.Trait.SIMULATED_IF_NAMED;
 import static io.minos.checker.registry.CheckDefinition.Trait.VIOLATED_BY_LOSS;
@@ -88,23 +88,23 @@ public final class CheckRegistry {
     private static final List<CheckDefinition> CHECKS = List.of(
             of(new AuthCheck(), VIOLATED_BY_LOSS, SIMULATED).judging(AuthCall.CHANGE).needing(LINEARIZABLE),
             of(new ApiCheck(), VIOLATED_BY_LOSS, SIMULATED).judging(ApiCall.RANGE).needing(STRICT),
-            of(new LinearizableRegister(), VIOLATED_BY_LOSS, ONLINE, SIMULATED)
+            of(new LinearizableRegister(), VIOLATED_BY_LOSS, PER_PERIOD, SIMULATED)
                     .judging(F.READ, F.WRITE).needing(LINEARIZABLE),
-            of(new LinearizableTxn(), VIOLATED_BY_LOSS, ONLINE, SIMULATED).judging(F.TXN).needing(STRICT),
-            of(new SerializableTxn(), VIOLATED_BY_LOSS, ONLINE, SIMULATED_IF_NAMED).judging(F.TXN).needing(STRICT),
+            of(new LinearizableTxn(), VIOLATED_BY_LOSS, PER_PERIOD, SIMULATED).judging(F.TXN).needing(STRICT),
+            of(new SerializableTxn(), VIOLATED_BY_LOSS, PER_PERIOD, SIMULATED_IF_NAMED).judging(F.TXN).needing(STRICT),
             of(WorkloadCheck.bank(), VIOLATED_BY_LOSS, SIMULATED).judging(F.TRANSFER).needing(NO_LOST_UPDATES),
             of(WorkloadCheck.listAppend(), VIOLATED_BY_LOSS, SIMULATED).judging(F.LIST_TXN),
             of(WorkloadCheck.counter(), VIOLATED_BY_LOSS, SIMULATED).judging(F.COUNTER_ADD),
             of(WorkloadCheck.longFork(), VIOLATED_BY_LOSS, SIMULATED).judging("long-fork").needing(SNAPSHOTS),
-            of(new SetCheck(), VIOLATED_BY_LOSS, ONLINE, SIMULATED).judging(F.ADD).needing(LINEARIZABLE),
+            of(new SetCheck(), VIOLATED_BY_LOSS, PER_PERIOD, SIMULATED).judging(F.ADD).needing(LINEARIZABLE),
             of(new DurableWrites(), EXCUSABLE, PER_KEY, SIMULATED, IMPLIED).needing(DURABLE),
-            of(new FreshReads(), EXCUSABLE, ONLINE, SIMULATED, IMPLIED).judging(F.READ),
-            of(new WeakReads(Reads.SEQUENTIAL), VIOLATED_BY_LOSS, ONLINE, SIMULATED, IMPLIED).judging(F.READ, F.ADD),
-            of(new WeakReads(Reads.READ_YOUR_WRITES), VIOLATED_BY_LOSS, ONLINE, SIMULATED, IMPLIED)
+            of(new FreshReads(), EXCUSABLE, PER_PERIOD, SIMULATED, IMPLIED).judging(F.READ),
+            of(new WeakReads(Reads.SEQUENTIAL), VIOLATED_BY_LOSS, PER_PERIOD, SIMULATED, IMPLIED).judging(F.READ, F.ADD),
+            of(new WeakReads(Reads.READ_YOUR_WRITES), VIOLATED_BY_LOSS, PER_PERIOD, SIMULATED, IMPLIED)
                     .judging(F.READ, F.ADD),
             of(new WeakReads(Reads.EVENTUAL), EXCUSABLE, PER_KEY, SIMULATED, IMPLIED).judging(F.READ, F.ADD),
-            of(new Isolation(), VIOLATED_BY_LOSS, ONLINE, SIMULATED, IMPLIED).judging(F.TXN),
-            of(CheckRegistry::watch, VIOLATED_BY_LOSS, ONLINE, SIMULATED).judging(F.WATCH),
+            of(new Isolation(), VIOLATED_BY_LOSS, PER_PERIOD, SIMULATED, IMPLIED).judging(F.TXN),
+            of(CheckRegistry::watch, VIOLATED_BY_LOSS, PER_PERIOD, SIMULATED).judging(F.WATCH),
             of(CheckRegistry::lease, VIOLATED_BY_LOSS, SIMULATED).judging(F.LEASE_GRANT),
             of(CheckRegistry::lock, VIOLATED_BY_LOSS, SIMULATED).judging(F.LOCK_TRY),
             of(ElectionCheck.ofLocks(), VIOLATED_BY_LOSS).judging(ElectionAction.LOCK).needing(LINEARIZABLE),
@@ -113,7 +113,7 @@ public final class CheckRegistry {
             of(new LongLivedKeys(), EXCUSABLE, IMPLIED).judging(F.SEGMENT_END).needing(LINEARIZABLE, DURABLE),
             of(CheckRegistry::convergence, EXCUSABLE, SIMULATED, NEEDS_TWO_NODES),
             of(new HashCheck(), EXCUSABLE, SIMULATED, NEEDS_TWO_NODES).judging(MaintenanceAction.HASH_KV),
-            of(new RevisionMonotonic(), VIOLATED_BY_LOSS, ONLINE, SIMULATED).needing(LINEARIZABLE),
+            of(new RevisionMonotonic(), VIOLATED_BY_LOSS, PER_PERIOD, SIMULATED).needing(LINEARIZABLE),
             of(new SerializableReads(), VIOLATED_BY_LOSS, SIMULATED),
             of(new Sessions(), VIOLATED_BY_LOSS, SIMULATED).judging(F.READ_AT).needing(LINEARIZABLE),
             of(new Compactions(), VIOLATED_BY_LOSS, SIMULATED).judging(F.READ_AT).needing(LINEARIZABLE),

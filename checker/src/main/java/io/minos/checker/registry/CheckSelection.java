@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.check.Check;
 import io.minos.checker.check.Convergence;
 import io.minos.checker.check.DurableWrites;
-import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.check.FailedStart;
 import io.minos.checker.check.FaultsEffective;
 import io.minos.checker.check.Guarantees;
@@ -153,20 +152,6 @@ public record CheckSelection(List<Check> checks, List<SkippedCheck> skipped) {
         return CheckRegistry.checks().stream()
                 .filter(check -> check.has(Trait.SIMULATED) || check.has(Trait.SIMULATED_IF_NAMED))
                 .map(CheckDefinition::name).toList();
-    }
-
-    /**
-     * Chooses for a part of a run that is still going on.
-     *
-     * @param injected the kinds of fault so far. A check that one of them can excuse waits for the end of the run.
-     */
-    public static List<Check> online(History part, Collection<String> injected) {
-        Guarantees guarantees = Guarantees.of(part);
-        return choose(part, CheckContext.NONE,
-                check -> check.has(Trait.ONLINE) && check.factory().apply(CheckContext.NONE).concerns(part),
-                texts(part.run().path(NOT_JUDGED))).checks().stream()
-                .filter(check -> !(check instanceof ExcusingCheck excusing
-                        && injected.stream().anyMatch(kind -> excusing.isExcusedBy(kind, guarantees)))).toList();
     }
 
     /** Returns the names together with those of the checks that no pass can do without. */

@@ -2,6 +2,7 @@ package io.minos.checker.judge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
@@ -71,6 +72,27 @@ class ExperimentsTest {
             assertThat(judgement.verdict()).isEqualTo(Verdict.INVALID);
             assertThat(judgement.reason()).startsWith("linearizable-register: ").endsWith("The run was aborted after 0.0 s: slow.");
         });
+    }
+
+    @Test
+    void a_load_that_fail_fast_ended_is_no_pass_if_the_violation_is_not_confirmed() {
+        String run = "limits withoutSuccess=9000 | 0 w x 1 | fault f1 kill n1 | healed f1 true";
+        ObjectNode stopped = JsonNodeFactory.instance.objectNode().put("check", "watch").put("reason", "an event is missing");
+
+        assertThat(judged(withFailFast(run, stopped))).satisfies(judgement -> {
+            assertThat(judgement.verdict()).isEqualTo(Verdict.UNKNOWN);
+            assertThat(judgement.reason()).isEqualTo("--fail-fast ended the load 0.0 s into the run, at a violation that the check"
+                    + " of the whole history did not confirm (watch: an event is missing).");
+        });
+        assertThat(judged(withFailFast(run + " | 0 r x -", stopped)).verdict()).isEqualTo(Verdict.INVALID);
+        assertThat(judged(withFailFast(run, JsonNodeFactory.instance.objectNode().put("gaveUp", "no memory"))).verdict())
+                .isEqualTo(Verdict.VALID);
+    }
+
+    private static History withFailFast(String line, ObjectNode note) {
+        List<Event> events = new ArrayList<>(Notation.events(line));
+        events.add(new Event(events.size(), events.get(events.size() - 1).timeNanos(), Event.RUNNER, null, Event.Type.INFO, F.FAIL_FAST, note, null, null));
+        return History.of(events);
     }
 
     @Test

@@ -19,7 +19,6 @@ import io.minos.checker.history.Notation;
 import io.minos.checker.history.ObjectAction;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.linear.Budget;
-import io.minos.checker.online.OnlineJudge;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
@@ -269,7 +268,7 @@ class PromisesTest {
     }
 
     @Test
-    void the_online_judge_goes_by_the_promises_too() {
+    void a_run_in_progress_is_judged_by_the_promises_too() {
         String stale = "0 w x 1 | 1 r x -";
 
         assertThat(online(linearizable(true, "power-cut"), stale)).contains("linearizable-register");
@@ -279,9 +278,7 @@ class PromisesTest {
     }
 
     private static Optional<String> online(Guarantees promises, String line) {
-        OnlineJudge judge = new OnlineJudge(1000, Budget::unlimited);
-        events(promises, line).forEach(judge::accept);
-        return judge.look().map(CheckResult::check);
+        return new Judge(Runnable::run, Duration.ofMinutes(1)).firstViolation(History.of(events(promises, line))).map(CheckResult::check);
     }
 
     @Test

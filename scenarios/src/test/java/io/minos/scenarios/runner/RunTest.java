@@ -158,7 +158,7 @@ class RunTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"LOST_WRITE,linearizable-register", "DROPPED_EVENT,watch"})
+    @CsvSource({"LOST_WRITE,linearizable-register", "DROPPED_EVENT,watch", "SERVED_COMPACTED,compaction"})
     void with_fail_fast_the_load_ends_at_the_first_violation(Lie lie, String check) throws Exception {
         failFast = true;
         Judgement judgement = run(scenario("duration: 100s\n", WORKLOADS.replace("duration: 1200ms\n", "")), new MemoryCluster(lie), (recorder, random) -> new Idle());
@@ -168,6 +168,15 @@ class RunTest {
         History history = HistoryReader.read(directory.resolve("run").resolve(Reports.HISTORY));
         assertThat(history.notes(F.FAIL_FAST)).singleElement().satisfies(note -> assertThat(note.value().path("check").asText()).isEqualTo(check));
         assertThat(history.notes(F.PHASE)).extracting(note -> note.value().path("name").asText()).endsWith("heal", "recovery", "final", "done");
+    }
+
+    @Test
+    void with_fail_fast_a_check_that_the_scenario_leaves_out_does_not_end_the_load() throws Exception {
+        failFast = true;
+        Judgement judgement = run(scenario("checks: [set]\n"), new MemoryCluster(Lie.DROPPED_EVENT), (recorder, random) -> new Idle());
+
+        assertThat(judgement.verdict()).as(judgement.reason()).isEqualTo(Verdict.VALID);
+        assertThat(HistoryReader.read(directory.resolve("run").resolve(Reports.HISTORY)).notes(F.FAIL_FAST)).isEmpty();
     }
 
     @Test

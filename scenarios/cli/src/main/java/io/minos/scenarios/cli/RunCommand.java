@@ -143,7 +143,7 @@ final class RunCommand extends Subcommand {
 
     @Option(names = "--fail-fast",
             description = "Check the history during the load. At the first violation, stop the run and skip the "
-                    + "remaining runs. Uses up to a tenth of a core.")
+                    + "remaining runs. Uses up to a fifth of a core.")
     private boolean failFast;
 
     @Option(names = "--out", paramLabel = "DIR",

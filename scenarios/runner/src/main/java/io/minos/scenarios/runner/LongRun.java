@@ -110,7 +110,7 @@ public final class LongRun {
             SavedScenario.write(directory, plan.scenario(), seed);
             boolean whole;
             try {
-                whole = run.record(runner, facts, number == 1 ? () -> start(runner, facts) : () -> takeOver(runner));
+                whole = run.record(runner, number == 1 ? () -> start(runner, facts) : () -> takeOver(runner));
             } catch (IOException failure) {
                 if (judge != null) {
                     throw failure;

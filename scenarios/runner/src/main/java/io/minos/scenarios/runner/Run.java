@@ -3,8 +3,6 @@ package io.minos.scenarios.runner;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.Compactions;
-import io.minos.checker.history.Event;
-import io.minos.checker.history.F;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
@@ -107,7 +105,7 @@ public final class Run {
         ObjectNode facts = facts();
         try (var runner = new Runner(options.directory(), system, facts, progress)) {
             try {
-                record(runner, facts, runner::setUp);
+                record(runner, runner::setUp);
             } catch (IOException notStarted) {
                 return judgeFailedStart(runner, notStarted);
             }
@@ -121,16 +119,11 @@ public final class Run {
     }
 
     /** Records everything up to the final reads, and returns whether the load ran to its end and every node recovered. */
-    boolean record(Runner runner, ObjectNode facts, SetUp setUp) throws IOException, InterruptedException {
-        Optional<Vigil> vigil = options.failFast() ? Optional.of(new Vigil(runner.recorder(), facts)) : Optional.empty();
-        try {
-            setUp.perform();
-            try (TimedLoad load = loads.open(runner.recorder(), runner.ids(), random.split(), progress)) {
-                boolean whole = loadWithFaults(runner, load, vigil);
-                return runner.recoverAndRead(load, whole && !scenario.faults().isEmpty()) && whole;
-            }
-        } finally {
-            vigil.ifPresent(Vigil::close);
+    boolean record(Runner runner, SetUp setUp) throws IOException, InterruptedException {
+        setUp.perform();
+        try (TimedLoad load = loads.open(runner.recorder(), runner.ids(), random.split(), progress)) {
+            boolean whole = loadWithFaults(runner, load);
+            return runner.recoverAndRead(load, whole && !scenario.faults().isEmpty()) && whole;
         }
     }
 
@@ -233,7 +226,7 @@ public final class Run {
     }
 
     /** Returns, when all is healed, whether the load ran to its end, without an abort or a violation. */
-    private boolean loadWithFaults(Runner runner, TimedLoad load, Optional<Vigil> vigil) throws InterruptedException {
+    private boolean loadWithFaults(Runner runner, TimedLoad load) throws InterruptedException {
         Recorder recorder = runner.recorder();
         Faults injected = faults.apply(recorder, random.split());
         if (scenario.experiment().isBounded()) {
@@ -241,11 +234,11 @@ public final class Run {
         }
         load.connect(random.split());
         var schedule = new FaultSchedule(scenario.faults(), injected, load.state(), scenario.duration(), progress);
-        try {
+        try (FailFast failFast = options.failFast() ? new FailFast(options.directory().resolve(Reports.HISTORY)) : null) {
             var brake = new Brake(scenario.experiment().abort(), system, progress, recorder, schedule);
             var stopped = new AtomicBoolean();
             BooleanSupplier isOver = () -> {
-                stopped.compareAndSet(false, brake.isPulled() || vigil.flatMap(Vigil::found).isPresent());
+                stopped.compareAndSet(false, brake.isPulled() || failFast != null && failFast.hasFoundViolation());
                 return stopped.get();
             };
             long end = System.nanoTime() + scenario.duration().toNanos();
@@ -256,20 +249,12 @@ public final class Run {
                         () -> isOver.getAsBoolean() || schedule.isThrough());
             }
             load.drain();
-            vigil.ifPresent(ended -> note(recorder, ended));
+            if (failFast != null) {
+                failFast.recordIn(recorder, stopped.get());
+            }
             return !stopped.get();
         } finally {
             runner.heal(() -> injected.missed(schedule.end()).forEach(new FaultJournal(recorder)::missed));
-        }
-    }
-
-    private static void note(Recorder recorder, Vigil vigil) {
-        vigil.close();
-        ObjectNode said = JsonNodeFactory.instance.objectNode();
-        vigil.found().ifPresent(result -> said.put("check", result.check()).put("reason", result.reason()));
-        vigil.gaveUp().ifPresent(why -> said.put("gaveUp", why));
-        if (!said.isEmpty()) {
-            recorder.record(Event.RUNNER, null, Event.Type.INFO, F.FAIL_FAST, said, null, null);
         }
     }
 }

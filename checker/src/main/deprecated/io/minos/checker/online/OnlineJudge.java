@@ -2,11 +2,17 @@ package io.minos.checker.online;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.check.Check;
+import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.check.FaultEffects;
+import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.registry.CheckContext;
+import io.minos.checker.registry.CheckDefinition;
+import io.minos.checker.registry.CheckDefinition.Trait;
+import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
@@ -16,12 +22,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Judges a run while it goes on. What it finds is a violation, and the whole history shows it too; what it does not find
  * may be there all the same: a key is looked at while it is young. For one thread.
+ *
+ * @deprecated no command uses it; give the history so far to {@link io.minos.checker.judge.Judge#firstViolation}
  */
+@Deprecated
 public final class OnlineJudge {
+    private static final Set<String> PER_PERIOD = CheckRegistry.checks().stream().filter(check -> check.has(Trait.PER_PERIOD))
+            .map(CheckDefinition::name).collect(Collectors.toSet());
+
     private final Window window;
     private final Supplier<Budget> budgets;
     private final Set<String> injected = new HashSet<>();
@@ -49,7 +62,10 @@ public final class OnlineJudge {
     /** The first check that finds what it has seen so far to be INVALID. Takes as long as judging what is kept. */
     public Optional<CheckResult> look() {
         History history = window.history();
-        for (Check check : CheckSelection.online(history, injected)) {
+        for (Check check : CheckSelection.forRun(history, CheckContext.NONE).checks()) {
+            // The window has no faults, so it cannot tell what they excuse.
+            if (!PER_PERIOD.contains(check.name()) || check instanceof ExcusingCheck excusing
+                    && injected.stream().anyMatch(kind -> excusing.isExcusedBy(kind, Guarantees.of(history)))) continue;
             CheckResult result = check.check(history, budgets.get());
             if (result.verdict() == Verdict.INVALID) return Optional.of(result);
         }

@@ -1,0 +1,37 @@
+package io.minos.checker.judge;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.minos.checker.history.F;
+import io.minos.checker.history.History;
+import io.minos.checker.verdict.Verdict;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+
+/** What {@code --fail-fast} recorded: the violation at which it ended the load, or why it stopped checking. */
+record FailFastNote(JsonNode value, long timeNanos) {
+    static Optional<FailFastNote> in(History history) {
+        return history.notes(F.FAIL_FAST).stream().findFirst().map(note ->
+                new FailFastNote(Objects.requireNonNullElse(note.value(), MissingNode.getInstance()), note.timeNanos()));
+    }
+
+    /** A run whose load was ended early has not done what its scenario asks, so it must not pass. */
+    boolean endedLoad() {
+        return !value.has("gaveUp");
+    }
+
+    /** Returns the reason for the run's verdict, given the verdict and the reason of the checks. */
+    String explain(Verdict verdict, String reason) {
+        if (!endedLoad()) {
+            return reason + " --fail-fast stopped checking during the load: " + value.path("gaveUp").asText() + ".";
+        }
+        String time = String.format(Locale.ROOT, "%.1f s into the run", timeNanos / 1e9);
+        if (verdict == Verdict.INVALID) {
+            return reason + " The load was ended there, " + time + ".";
+        }
+        return "--fail-fast ended the load " + time + ", at a violation that the check of the whole history did not confirm ("
+                + value.path("check").asText() + ": " + value.path("reason").asText() + ")."
+                + (verdict == Verdict.VALID ? "" : " " + reason);
+    }
+}

@@ -1,0 +1,94 @@
+package io.minos.scenarios.runner;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
+import io.minos.checker.history.HistoryReader;
+import io.minos.checker.history.Recorder;
+import io.minos.checker.judge.Judge;
+import io.minos.checker.verdict.CheckResult;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Judges the history file again and again while the load goes on, as {@code recheck} would, until it finds a violation.
+ * It rests in proportion to the processor time that it has used, so that the load is hardly disturbed.
+ */
+final class FailFast implements AutoCloseable {
+    private static final Duration REST_MIN = Duration.ofMillis(500);
+    private static final int REST_PER_WORK = 4;
+    /** For each 100,000 operations. A check that needs longer waits for the end of the run. */
+    private static final Duration TIME_PER_CHECK = Duration.ofSeconds(2);
+    private static final long WORDS_MAX = 4L << 20;
+
+    private final Path history;
+    private final Thread thread = new Thread(this::judgeUntilClosed, "fail-fast");
+    private final Judge judge = new Judge(FailFast::runUnlessClosed, TIME_PER_CHECK, WORDS_MAX).growing();
+    private volatile @Nullable CheckResult violation;
+    private volatile @Nullable String failure;
+
+    /** Begins to judge the file, which another thread appends to. */
+    FailFast(Path history) {
+        this.history = history;
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private static void runUnlessClosed(Runnable check) {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new CancellationException();
+        }
+        check.run();
+    }
+
+    private void judgeUntilClosed() {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        try {
+            long workNanos = 0;
+            while (violation == null) {
+                TimeUnit.NANOSECONDS.sleep(Math.max(REST_MIN.toNanos(), REST_PER_WORK * workNanos));
+                long before = threads.getCurrentThreadCpuTime();
+                violation = judge.firstViolation(HistoryReader.read(history)).orElse(null);
+                workNanos = threads.getCurrentThreadCpuTime() - before;
+            }
+        } catch (InterruptedException | CancellationException closed) {
+            // The load has ended, and the whole history is judged next.
+        } catch (RuntimeException | OutOfMemoryError e) {
+            failure = e.toString();
+        }
+    }
+
+    boolean hasFoundViolation() {
+        return violation != null;
+    }
+
+    /**
+     * Stops judging, and records what came of it.
+     *
+     * @param stoppedEarly whether the load was stopped before its end
+     */
+    void recordIn(Recorder recorder, boolean stoppedEarly) {
+        ObjectNode note = JsonNodeFactory.instance.objectNode();
+        CheckResult found = violation;
+        if (found != null && stoppedEarly) {
+            note.put("check", found.check()).put("reason", found.reason());
+        } else if (failure != null) {
+            note.put("gaveUp", failure);
+        }
+        close();
+        if (!note.isEmpty()) {
+            recorder.record(Event.RUNNER, null, Event.Type.INFO, F.FAIL_FAST, note, null, null);
+        }
+    }
+
+    @Override
+    public void close() {
+        thread.interrupt();
+    }
+}
