@@ -74,12 +74,20 @@ public final class NodeLogs implements Check {
     private static final int TRACE_BEGINS_WITHIN = 10;
     private static final int LINE_SHOWN_MAX = 300;
     private static final int EXCUSED_SHOWN_MAX = 3;
+    /** Times, indexes, addresses and the ids of members. */
+    private static final Pattern NUMBER = Pattern.compile("\\b(?=[a-fx]*\\d)[\\da-fx]+\\b|\\d+");
+    private static final int REMEMBERED_MAX = 1_000;
 
     private final Map<String, Supplier<Stream<String>>> logs;
 
     /** @param logs each node's log, line by line; a stream is closed after use */
     public NodeLogs(Map<String, Supplier<Stream<String>>> logs) {
         this.logs = new TreeMap<>(logs);
+    }
+
+    /** Returns a line of a log with {@code #} in place of each number, so that its repetitions are equal. */
+    public static String withoutNumbers(String line) {
+        return NUMBER.matcher(line).replaceAll("#");
     }
 
     @Override
@@ -127,6 +135,10 @@ public final class NodeLogs implements Check {
         private final Ruling ruling;
         private OptionalLong previous = OptionalLong.empty();
         private final Set<String> panickedPids = new HashSet<>();
+        /** The lines that were reported, without their numbers. */
+        private final Set<String> reported = new HashSet<>();
+        /** Whether a new crash was reported last, so that its stack trace is reported too. */
+        private boolean awaitsTrace;
         private boolean foundCrash;
         /** The crash whose output goes on; null if there is none, or if it is an anomaly. */
         private @Nullable Crash crash;
@@ -172,12 +184,24 @@ public final class NodeLogs implements Check {
             return crash != null && sign.kind().equals(STACK_TRACE);
         }
 
+        /** A result lists few anomalies, and a node that crashes at every start must not push out those of other causes. */
+        private boolean isRepetition(String line, Sign sign) {
+            String words = withoutNumbers(line.substring(0, Math.min(line.length(), LINE_SHOWN_MAX * 2)));
+            words = words.substring(0, Math.min(words.length(), LINE_SHOWN_MAX));
+            boolean isTrace = sign.kind().equals(STACK_TRACE);
+            boolean repeats = reported.contains(words) && !(isTrace && awaitsTrace);
+            if (reported.size() < REMEMBERED_MAX) reported.add(words);
+            awaitsTrace = !repeats && !isTrace;
+            return repeats;
+        }
+
         private void judge(String line, Sign sign, OptionalLong stamp) {
             CrashExcuses.Decision decision = excuses.decide(line, stamp, previous);
             String shown = line.length() > LINE_SHOWN_MAX ? line.substring(0, LINE_SHOWN_MAX) + "…" : line;
             if (decision.outcome() == CrashExcuses.Outcome.NOT_EXCUSED) {
                 crash = null;
                 foundCrash = true;
+                if (isRepetition(line, sign)) return;
                 Anomaly anomaly = new Anomaly(sign.kind(), node + " logged: " + shown.strip(), null, List.of(),
                         decision.why().isEmpty() ? List.of(shown) : List.of(shown, "This is not excused: " + decision.why() + "."));
                 ruling.anomaly(decision.nanos().isEmpty() ? anomaly : anomaly.after(new Prelude(decision.nanos().getAsLong(), List.of())));

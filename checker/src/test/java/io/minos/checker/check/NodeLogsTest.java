@@ -66,6 +66,19 @@ class NodeLogsTest {
         assertThat(verdict(run, ("serving\n" + NO_SPACE).repeat(crashes))).isEqualTo(expected);
     }
 
+    @Test
+    void a_crash_at_every_start_does_not_hide_a_later_one_with_another_cause() {
+        StringBuilder log = new StringBuilder();
+        for (int start = 0; start < 30; start++) {
+            log.append("panic: index ").append(466 + start).append(" is lost\n\ngoroutine ").append(start).append(" [running]:\n");
+        }
+
+        CheckResult result = check("20 kill n1, 30 healed", log + "panic: nil map\n");
+
+        assertThat(result.anomalies()).extracting(anomaly -> anomaly.summary()).containsExactly(
+                "n1 logged: panic: index 466 is lost", "n1 logged: goroutine 0 [running]:", "n1 logged: panic: nil map");
+    }
+
     @ParameterizedTest
     @CsvSource({"VALID, disk-error, 9, 6", "INVALID, disk-error, 8, 6", "INVALID, disk-error, 9, 11", "INVALID, kill, 9, 6"})
     void the_abort_after_a_panic_of_postgres_is_the_same_crash(Verdict expected, String fault, int pid, int signal) {

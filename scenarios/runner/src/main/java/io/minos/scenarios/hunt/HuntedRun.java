@@ -32,8 +32,6 @@ record HuntedRun(long seed, Ending ending, String cause, String reason, List<See
     record SeenViolation(String fingerprint, String summary, @Nullable KnownBug knownBug) {
         private static final String LOGGED = " logged: ";
         private static final Pattern JSON_MESSAGE = Pattern.compile("\"msg\":\"([^\"]*)");
-        /** Times, indexes, addresses and the ids of members. */
-        private static final Pattern NUMBER = Pattern.compile("\\b(?=[a-fx]*\\d)[\\da-fx]+\\b|\\d+");
         /** A summary is cut at a fixed length, which keeps less of a message whose numbers are longer. */
         private static final int MESSAGE_LENGTH_MAX = 120;
 
@@ -46,7 +44,7 @@ record HuntedRun(long seed, Ending ending, String cause, String reason, List<See
             }
             String line = summary.substring(logged + LOGGED.length());
             Matcher json = JSON_MESSAGE.matcher(line);
-            String message = NUMBER.matcher(json.find() ? json.group(1) : line).replaceAll("#");
+            String message = NodeLogs.withoutNumbers(json.find() ? json.group(1) : line);
             return fingerprint + " " + message.substring(0, Math.min(message.length(), MESSAGE_LENGTH_MAX));
         }
     }
