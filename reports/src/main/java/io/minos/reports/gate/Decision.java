@@ -46,7 +46,7 @@ public record Decision(String policy, LocalDate day, List<Finding> findings, Lis
 
     /** Returns the words, and for a SHIP that rests on waivers how many: {@code SHIP WITH 2 WAIVERS}. */
     public String headline() {
-        long count = waiversInForce().stream().map(use -> use.waiver().fingerprint()).distinct().count();
+        long count = waiversInForce().stream().map(use -> use.waiver().subject()).distinct().count();
         return restsOnWaivers() ? "SHIP WITH " + Units.count(count) + (count == 1 ? " WAIVER" : " WAIVERS") : words();
     }
 

@@ -6,6 +6,7 @@ import io.minos.checker.judge.Judge;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.verdict.Distribution;
 import io.minos.checker.verdict.Fingerprint;
+import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Measure;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.gate.Finding.Place;
@@ -94,13 +95,19 @@ final class Demands {
         }
     }
 
-    private void violation(Fingerprint fingerprint, List<Occurrence> occurrences) {
-        boolean waived = policy.waives(fingerprint, today);
-        boolean expired = !waived && policy.waivers().stream().anyMatch(each -> each.fingerprint().equals(fingerprint));
+    private void violation(Fingerprint fingerprint, List<Occurrence> all) {
+        List<Occurrence> unwaived = all.stream().filter(each -> each.run().unwaived().contains(fingerprint)).toList();
+        boolean waived = unwaived.isEmpty();
+        List<Occurrence> occurrences = waived ? all : unwaived;
+        Violation first = occurrences.get(0).violation();
+        Judgement judgement = occurrences.get(0).run().run().judgement();
+        boolean expired = !waived && policy.waivers().stream()
+                .anyMatch(each -> each.until().isBefore(today) && Waivers.concerns(each, judgement, first));
         long total = occurrences.stream().mapToLong(each -> each.violation().count()).sum();
         String says = (waived ? "Waived: " : "") + Units.count(total, "violation") + " in "
                 + Units.count(occurrences.size(), "run") + " of " + runs.own().size() + "."
-                + (expired ? " Its waiver has expired. " : " ") + occurrences.get(0).violation().summary();
+                + (expired ? " Its waiver has expired. " : " ")
+                + new Waivers(policy.waivers(), today).uncovered(judgement, first).orElse(first.summary());
         findings.add(new Finding(Finding.VIOLATIONS, fingerprint.toString(), waived ? Verdict.VALID : Verdict.INVALID,
                 says, occurrences.stream()
                         .map(each -> each.run().place(Units.count(each.violation().count(), "violation"))).toList()));

@@ -30,7 +30,7 @@ public final class Gate {
         LocalDate today = LocalDate.ofInstant(now, clock.getZone());
         ScenarioNames names = new ScenarioNames(evidence.builtIn());
         List<WeighedRun> runs = evidence.runs().runs().stream()
-                .map(run -> WeighedRun.of(run, fingerprint -> policy.waives(fingerprint, today))).toList();
+                .map(run -> WeighedRun.of(run, new Waivers(policy.waivers(), today))).toList();
         Selection selection = new Selection(evidence.runs().runs(), policy.targets().keySet(), picks);
         List<CandidateRuns> candidates = selection.candidates().keySet().stream()
                 .map(candidate -> new CandidateRuns(candidate, runs, policy.runLimits(), names, now)).toList();
@@ -55,7 +55,7 @@ public final class Gate {
 
     private static int runsWith(Waiver waiver, List<CandidateRuns> candidates) {
         return (int) candidates.stream().flatMap(CandidateRuns::involved).filter(run -> run.violations().stream()
-                .anyMatch(violation -> violation.fingerprint().equals(waiver.fingerprint())))
+                .anyMatch(violation -> Waivers.concerns(waiver, run.run().judgement(), violation)))
                 .map(run -> run.run().directory()).distinct().count();
     }
 }

@@ -165,7 +165,7 @@ final class GateHtml {
         page.open("section").leaf("h2", title);
         for (WaiverUse use : waivers) {
             String fingerprint = use.waiver().fingerprint().toString();
-            page.open("div", "class", "finding unknown").leaf("h3", fingerprint);
+            page.open("div", "class", "finding unknown").leaf("h3", use.waiver().subject());
             decision.findings().stream().filter(finding -> finding.isWaived() && finding.subject().equals(fingerprint))
                     .forEach(finding -> {
                         page.leaf("p", finding.says());

@@ -51,7 +51,7 @@ final class GateJson {
 
     private static Map<String, Object> waiver(WaiverUse use) {
         return object("fingerprint", use.waiver().fingerprint(), "reason", use.waiver().reason(), "owner", use.waiver().owner(), "until", use.waiver().until().toString(),
-                "state", use.state().name().toLowerCase(Locale.ROOT).replace('_', '-'), "runs", use.runs());
+                "state", use.state().name().toLowerCase(Locale.ROOT).replace('_', '-'), "runs", use.runs(), "matching", use.waiver().matching());
     }
 
     /** Names and values in turn. */

@@ -17,7 +17,7 @@ final class GateJunit {
                 properties.put("candidate " + summary.candidate().id(), summary.candidate().sha256()));
         properties.put("policy", decision.policy());
         properties.put("day", decision.day());
-        decision.waivers().forEach(use -> properties.put("waiver " + use.waiver().fingerprint(), use.says()));
+        decision.waivers().forEach(use -> properties.put("waiver " + use.waiver().subject(), use.says()));
         return JunitXml.of("minos.gate", properties, decision.findings().stream()
                 .map(finding -> new Case(finding.rule(), finding.title(), 0, finding.verdict(), finding.says(), finding.text())).toList());
     }

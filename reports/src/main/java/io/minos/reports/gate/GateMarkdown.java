@@ -103,7 +103,7 @@ final class GateMarkdown {
     private void waivers(List<WaiverUse> waivers) {
         if (!waivers.isEmpty()) {
             table("Waivers", "Fingerprint", "Reason", "Owner", "State");
-            waivers.forEach(use -> row(use.waiver().fingerprint().toString(), use.waiver().reason(),
+            waivers.forEach(use -> row(use.waiver().subject(), use.waiver().reason(),
                     use.waiver().owner(), use.says()));
         }
     }

@@ -70,11 +70,6 @@ public record Policy(String name, Map<String, Integer> scenarios, Map<String, In
         this(name, Map.of(), Map.of(), Map.of(), Map.of(), 0, Map.of(), null, null, List.of());
     }
 
-    boolean waives(Fingerprint fingerprint, LocalDate today) {
-        return waivers.stream()
-                .anyMatch(waiver -> waiver.fingerprint().equals(fingerprint) && !waiver.until().isBefore(today));
-    }
-
     private static <K, V> Map<K, V> ordered(Map<K, V> map) {
         return Collections.unmodifiableMap(new LinkedHashMap<>(map));
     }
@@ -123,6 +118,16 @@ public record Policy(String name, Map<String, Integer> scenarios, Map<String, In
      * A violation that is known and does not hold up the release.
      *
      * @param until its last day
+     * @param matching the text that a violation's summary must contain; empty: the waiver covers the whole fingerprint
      */
-    public record Waiver(Fingerprint fingerprint, String reason, String owner, LocalDate until) {}
+    public record Waiver(Fingerprint fingerprint, String reason, String owner, LocalDate until, String matching) {
+        public Waiver(Fingerprint fingerprint, String reason, String owner, LocalDate until) {
+            this(fingerprint, reason, owner, until, "");
+        }
+
+        /** Returns what it covers, for a reader. */
+        public String subject() {
+            return fingerprint + (matching.isEmpty() ? "" : " matching \"" + matching + "\"");
+        }
+    }
 }

@@ -14,7 +14,6 @@ import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.Violation;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * A run with the verdict that it has without what is waived: behind a known violation there may be an UNKNOWN.
@@ -22,9 +21,10 @@ import java.util.function.Predicate;
  * @param violations all of the run, waived or not
  */
 record WeighedRun(RecordedRun run, Verdict verdict, List<Violation> violations, List<Fingerprint> unwaived) {
-    static WeighedRun of(RecordedRun run, Predicate<Fingerprint> waived) {
+    static WeighedRun of(RecordedRun run, Waivers waivers) {
         List<Violation> violations = Violation.of(run.judgement());
-        List<Fingerprint> unwaived = violations.stream().map(Violation::fingerprint).filter(waived.negate()).toList();
+        List<Fingerprint> unwaived = violations.stream().filter(each -> waivers.uncovered(run.judgement(), each).isPresent())
+                .map(Violation::fingerprint).toList();
         Verdict otherwise = doubt(run).isPresent() ? Verdict.UNKNOWN : Verdict.VALID;
         return new WeighedRun(run, unwaived.isEmpty() ? otherwise : Verdict.INVALID, violations, unwaived);
     }

@@ -157,6 +157,28 @@ class GateTest {
     }
 
     @Test
+    void a_waiver_with_a_text_covers_only_the_violations_that_contain_it() {
+        Waiver index = new Waiver(GatedRuns.PANIC, "known", "ana", TODAY, "bad index");
+        Waiver nil = new Waiver(GatedRuns.PANIC, "known", "ana", TODAY, "nil pointer");
+        RecordedRun known = GatedRuns.panicked("a", 1, "n1 logged: panic: bad index 7");
+        RecordedRun both = GatedRuns.panicked("b", 2, "n1 logged: panic: bad index 7", "n2 logged: panic: nil pointer");
+
+        assertThat(decide(allowing(0, index, nil), known).waivers()).extracting(WaiverUse::state)
+                .containsExactly(WaiverUse.State.IN_FORCE, WaiverUse.State.IDLE);
+        assertThat(decide(allowing(0, index), known).verdict()).isEqualTo(Verdict.VALID);
+        assertThat(decide(allowing(0, index, nil), known, both).verdict()).isEqualTo(Verdict.VALID);
+        assertThat(decide(allowing(0, index), known, both)).satisfies(decision -> {
+            assertThat(decision.verdict()).isEqualTo(Verdict.INVALID);
+            assertThat(decision.findings().get(0).says()).endsWith("No waiver's text matches this one: n2 logged: panic: nil pointer");
+            assertThat(decision.findings().get(0).places()).hasSize(1);
+        });
+        assertThat(decide(allowing(0, index), GatedRuns.panicked("c", 30, "n1 logged: panic: bad index 7"))).satisfies(decision -> {
+            assertThat(decision.verdict()).isEqualTo(Verdict.INVALID);
+            assertThat(decision.findings().get(0).says()).contains("lists only 1 of its 30 violations");
+        });
+    }
+
+    @Test
     void a_waiver_that_nothing_needs_is_named() {
         assertThat(decide(allowing(0, until(TODAY)), clean("a")).waivers()).extracting(WaiverUse::says).singleElement().asString().startsWith("It waives nothing: no run shows this.");
     }

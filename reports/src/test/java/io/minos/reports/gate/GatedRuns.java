@@ -23,6 +23,7 @@ import java.util.stream.IntStream;
 /** Runs as a gate is given them. */
 final class GatedRuns {
     static final Fingerprint STALE = Fingerprint.of("watch/watch/back-in-time");
+    static final Fingerprint PANIC = Fingerprint.of("node-logs/none/panic");
 
     private GatedRuns() {}
 
@@ -40,6 +41,13 @@ final class GatedRuns {
         Anomaly anomaly = new Anomaly("unordered", "The watch went <back> | in time.", "k", List.of(), List.of());
         var watch = new CheckResult("watch", "In order.", Verdict.INVALID, "out of order", List.of(anomaly), 3, List.of(new Violations(STALE, 3, 0)), Map.of(), 1);
         return run(name, "smoke", "3.5.36", Verdict.INVALID, IntStream.rangeClosed(0, others.length).mapToObj(i -> i == 0 ? watch : others[i - 1]).toList(), 5);
+    }
+
+    /** With so many violations of {@link #PANIC}, of which the result lists these. */
+    static RecordedRun panicked(String name, int count, String... summaries) {
+        List<Anomaly> listed = List.of(summaries).stream().map(summary -> new Anomaly("panic", summary, null, List.of(), List.of())).toList();
+        var logs = new CheckResult("node-logs", "No panics.", Verdict.INVALID, summaries[0], listed, count, List.of(new Violations(PANIC, count, 0)), Map.of(), 1);
+        return run(name, "smoke", "3.5.36", Verdict.INVALID, List.of(logs), 5);
     }
 
     /** As {@link #clean}, with this median latency of 200 writes. */

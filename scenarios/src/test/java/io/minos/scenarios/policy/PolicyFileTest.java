@@ -42,13 +42,15 @@ class PolicyFileTest {
                 bugs: {oneRunIn: 20, confidence: 90%%}
                 waivers:
                   - {fingerprint: watch/watch/back-in-time, reason: "etcd issue 1", owner: ana, until: 2026-12-31}
+                  - {fingerprint: node-logs/none/panic, matching: bad index, reason: r, owner: ana, until: 2026-12-31}
                 """.replace("%%", "%"));
 
         assertThat(policy).isEqualTo(new Policy("p.yaml", Map.of("default", 5, "smoke", 1), Map.of("etcd 3.5.36", 1), Map.of("watch", 3),
                 Map.of(Amount.OPERATIONS, 10_000L, Amount.FAULTS, 20L, Amount.LEADER_CHANGES, 5L), 1,
                 Map.of(Measure.WITHOUT_SUCCESS, Duration.ofSeconds(10), Measure.NEW_LEADER, Duration.ofMillis(1500)),
                 new Policy.Performance(".", Map.of(Speed.P50, 20.0, Speed.THROUGHPUT, 12.5)), new Policy.Bugs(20, 0.9),
-                List.of(new Policy.Waiver(Fingerprint.of("watch/watch/back-in-time"), "etcd issue 1", "ana", LocalDate.of(2026, 12, 31)))));
+                List.of(new Policy.Waiver(Fingerprint.of("watch/watch/back-in-time"), "etcd issue 1", "ana", LocalDate.of(2026, 12, 31)),
+                        new Policy.Waiver(Fingerprint.of("node-logs/none/panic"), "r", "ana", LocalDate.of(2026, 12, 31), "bad index"))));
     }
 
     @Test
@@ -96,6 +98,7 @@ class PolicyFileTest {
             waivers: [{fingerprint: set/a/b, reason: x, owner: ' '}]     ~ line 2, column 45: waivers[0].owner is missing                 ~ missing
             waivers: [{fingerprint: set/a/b, reason: x, owner: y}]       ~ line 2, column 11: waivers[0].until is missing                 ~ missing
             waivers: [{fingerprint: set/a/b, reason: x, owner: y, until: 31.12.2026}] ~ line 2, column 55: waivers[0].until must be a day ~ not "31.12.2026"
+            waivers: [{fingerprint: set/a/b, reason: x, owner: y, until: 2026-12-31, matching: }] ~ line 2, column 74: waivers[0].matching is missing ~ missing
             """, quoteCharacter = '`')
     void a_mistake_is_one_line_with_its_place(String yaml, String begins, String ends) {
         assertThatThrownBy(() -> PolicyFile.parse("p.yaml", "# a policy\n" + yaml)).isInstanceOf(ScenarioException.class)

@@ -27,7 +27,7 @@ final class GateText {
         }
         for (WaiverUse use : decision.waivers()) {
             row(out, use.state() == WaiverUse.State.IN_FORCE ? "waiver" : "WAIVER", use.waiver().owner(),
-                    use.waiver().fingerprint() + ": " + use.says());
+                    use.waiver().subject() + ": " + use.says());
         }
         out.println();
         List<ListedRun> uncounted = decision.runs().stream().filter(run -> !run.counted()).toList();

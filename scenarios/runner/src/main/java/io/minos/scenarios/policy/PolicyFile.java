@@ -50,7 +50,7 @@ public final class PolicyFile {
             List.of(SCENARIOS, TARGETS, MAX_AGE, MIN_DURATION, CHECKS, CoverageDemand.RULE, HuntDemand.RULE),
             Amount.texts(), List.of("unknown", LIMITS, PERFORMANCE, BUGS, WAIVERS)).flatMap(List::stream).toList();
     private static final List<String> HUNT = List.of("runs", "load", "unknown");
-    private static final List<String> WAIVER = List.of("fingerprint", "reason", "owner", "until");
+    private static final List<String> WAIVER = List.of("fingerprint", "reason", "owner", "until", "matching");
 
     static final String COUNT = "a whole number of at least 1";
     private static final String PERCENT = "a percentage such as 20%";
@@ -219,7 +219,8 @@ public final class PolicyFile {
             throw fields.complaint(fields.pathOf("owner"), "and the reason must be filled in, in place of WHO and WHY");
         }
         return new Waiver(fingerprint, said(fields, "reason"), said(fields, "owner"),
-                fields.optional("until", "a day such as 2026-12-31", LocalDate::parse).orElseThrow(() -> missing(fields, "until")));
+                fields.optional("until", "a day such as 2026-12-31", LocalDate::parse).orElseThrow(() -> missing(fields, "until")),
+                fields.has("matching") ? said(fields, "matching") : "");
     }
 
     /** A demand whose value was forgotten, or left empty by a template, must not vanish from the gate. */
