@@ -47,10 +47,11 @@ public final class NodeLogs implements Check {
             new Sign("panic", GO_PANIC, "^panic: "),
             new Sign("panic", "panic\"", "\"level\":\"(panic|dpanic)\""),
             new Sign("fatal", "fatal error: ", "^fatal error: "),
+            new Sign("fatal", "SIG", "^SIG(SEGV|BUS|ABRT|ILL|FPE): "),
             new Sign("fatal", "fatal\"", "\"level\":\"fatal\""),
             new Sign("fatal", "C | ", "^\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d\\.\\d+ C \\| "),
             new Sign("race", "DATA RACE", "^WARNING: DATA RACE"),
-            new Sign(STACK_TRACE, "goroutine ", "^goroutine \\d+ \\["),
+            new Sign(STACK_TRACE, "goroutine ", "^goroutine \\d+ (\\[|gp=0x)"),
             // the JVM's
             new Sign("fatal", "# A fatal", "^# A fatal error has been detected by the Java Runtime Environment"),
             new Sign("fatal", "java.lang.", "java\\.lang\\.(OutOfMemoryError|StackOverflowError|NoClassDefFoundError|NoSuchMethodError)"),
@@ -187,7 +188,8 @@ public final class NodeLogs implements Check {
         /** A result lists few anomalies, and a node that crashes at every start must not push out those of other causes. */
         private boolean isRepetition(String line, Sign sign) {
             String words = withoutNumbers(line.substring(0, Math.min(line.length(), LINE_SHOWN_MAX * 2)));
-            words = words.substring(0, Math.min(words.length(), LINE_SHOWN_MAX));
+            // At a crash, Go may print every goroutine, each with its state.
+            words = line.startsWith("goroutine ") ? "goroutine" : words.substring(0, Math.min(words.length(), LINE_SHOWN_MAX));
             boolean isTrace = sign.kind().equals(STACK_TRACE);
             boolean repeats = reported.contains(words) && !(isTrace && awaitsTrace);
             if (reported.size() < REMEMBERED_MAX) reported.add(words);
@@ -232,6 +234,7 @@ public final class NodeLogs implements Check {
                 inJavaTrace = !inGoTrace;
                 return true;
             }
+            inGoTrace |= line.equals("runtime stack:"); // the first trace of a fatal error, before those of the goroutines
             if (inJavaTrace) return line.startsWith("Caused by: ") || !line.equals(line.stripLeading());
             return inGoTrace ? sign == null : ++linesBeforeTrace <= TRACE_BEGINS_WITHIN;
         }

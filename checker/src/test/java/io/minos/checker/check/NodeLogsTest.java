@@ -67,6 +67,17 @@ class NodeLogsTest {
     }
 
     @Test
+    void what_a_newer_go_prints_at_a_fatal_signal_is_a_crash() {
+        String trace = "goroutine 226 gp=0x14ef0b3f32c0 m=0 mp=0x1e331e0 [syscall]:\nruntime.notetsleepg(0x1e557a0)\n";
+
+        assertThat(check("20 partition n2, 25 exit, 30 healed", "SIGSEGV: segmentation violation\nPC=0x499641 m=0 sigcode=1\n\n" + trace
+                + trace.replace("syscall", "select"))
+                .anomalies()).extracting(anomaly -> anomaly.kind()).containsExactly("fatal", "stack-trace");
+        assertThat(verdict(FULL, "panic: write 1.snap: no space left on device\n\nruntime stack:\n" + "runtime.throw()\n".repeat(12) + trace))
+                .as("a trace belongs to the crash that is excused").isEqualTo(Verdict.VALID);
+    }
+
+    @Test
     void a_crash_at_every_start_does_not_hide_a_later_one_with_another_cause() {
         StringBuilder log = new StringBuilder();
         for (int start = 0; start < 30; start++) {
