@@ -27,6 +27,9 @@ public final class Ruling {
     /** The fact of a check whose budget ran out. */
     static final String UNFINISHED = "unfinished";
 
+    /** The fact of an INVALID result with the reason for which it would be UNKNOWN without its violations. */
+    public static final String ALSO_UNKNOWN = "alsoUnknown";
+
     private static final int ANOMALIES_MAX = 20;
     private static final int DOUBTS_SHOWN_MAX = 3;
     private static final Comparator<Anomaly> BEST_EXAMPLE = Comparator.comparing(Anomaly::onProbeKey).thenComparing(Ruling::lacksPremises)
@@ -122,14 +125,16 @@ public final class Ruling {
             String more = anomalyCount == 1 ? "" : " (and " + (anomalyCount - 1) + " more)";
             String reason = anomalies.get(0).summary() + more;
             List<Violations> violations = violations();
+            if (!doubts.isEmpty()) fact(ALSO_UNKNOWN, shownDoubts());
             return new CheckResult(check, promise, Verdict.INVALID, reason, anomalies, anomalyCount, violations, facts, 0);
         }
-        if (!doubts.isEmpty()) {
-            String shown = String.join("; ", doubts.stream().limit(DOUBTS_SHOWN_MAX).toList());
-            String more = doubts.size() > DOUBTS_SHOWN_MAX ? "; and " + (doubts.size() - DOUBTS_SHOWN_MAX) + " more" : "";
-            return new CheckResult(check, promise, Verdict.UNKNOWN, shown + more, List.of(), 0, facts, 0);
-        }
+        if (!doubts.isEmpty()) return new CheckResult(check, promise, Verdict.UNKNOWN, shownDoubts(), List.of(), 0, facts, 0);
         return new CheckResult(check, promise, Verdict.VALID, whenValid, List.of(), 0, facts, 0);
+    }
+
+    private String shownDoubts() {
+        String more = doubts.size() > DOUBTS_SHOWN_MAX ? "; and " + (doubts.size() - DOUBTS_SHOWN_MAX) + " more" : "";
+        return String.join("; ", doubts.stream().limit(DOUBTS_SHOWN_MAX).toList()) + more;
     }
 
     /** Sees to it that the smallest of each fingerprint is among the anomalies, in place of the last ones. */

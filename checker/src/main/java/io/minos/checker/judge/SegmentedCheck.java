@@ -1,6 +1,7 @@
 package io.minos.checker.judge;
 
 import io.minos.checker.check.NodeLogs;
+import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.history.SegmentEnd;
 import io.minos.checker.verdict.Anomaly;
@@ -17,6 +18,7 @@ import java.util.Map;
 /** The results of one check in the segments of a long run. It keeps one example for each fingerprint. */
 final class SegmentedCheck {
     private static final int EXCUSED_MAX = 1_000;
+    private static final int LOGGED_MAX = 20;
 
     private final List<Anomaly> anomalies = new ArrayList<>();
     private final Map<Fingerprint, Violations> violations = new LinkedHashMap<>();
@@ -24,6 +26,8 @@ final class SegmentedCheck {
     /** The first result with the gravest verdict, or the last one while all are VALID. */
     private CheckResult shown;
     private int shownSegment;
+    /** The first reason for an UNKNOWN, which a violation must not hide from a gate that waives it; or empty. */
+    private String doubt = "";
     private int alike;
     private int segments;
     private long anomalyCount;
@@ -40,13 +44,24 @@ final class SegmentedCheck {
             shown = result;
             shownSegment = segment;
         }
+        Object unknown = result.verdict() == Verdict.UNKNOWN ? result.reason() : result.facts().get(Ruling.ALSO_UNKNOWN);
+        if (unknown != null && doubt.isEmpty()) {
+            doubt = "In segment " + segment + ": " + unknown;
+        }
         anomalyCount += result.anomalyCount();
         millis += result.millis();
         if (anomalies.isEmpty()) {
             anomalies.addAll(result.anomalies());
             result.violations().forEach(group -> violations.put(group.fingerprint(), group));
         } else {
+            int before = anomalies.size();
             result.violations().forEach(group -> add(group, result.anomalies().get(group.smallest())));
+            if (result.check().equals(NodeLogs.NAME)) {
+                // Panics share a fingerprint whatever their cause, so one example does not stand for the others.
+                List<Anomaly> examples = List.copyOf(anomalies.subList(before, anomalies.size()));
+                result.anomalies().stream().filter(anomaly -> !examples.contains(anomaly))
+                        .limit(Math.max(0, LOGGED_MAX - anomalies.size())).forEach(anomalies::add);
+            }
         }
         if (result.facts().get(NodeLogs.EXCUSED) instanceof Collection<?> crashes && result.check().equals(NodeLogs.NAME)) {
             crashes.stream().limit(EXCUSED_MAX - excusedCrashes.size())
@@ -68,6 +83,9 @@ final class SegmentedCheck {
         Map<String, Object> facts = new LinkedHashMap<>(Map.of(SegmentEnd.SEGMENTS, segments));
         if (!excusedCrashes.isEmpty()) {
             facts.put(NodeLogs.EXCUSED, List.copyOf(excusedCrashes));
+        }
+        if (shown.verdict() == Verdict.INVALID && !doubt.isEmpty()) {
+            facts.put(Ruling.ALSO_UNKNOWN, doubt);
         }
         String reason = shown.verdict() == Verdict.VALID
                 ? "held in " + Quantity.of(segments, "segment") + "; in the last: " + shown.reason()

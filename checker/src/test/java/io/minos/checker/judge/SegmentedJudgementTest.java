@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.LinearizableRegister;
 import io.minos.checker.check.LongLivedKeys;
 import io.minos.checker.check.RevisionMonotonic;
+import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
@@ -101,6 +102,15 @@ class SegmentedJudgementTest {
         assertThat(judgement.verdict()).isEqualTo(Verdict.INVALID);
         assertThat(judgement.reason()).startsWith("linearizable-register: In segment 2 and 1 more: ");
         assertThat(judgement.checks().get(0).violations()).singleElement().extracting(Violations::count).isEqualTo(2L);
+    }
+
+    @Test
+    void a_violation_does_not_hide_that_the_same_check_is_unknown_in_another_segment() {
+        Judgement judgement = judged(Stream.of(segment(1, 3, "1"), segment(2, 3, "1", end(Map.of("n1", List.of()), MIB)),
+                segment(3, 3, "1", end(Map.of(), MIB))));
+
+        assertThat(judgement.checks().get(1).verdict()).isEqualTo(Verdict.INVALID);
+        assertThat(judgement.checks().get(1).facts().get(Ruling.ALSO_UNKNOWN)).asString().startsWith("In segment 3: ");
     }
 
     @Test

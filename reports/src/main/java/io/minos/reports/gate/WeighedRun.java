@@ -1,5 +1,6 @@
 package io.minos.reports.gate;
 
+import io.minos.checker.check.Ruling;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.verdict.CheckResult;
@@ -38,6 +39,11 @@ record WeighedRun(RecordedRun run, Verdict verdict, List<Violation> violations, 
         Optional<CheckResult> unknown = judgement.checks().stream().filter(WeighedRun::isUnknown).findFirst();
         if (unknown.isPresent()) {
             return unknown.map(check -> check.check() + ": " + check.reason());
+        }
+        for (CheckResult check : judgement.checks()) {
+            if (check.facts().get(Ruling.ALSO_UNKNOWN) instanceof String reason) {
+                return Optional.of(check.check() + ": " + reason);
+            }
         }
         if (judgement.verdict() == Verdict.UNKNOWN) {
             return Optional.of(judgement.reason());

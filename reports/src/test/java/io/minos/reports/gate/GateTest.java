@@ -8,6 +8,8 @@ import static io.minos.reports.gate.GatedRuns.unknown;
 import static io.minos.reports.gate.GatedRuns.writing;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.check.Ruling;
+import io.minos.checker.history.History;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
@@ -176,6 +178,17 @@ class GateTest {
             assertThat(decision.verdict()).isEqualTo(Verdict.INVALID);
             assertThat(decision.findings().get(0).says()).contains("lists only 1 of its 30 violations");
         });
+    }
+
+    @Test
+    void a_waiver_does_not_clear_what_the_same_check_could_not_decide() {
+        Ruling logs = new Ruling("node-logs", "No panics.", History.of(List.of()));
+        logs.anomaly("panic", "n1 logged: panic: bad index", null, List.of(), List.of());
+        logs.doubt("n2 exited, and its log does not say why");
+
+        Decision decision = decide(allowing(0, until(TODAY), new Waiver(GatedRuns.PANIC, "known", "ana", TODAY)), stale("a", logs.result("")));
+
+        assertThat(decision.verdict()).isEqualTo(Verdict.UNKNOWN);
     }
 
     @Test
