@@ -29,6 +29,8 @@ public final class Caveats {
 
     public static List<Caveat> of(Judgement judgement) {
         List<Caveat> caveats = new ArrayList<>();
+        Optional.ofNullable(judgement.run().get(Judge.FAIL_FAST))
+                .ifPresent(sentence -> caveats.add(new Caveat("fail-fast", String.valueOf(sentence))));
         Optional.ofNullable(judgement.run().get(BYPASS)).ifPresent(traffic -> caveats.add(new Caveat("network",
                 "Minos started the nodes again in network namespaces, because they bypassed the proxies: "
                         + RunFacts.text(traffic) + ".")));

@@ -1,5 +1,6 @@
 package io.minos.reports;
 
+import io.minos.checker.history.SegmentEnd;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Segment;
 import io.minos.checker.verdict.Verdict;
@@ -68,10 +69,21 @@ final class LongRunPage {
         page.open("p", "class", "eyebrow").text("Minos report").leaf("span", facts.subject()).close();
         page.open("h1").leaf("span", VerdictMark.glyph(verdict), "class", "glyph", "aria-hidden", "true").text(verdict).close();
         page.leaf("p", Headline.of(judgement).sentence(), "class", "lead");
-        page.leaf("p", Units.count(judgement.counts().operations(), "operation") + " in " + Units.count(segments.size(), "segment")
+        page.leaf("p", Units.count(judgement.counts().operations(), "operation") + " in " + checkedSegments()
                 + ", all on the same cluster.", "class", "seen");
+        segments.stream().filter(segment -> segment.verdict() == Verdict.INVALID).findFirst().ifPresent(first -> page.open("p")
+                .leaf("a", "The counterexample, in segment " + first.number() + " →", "href", report(first), "class", "explore").close());
         Caveats.of(judgement).forEach(caveat -> page.leaf("p", caveat.sentence(), "class", "meaning"));
         page.close();
+    }
+
+    private String checkedSegments() {
+        long planned = judgement.run().get(SegmentEnd.SEGMENTS) instanceof Number number ? number.longValue() : segments.size();
+        return (planned == segments.size() ? "" : Units.count(segments.size()) + " of ") + Units.count(planned, "segment");
+    }
+
+    private static String report(Segment segment) {
+        return LongRunReports.name(segment.number()) + "/" + Reports.HTML;
     }
 
     private void segments() {
@@ -81,14 +93,14 @@ final class LongRunPage {
         } else {
             page.leaf("p", segments.isEmpty() ? "No segment has been checked yet." : "Every segment that has been checked is VALID.");
         }
-        if (failed.size() < segments.size()) {
-            page.open("details").leaf("summary", "All " + Units.count(segments.size(), "segment"));
+        segments.stream().filter(segment -> segment.verdict() == Verdict.VALID).findFirst().ifPresent(valid -> {
+            page.open("details").leaf("summary", "Every segment that was checked");
             table(segments);
             page.close();
-            page.open("p", "class", "muted").text("To get the report and the timeline of a VALID segment, run ")
-                    .leaf("code", RunFacts.launcher() + " recheck " + RunFacts.quoted(LongRunReports.segment(run, 1).toString()))
-                    .text(" with its number.").close();
-        }
+            page.open("p", "class", "muted").text("A VALID segment gets its report and its timeline when you check it again: ")
+                    .leaf("code", RunFacts.launcher() + " recheck " + RunFacts.quoted(LongRunReports.segment(run, valid.number()).toString()))
+                    .close();
+        });
     }
 
     private void table(List<Segment> shown) {
@@ -102,7 +114,7 @@ final class LongRunPage {
             page.close().leaf("td", Units.count(segment.operations()), "class", "number")
                     .leaf("td", Units.count(segment.faults()), "class", "number").open("td").text(segment.reason() + " ");
             if (segment.verdict() != Verdict.VALID) {
-                page.leaf("a", "Report →", "href", LongRunReports.name(segment.number()) + "/" + Reports.HTML, "class", "explore");
+                page.leaf("a", "Report →", "href", report(segment), "class", "explore");
             }
             page.close().close();
         }

@@ -28,7 +28,7 @@ public record RunFacts(Map<String, Object> run, String directory) {
     /** What stands elsewhere in every report. */
     private static final Set<String> BY_THEMSELVES = Set.of(COMMAND, Judge.HYPOTHESIS, Caveats.PLAN, Caveats.IMPOSED_SETTINGS,
             HistoryReader.CUT_OFF_LINE, EnoughEvidence.WORKLOADS,
-            RevisionMonotonic.SPARSE, Judge.WEAKER_PROMISES, Judge.EXCUSED_VIOLATIONS, SegmentedJudgement.GROWTH);
+            RevisionMonotonic.SPARSE, Judge.WEAKER_PROMISES, Judge.EXCUSED_VIOLATIONS, Judge.FAIL_FAST, SegmentedJudgement.GROWTH);
 
     private static final String FORMAT = "historyVersion";
     private static final String SCENARIO = "scenario";

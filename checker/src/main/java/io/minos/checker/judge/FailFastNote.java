@@ -4,16 +4,19 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
+import io.minos.checker.history.SegmentEnd;
 import io.minos.checker.verdict.Verdict;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 
 /** What {@code --fail-fast} recorded: the violation at which it ended the load, or why it stopped checking. */
-record FailFastNote(JsonNode value, long timeNanos) {
+record FailFastNote(JsonNode value, String time) {
     static Optional<FailFastNote> in(History history) {
+        String whole = history.run().has(SegmentEnd.SEGMENT) ? "segment" : "run";
         return history.notes(F.FAIL_FAST).stream().findFirst().map(note ->
-                new FailFastNote(Objects.requireNonNullElse(note.value(), MissingNode.getInstance()), note.timeNanos()));
+                new FailFastNote(Objects.requireNonNullElse(note.value(), MissingNode.getInstance()),
+                        String.format(Locale.ROOT, "%.1f s into the %s", note.timeNanos() / 1e9, whole)));
     }
 
     /** A run whose load was ended early has not done what its scenario asks, so it must not pass. */
@@ -21,12 +24,16 @@ record FailFastNote(JsonNode value, long timeNanos) {
         return !value.has("gaveUp");
     }
 
+    String sentence() {
+        return endedLoad() ? "--fail-fast ended the load " + time + ". No later fault was injected, and the load did not resume after the heal."
+                : "--fail-fast stopped checking during the load: " + value.path("gaveUp").asText() + ".";
+    }
+
     /** Returns the reason for the run's verdict, given the verdict and the reason of the checks. */
     String explain(Verdict verdict, String reason) {
         if (!endedLoad()) {
-            return reason + " --fail-fast stopped checking during the load: " + value.path("gaveUp").asText() + ".";
+            return reason + " " + sentence();
         }
-        String time = String.format(Locale.ROOT, "%.1f s into the run", timeNanos / 1e9);
         if (verdict == Verdict.INVALID) {
             return reason + " The load was ended there, " + time + ".";
         }

@@ -56,6 +56,9 @@ public final class Judge {
     /** The fact of a run with a sentence for each check whose violations a fault excuses. */
     public static final String EXCUSED_VIOLATIONS = "excusedViolations";
 
+    /** The fact of a run with a sentence about what {@code --fail-fast} did to it. */
+    public static final String FAIL_FAST = "failFast";
+
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int OPERATIONS_PER_BUDGET = 100_000;
     /** For the cache of one search: half a GiB, or a quarter of a small heap, since two searches may run at a time. */
@@ -203,6 +206,7 @@ public final class Judge {
         history.notes(F.RATE).stream().findFirst().map(Event::value).ifPresent(rate -> run.put(RATE_REACHED, rate.path("reached").asDouble()));
         List<String> weaknesses = Guarantees.of(history).weaknesses();
         if (!weaknesses.isEmpty()) run.put(WEAKER_PROMISES, String.join("; ", weaknesses));
+        FailFastNote.in(history).ifPresent(note -> run.put(FAIL_FAST, note.sentence()));
         if (!excused.isEmpty()) run.put(EXCUSED_VIOLATIONS, excused);
         history.notes(F.MESSAGES).stream().map(Event::value).filter(counts -> counts != null && counts.isObject())
                 .forEach(counts -> run.putAll(JSON.convertValue(counts, new TypeReference<Map<String, Object>>() {})));

@@ -100,7 +100,9 @@ public final class SegmentedJudgement {
         }
         gravest = gravest.and(judgement.verdict());
         Optional<SegmentEnd> end = SegmentEnd.of(history);
-        problem = end.map(SegmentEnd::problem).orElse("segment " + number + " was cut off");
+        if (problem.isEmpty()) {
+            problem = end.map(SegmentEnd::problem).orElse("segment " + number + " was cut off");
+        }
         segments.add(new Segment(number, start, judgement.verdict(), judgement.reason(), judgement.counts().operations(),
                 judgement.effectiveFaults().size(), nodes(history, end), end.map(SegmentEnd::driverHeapBytes).orElse(0L)));
         return segments.get(number - 1);
@@ -156,6 +158,8 @@ public final class SegmentedJudgement {
             run.put(Judge.RATE_REACHED, Math.round(sumOfRates * 10 / number) / 10.0);
         }
         Optional.ofNullable(judgement.run().get(Judge.WEAKER_PROMISES)).ifPresent(weaker -> run.put(Judge.WEAKER_PROMISES, weaker));
+        Optional.ofNullable(judgement.run().get(Judge.FAIL_FAST))
+                .ifPresent(sentence -> run.put(Judge.FAIL_FAST, "In segment " + number + ", " + sentence));
         if (judgement.run().get(Judge.EXCUSED_VIOLATIONS) instanceof Collection<?> sentences) {
             sentences.stream().limit(EXCUSED_MAX - excused.size()).forEach(text -> excused.add("Segment " + number + ", " + text));
             run.put(Judge.EXCUSED_VIOLATIONS, List.copyOf(excused));

@@ -1,5 +1,7 @@
 package io.minos.reports.serve.page;
 
+import io.minos.checker.verdict.Verdict;
+import io.minos.reports.LongRunReports;
 import io.minos.reports.Reports;
 import io.minos.reports.RunFacts;
 import io.minos.reports.TableHead;
@@ -10,8 +12,13 @@ import io.minos.reports.serve.page.Frame.Place;
 import io.minos.reports.serve.shelf.Contents;
 import io.minos.reports.serve.shelf.JudgedRun;
 import io.minos.reports.serve.shelf.NoRun;
+import io.minos.reports.serve.shelf.Subject;
 import io.minos.reports.serve.shelf.UnderWay;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * All runs, the newest first.
@@ -19,6 +26,8 @@ import java.util.List;
  * @param served the name of the directory
  */
 public record RunsPage(Contents contents, Filter filter, String served) {
+    private static final Pattern SEGMENT = Pattern.compile("(?:(.*)/)?" + LongRunReports.SEGMENTS + "/(\\d{4})");
+
     private static final int ROWS = 100;
     private static final int FINGERPRINTS = 3;
     private static final int OTHERS_MAX = 200;
@@ -50,8 +59,14 @@ public record RunsPage(Contents contents, Filter filter, String served) {
     private void underWay(Markup page) {
         for (UnderWay run : contents.underWay()) {
             page.open("p", "class", "under-way").leaf("span", "●", "aria-hidden", "true").text(" ");
-            page.leaf("a", Frame.seeded(run.progress().subject().scenario(), run.progress().subject().seed()), "href", Links.run(run.path()));
-            page.text(" on " + run.progress().subject().store() + ": " + ProgressWords.phase(run.progress())).close();
+            Matcher segment = SEGMENT.matcher(run.path());
+            Optional<JudgedRun> whole = !segment.matches() ? Optional.empty()
+                    : contents.runs().stream().filter(each -> each.path().equals(Objects.toString(segment.group(1), ""))).findFirst();
+            Subject subject = whole.map(JudgedRun::subject).orElse(run.progress().subject());
+            page.leaf("a", Frame.seeded(subject.scenario(), subject.seed()), "href", Links.run(run.path()));
+            page.text(" on " + subject.store() + whole.map(interim -> ", segment " + Integer.parseInt(segment.group(2))
+                    + (interim.verdict() == Verdict.INVALID ? " (INVALID so far)" : " (no violation so far)")).orElse("")
+                    + ": " + ProgressWords.phase(run.progress())).close();
         }
     }
 
