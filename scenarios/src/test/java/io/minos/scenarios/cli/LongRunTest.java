@@ -3,8 +3,11 @@ package io.minos.scenarios.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.minos.checker.history.F;
+import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.SavedText;
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.Reports;
 import io.minos.reports.runs.RecordedRuns;
 import io.minos.scenarios.files.FileTrees;
 import java.io.InputStream;
@@ -57,7 +60,7 @@ class LongRunTest {
         assertThat(printed).contains("one INVALID segment");
 
         assertThat(RecordedRuns.in(List.of(run.resolve("segments"))).runs()).as("segments without their run").isEmpty();
-
+        assertThat(run.resolve(".reserve")).doesNotExist();
 
         Path packed = run.resolve("segments/0002/history.jsonl.gz");
         try (InputStream history = SavedText.open(packed)) {
@@ -76,11 +79,43 @@ class LongRunTest {
         assertThat(run.resolve("report.html")).content().contains("segments/0002/report.html");
         assertThat(run.resolve("segments/0002/report.html")).content().contains("never-written-");
 
+        // A directory in the place of a temporary file stands for a full disk.
+        Path obstacle = Files.createDirectories(run.resolve(".result.json.new/full"));
+        assertThat(minos("recheck", run)).as(() -> printed).isOne();
+        assertThat(printed).contains("could not be written");
+        FileTrees.delete(obstacle.getParent());
+
+        Files.write(packed, Files.readAllLines(packed).subList(0, 5));
+        assertThat(minos("recheck", run)).as(() -> printed).isEqualTo(Main.USAGE);
+        assertThat(printed).contains("segments/0002", "has lost its end", "are unchanged");
+
         FileTrees.delete(run.resolve("segments/0002"));
         FileTrees.delete(run.resolve("segments/0003"));
         assertThat(minos("recheck", run)).as(() -> printed).isEqualTo(Main.USAGE);
         assertThat(printed).contains("segments/0002", "are unchanged");
         assertThat(RecordedRuns.in(List.of(run)).runs()).map(found -> found.judgement().verdict()).containsExactly(Verdict.INVALID);
+    }
+
+    @Test
+    void fail_fast_ends_the_next_segment_when_a_violation_shows_only_after_a_load() throws Exception {
+        StoreRuns.assumeInstalled("etcd");
+        Path run = directory.resolve("run");
+        Path scenario = Files.writeString(directory.resolve("panic.yaml"), """
+                name: panic
+                cluster: {target: etcd, nodes: 1}
+                workloads: [{kind: register}]
+                rate: 50
+                duration: 24s
+                faults:
+                  - {kind: command, target: n1, at: 1s, for: 100ms, inject: "echo 'panic: planted' >> '%s'", heal: "true"}
+                """.formatted(run.resolve("nodes/n1.log")));
+
+        assertThat(minos("run", scenario, "--segment", "8s", "--fail-fast", "--seed", 1, "--out", run)).as(() -> printed).isOne();
+
+        assertThat(printed).contains("--fail-fast ended the run");
+        assertThat(HistoryReader.read(Reports.history(run.resolve("segments/0002"))).notes(F.PHASE))
+                .filteredOn(phase -> phase.value().path("name").asText().equals("heal")).singleElement()
+                .satisfies(heal -> assertThat(heal.timeNanos()).isLessThan(8_000_000_000L));
     }
 
     @ParameterizedTest

@@ -1,6 +1,7 @@
 package io.minos.scenarios.cli;
 
 import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.cluster.BypassRestart;
 import io.minos.scenarios.cluster.ClusterSpec;
 import io.minos.scenarios.cluster.ManagedCluster;
@@ -13,6 +14,7 @@ import io.minos.scenarios.runner.Run;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.shrink.SavedScenario;
 import io.minos.scenarios.store.StoreProgram;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.net.URI;
@@ -57,10 +59,22 @@ record PlannedRun(Plan plan, int segments, long seed, String again, StoreProgram
         return ToldRun.perform(options, program.name(), String.join("\n", remarks), narration, told -> {
             try (var interruption = new Interruption(narration, () -> "the nodes are stopped, and what was recorded is in " + directory)) {
                 Judgement judgement = perform(told, terminal);
-                SavedScenario.write(directory, plan.scenario(), seed); // not before: a second JVM needs an empty directory
+                saveScenario(directory, judgement, narration); // not before: a second JVM needs an empty directory
                 return judgement;
             }
         });
+    }
+
+    /** A full disk must not turn a violation into a failure of Minos. */
+    private void saveScenario(Path directory, Judgement judgement, PrintWriter terminal) throws IOException {
+        try {
+            SavedScenario.write(directory, plan.scenario(), seed);
+        } catch (IOException e) {
+            if (judgement.verdict() != Verdict.INVALID) {
+                throw e;
+            }
+            terminal.println("The scenario could not be saved in " + directory + ": " + e.getMessage());
+        }
     }
 
     private Judgement perform(Options options, PrintWriter terminal) throws Exception {

@@ -8,6 +8,7 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.LongRunReports;
 import io.minos.reports.Reports;
+import io.minos.reports.RunFacts;
 import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.plan.Plan;
@@ -40,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LongRun {
     private static final int SEED_BOUND = 1_000_000_000;
+    private static final int RESERVE_BYTES = 4 << 20;
 
     private final Plan plan;
     private final Options options;
@@ -53,6 +55,8 @@ public final class LongRun {
     private final ExecutorService checking = Executors.newSingleThreadExecutor(task -> new Thread(task, "segment-judge"));
     private Future<?> check = CompletableFuture.completedFuture(null);
     private @Nullable SegmentJudge judge;
+    /** Whether a segment was INVALID. The thread that checks sets it. */
+    private volatile boolean violated;
 
     /**
      * @param plan of one segment
@@ -71,8 +75,44 @@ public final class LongRun {
         seeds = new SplittableRandom(options.seed());
     }
 
-    /** Runs, judges and writes the reports. It fails as {@link Run#perform} does, and the reports of what was checked stay. */
+    /**
+     * Runs, judges and writes the reports. It fails as {@link Run#perform} does, and the reports of what was checked
+     * stay. Once a segment is INVALID, a failure only ends the run.
+     */
     public Judgement perform() throws IOException, InterruptedException {
+        try {
+            recordAndCheck();
+        } catch (IOException | RuntimeException failure) {
+            if (judge == null) {
+                throw failure;
+            }
+            console.accept("The last segment has not been checked. To check it, run " + RunFacts.launcher() + " recheck "
+                    + RunFacts.quoted(options.directory().toString()));
+            if (!violated) {
+                reportAfter(failure);
+                throw failure;
+            }
+            console.accept("Minos failed and ends the run, but the violation stands: " + failure.getMessage());
+        }
+        Judgement judgement = judge().report();
+        if (options.keepData() || judgement.verdict() != Verdict.VALID) {
+            keepData();
+        }
+        return judgement;
+    }
+
+    private void keepData() throws IOException {
+        try {
+            cluster.keepData();
+        } catch (IOException e) {
+            if (!violated) {
+                throw e;
+            }
+            console.accept("The nodes' data could not be kept: " + e.getMessage());
+        }
+    }
+
+    private void recordAndCheck() throws IOException, InterruptedException {
         try {
             boolean goesOn = true;
             for (int number = 1; goesOn; number++) {
@@ -84,12 +124,21 @@ public final class LongRun {
             checking.shutdown();
             checking.awaitTermination(options.timePerCheck().toSeconds(), TimeUnit.SECONDS);
             checking.shutdownNow();
+            Files.deleteIfExists(reserve());
         }
-        Judgement judgement = judge().report();
-        if (options.keepData() || judgement.verdict() != Verdict.VALID) {
-            cluster.keepData();
+    }
+
+    private void reportAfter(Exception failure) {
+        try {
+            judge().report();
+        } catch (IOException e) {
+            failure.addSuppressed(e);
         }
-        return judgement;
+    }
+
+    /** This file holds room for the last reports, in case the disk fills up. */
+    private Path reserve() {
+        return options.directory().resolve(".reserve");
     }
 
     private SegmentJudge judge() {
@@ -104,6 +153,7 @@ public final class LongRun {
                 options.timePerCheck(), options.written());
         var run = new Run(plan, own, cluster, new GeneratedLoad.Of(plan.scenario(), cluster, number == segments),
                 (recorder, random) -> Faults.of(cluster.nemesis(recorder, random)), progress);
+        run.endLoadWhen(() -> options.failFast() && violated);
         ObjectNode facts = run.facts().put(SegmentEnd.SEGMENT, number).put(SegmentEnd.SEGMENTS, segments);
         boolean goesOn = false;
         try (var runner = new Runner(directory, cluster, facts, progress)) {
@@ -118,7 +168,7 @@ public final class LongRun {
                 runner.close();
                 return failedToStart(facts, failure);
             }
-            goesOn = end(runner, number, whole);
+            goesOn = end(runner, number, whole, run.hasFoundViolation());
             return goesOn;
         } finally {
             if (Files.isDirectory(options.directory().resolve(RunLogs.NODES))) {
@@ -130,6 +180,9 @@ public final class LongRun {
     private void start(Runner runner, ObjectNode facts) throws IOException {
         runner.setUp();
         judge = newJudge(facts);
+        byte[] noise = new byte[RESERVE_BYTES];
+        new SplittableRandom(0).nextBytes(noise); // A file system may compress zeros.
+        Files.write(reserve(), noise);
         judge().report(); // From now on, a crash leaves a result that says how far the run came.
     }
 
@@ -156,7 +209,7 @@ public final class LongRun {
         return false;
     }
 
-    private boolean end(Runner runner, int number, boolean whole) throws IOException, InterruptedException {
+    private boolean end(Runner runner, int number, boolean whole, boolean foundInLoad) throws IOException, InterruptedException {
         runner.endRequests();
         progress.phase("judging");
         awaitCheck(); // Only one history is in memory at a time, however slow the checks are.
@@ -166,8 +219,8 @@ public final class LongRun {
         Map<String, SegmentEnd.Usage> usage = cluster.usage();
         Optional<String> problem = Optional.empty();
         if (number < segments) {
-            problem = !whole ? Optional.of("the load of segment " + number + " was stopped, or a node did not recover from it")
-                    : options.failFast() && judge().soFar() == Verdict.INVALID ? Optional.of("--fail-fast ended the run")
+            problem = options.failFast() && (violated || foundInLoad) ? Optional.of("--fail-fast ended the run")
+                    : !whole ? Optional.of("the load of segment " + number + " was aborted, or a node did not recover from it")
                     : handover.clear(number);
         }
         new SegmentEnd(kept, seen, usage, liveHeapBytes(), problem.orElse("")).recordIn(runner.recorder());
@@ -191,6 +244,7 @@ public final class LongRun {
         SegmentJudge segmentJudge = judge();
         check = checking.submit(() -> {
             segmentJudge.check(number);
+            violated = segmentJudge.soFar() == Verdict.INVALID;
             return segmentJudge.report();
         });
     }

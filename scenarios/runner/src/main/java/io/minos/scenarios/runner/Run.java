@@ -65,6 +65,8 @@ public final class Run {
     private final BiFunction<Recorder, RandomGenerator, Faults> faults;
     private final Progress progress;
     private final SplittableRandom random;
+    private BooleanSupplier endsLoad = () -> false;
+    private boolean foundViolation;
 
     /**
      * Runs the scenario's own workloads.
@@ -111,6 +113,16 @@ public final class Run {
             }
             return runner.judge(options.timePerCheck(), options.keepData());
         }
+    }
+
+    /** Adds a reason to end the load early, which is asked again and again. */
+    void endLoadWhen(BooleanSupplier reason) {
+        endsLoad = reason;
+    }
+
+    /** Returns whether {@code --fail-fast} found a violation in this run's load. */
+    boolean hasFoundViolation() {
+        return foundViolation;
     }
 
     /** Takes the runner to the beginning of the load. */
@@ -238,7 +250,8 @@ public final class Run {
             var brake = new Brake(scenario.experiment().abort(), system, progress, recorder, schedule);
             var stopped = new AtomicBoolean();
             BooleanSupplier isOver = () -> {
-                stopped.compareAndSet(false, brake.isPulled() || failFast != null && failFast.hasFoundViolation());
+                stopped.compareAndSet(false, brake.isPulled() || endsLoad.getAsBoolean()
+                        || failFast != null && failFast.hasFoundViolation());
                 return stopped.get();
             };
             long end = System.nanoTime() + scenario.duration().toNanos();
@@ -250,6 +263,7 @@ public final class Run {
             }
             load.drain();
             if (failFast != null) {
+                foundViolation = failFast.hasFoundViolation();
                 failFast.recordIn(recorder, stopped.get());
             }
             return !stopped.get();

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
+import io.minos.checker.history.SegmentEnd;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.judge.SegmentedJudgement;
@@ -13,10 +14,12 @@ import io.minos.checker.verdict.Segment;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.LongRunReports;
 import io.minos.reports.Reports;
+import io.minos.reports.RunFacts;
 import io.minos.scenarios.logs.RunLogs;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -86,17 +89,47 @@ public final class SegmentJudge {
         return Files.exists(segment.resolve(Reports.RESULT)) || Files.exists(history) && Files.size(history) > 0;
     }
 
-    /** Checks the next segment. A VALID one gets only its result, and its history and logs are compressed. */
+    /**
+     * Checks the next segment. A VALID one gets only its result, and its history and logs are compressed. If its files
+     * cannot be written, the console says so, and its verdict counts all the same.
+     *
+     * @throws HarnessFailure if its history is damaged, or has lost its end
+     */
     public void check(int number) throws IOException {
         Path directory = LongRunReports.segment(run, number);
         Path file = Reports.history(directory);
         History history = HistoryReader.read(file);
         Map<String, Supplier<Stream<String>>> logs = RunLogs.in(directory);
         Judgement judgement = judge.judgeRun(history, CheckContext.expectingLogs(history, logs));
+        if (judgement.verdict() != Verdict.INVALID && SegmentEnd.of(history).isEmpty() && wasLonger(number, judgement)) {
+            throw new HarnessFailure("The history " + file + " has lost its end.");
+        }
         Segment segment = whole.add(history, judgement);
-        // The console comes first, since the disk may be full.
-        console.accept(String.format(Locale.ROOT, "segment %d of %d is %s (%s so far): %s", number, whole.planned(),
-                segment.verdict(), whole.soFar(), segment.reason()));
+        console.accept(String.format(Locale.ROOT, "segment %d of %d is %s (%s so far): %s%s", number, whole.planned(),
+                segment.verdict(), whole.soFar(), segment.reason(),
+                judgement.run().containsKey(Judge.EXCUSED_VIOLATIONS) ? " It has violations that the store's guarantees allow." : ""));
+        try {
+            write(directory, judgement, logs);
+        } catch (IOException | UncheckedIOException e) {
+            warn(directory, e);
+        }
+    }
+
+    /** Only a crash of Minos cuts a history off. No segment follows it then, and no earlier check has seen more of it. */
+    private boolean wasLonger(int number, Judgement now) throws IOException {
+        if (number < LongRunReports.lastSegment(run)) {
+            return true;
+        }
+        try {
+            Path result = LongRunReports.segment(run, number).resolve(Reports.RESULT);
+            Judgement before = Files.exists(result) ? JudgementFile.read(result) : now;
+            return before.counts().operations() > now.counts().operations();
+        } catch (HarnessFailure unreadable) {
+            return false;
+        }
+    }
+
+    private static void write(Path directory, Judgement judgement, Map<String, Supplier<Stream<String>>> logs) throws IOException {
         if (judgement.verdict() != Verdict.VALID || Files.exists(directory.resolve(Reports.HTML))) {
             Reports.write(directory, judgement, logs);
             return;
@@ -108,15 +141,31 @@ public final class SegmentJudge {
         }
     }
 
+    private void warn(Path directory, Exception unwritable) {
+        console.accept("The reports in " + directory + " could not be written (" + unwritable.getMessage() + "). To write them later, run "
+                + RunFacts.launcher() + " recheck " + RunFacts.quoted(run.toString()));
+    }
+
     /** Returns the gravest verdict of the segments that have been checked. */
     public Verdict soFar() {
         return whole.soFar();
     }
 
-    /** Writes the reports of the run as far as it has been checked, and returns its judgement. */
+    /**
+     * Writes the reports of the run as far as it has been checked, and returns its judgement.
+     *
+     * @throws IOException if they cannot be written, unless the run is INVALID, which no failure of Minos may hide
+     */
     public Judgement report() throws IOException {
         Judgement judgement = whole.judgement();
-        LongRunReports.write(run, judgement, whole.segments());
+        try {
+            LongRunReports.write(run, judgement, whole.segments());
+        } catch (IOException e) {
+            warn(run, e);
+            if (judgement.verdict() != Verdict.INVALID) {
+                throw e;
+            }
+        }
         return judgement;
     }
 

@@ -78,7 +78,8 @@ public record Segmentation(Duration length, int count) {
         Predicate<String> answers = program::answers;
         Guarantees promises = scenario.promises().stated() ? scenario.promises() : program.documentedPromises(scenario.cluster().flags());
         if (!promises.durable() || !promises.hasLinearizableReads()) {
-            return Optional.of("segments need a store that guarantees durable writes and linearizable reads");
+            return Optional.of("segments need a store that guarantees durable writes and linearizable reads; if this one"
+                    + " does, state that under promises");
         } else if (scenario.faultKinds().contains(FaultKind.UPGRADE)) {
             return Optional.of("an upgrade cannot be repeated in each segment");
         } else if (scenario.hasUsers()) {
