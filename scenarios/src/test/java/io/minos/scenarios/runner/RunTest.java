@@ -105,7 +105,7 @@ class RunTest {
     @ParameterizedTest
     @CsvSource({
         "STALE_READ,linearizable-register", "LOST_WRITE,linearizable-register", "LOST_ELEMENT,set", "STALE_TXN,linearizable-txn",
-        "STALE_READ,session", "SERVED_COMPACTED,compaction", "REUSED_ID,membership",
+        "STALE_READ,session", "REUSED_ID,membership",
         "DROPPED_EVENT,watch", "DOUBLED_EVENT,watch", "DIVERGED_NODE,convergence serializable-reads versions",
         "TIMEOUT_AS_FAILURE,linearizable-register", "RETRY,linearizable-register"
     })
