@@ -44,7 +44,7 @@ class ExamplesRun {
         copy(ROOT.resolve("examples").resolve(name), project);
         Path said = directory.resolve(name + ".log");
         var builder = new ProcessBuilder(command).directory(project.toFile()).redirectErrorStream(true).redirectOutput(said.toFile());
-        builder.environment().put("MINOS_JAVA_OPTS", "-XX:TieredStopAtLevel=1"); // nodes that live for seconds
+        builder.environment().put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1"); // the build tool, the test and the nodes live for seconds
         Process tool = builder.start();
         try {
             assertThat(tool.waitFor(MINUTES_MAX, TimeUnit.MINUTES)).as(name + " ends in time").isTrue();

@@ -15,6 +15,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -210,6 +211,9 @@ class RealEtcdTest {
 
         assertThat(exit).as(out.toString()).isZero();
         assertThat(out.toString()).containsPattern("VALID +quota ");
-        assertThat(directory.resolve("run/history.jsonl")).content().containsSubsequence("NOSPACE is raised", "restarted under the alarm", "\"disarmed\":[{");
+        // AssertJ takes quadratic time for a subsequence of a long text.
+        assertThat(Files.readAllLines(directory.resolve("run/history.jsonl")).stream()
+                .filter(line -> line.contains("\"nemesis\"") || line.contains("disarmed")).collect(Collectors.joining("\n")))
+                .containsSubsequence("NOSPACE is raised", "restarted under the alarm", "\"disarmed\":[{");
     }
 }

@@ -32,7 +32,8 @@ class TutorialTest {
 
         String output = "";
         for (String line : lines) {
-            Question.Ended ended = Question.run(List.of("env", "-C", checkout.toString(), "bash", "-c", line), Duration.ofMinutes(4));
+            Question.Ended ended = Question.run(List.of("env", "-C", checkout.toString(), "MINOS_JAVA_OPTS=-XX:TieredStopAtLevel=1",
+                    "bash", "-c", line), Duration.ofMinutes(4));
             Matcher expected = EXIT_CODE.matcher(line);
             assertThat(ended.status()).as("%s%n%s", line, ended.text())
                     .hasValue(expected.find() ? Integer.parseInt(expected.group(1)) : 0);
