@@ -31,6 +31,7 @@ final class SegmentWriter implements Closeable {
     private final Bytes<ByteBuffer> record = Bytes.elasticByteBuffer(PAGE_BYTES);
     private Path segmentPath;
     private Optional<FileChannel> segmentFile = Optional.empty();
+    private Optional<PagesAhead> pages = Optional.empty();
 
     private SegmentWriter(Directory directory, SegmentSize size, SegmentCycle.Clock clock, SingleChronicleQueue queue) {
         this.directory = directory;
@@ -84,7 +85,10 @@ final class SegmentWriter implements Closeable {
     /** Begins the segment with its head, which is durable at return. What was written before must be. */
     void start(long segment, RecordCodec.Sequenced head) throws IOException {
         clock.segment(segment);
-        write(head);
+        closePages();
+        pages = Optional.of(new PagesAhead(SegmentFiles.precreated(directory.path(), segment)));
+        pages.get().loadPast(size.begin());
+        append(head);
         File file = appender.currentFile();
         Path expected = SegmentFiles.active(directory.path(), segment);
         if (!file.toPath().equals(expected) || file.length() != size.fileBytes()) {
@@ -99,6 +103,11 @@ final class SegmentWriter implements Closeable {
     }
 
     void write(RecordCodec.Sequenced sequenced) {
+        pages.ifPresent(ahead -> ahead.loadPast(position() + RecordCodec.bytes(sequenced.record())));
+        append(sequenced);
+    }
+
+    private void append(RecordCodec.Sequenced sequenced) {
         int bytes = RecordCodec.bytes(sequenced.record());
         record.clear();
         record.ensureCapacity(bytes);
@@ -126,6 +135,11 @@ final class SegmentWriter implements Closeable {
         queue.refreshDirectoryListing();
     }
 
+    private void closePages() {
+        pages.ifPresent(PagesAhead::close);
+        pages = Optional.empty();
+    }
+
     private void closeSegmentFile() throws IOException {
         if (segmentFile.isPresent()) {
             segmentFile.get().close();
@@ -140,6 +154,7 @@ final class SegmentWriter implements Closeable {
             queue.close();
             record.releaseLast();
         } finally {
+            closePages();
             closeSegmentFile();
         }
     }
