@@ -78,6 +78,17 @@ class NodeLogsTest {
     }
 
     @Test
+    void a_panic_does_not_hide_that_the_log_of_another_node_is_missing() {
+        Check logs = new NodeLogs(Map.of("n1", () -> "panic: nil map".lines()));
+
+        CheckResult result = new SeenLogs(logs, List.of("there is no log of n2")).check(History.of(List.of()), Budget.unlimited());
+
+        assertThat(result.verdict()).isEqualTo(Verdict.INVALID);
+        assertThat(result.violations()).hasSize(1);
+        assertThat(result.facts()).containsEntry(Ruling.ALSO_UNKNOWN, "there is no log of n2");
+    }
+
+    @Test
     void a_crash_at_every_start_does_not_hide_a_later_one_with_another_cause() {
         StringBuilder log = new StringBuilder();
         for (int start = 0; start < 30; start++) {
