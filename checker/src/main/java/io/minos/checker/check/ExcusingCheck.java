@@ -73,13 +73,13 @@ public record ExcusingCheck(Check check, Scope scope, boolean violatedByLoss) im
                 : scope == Scope.WHOLE_HISTORY && periods.excuse(anomaly).isEmpty()).toList();
         Ruling ruling = new Ruling(whole.check(), whole.promise(), history);
         standing.forEach(ruling::anomaly);
-        if (!standing.isEmpty()) return ruling.result("");
+        if (!standing.isEmpty()) return partOf(whole, ruling.result(""));
 
         int passed = 0;
         for (History part : scope == Scope.WHOLE_HISTORY ? List.<History>of() : periods.unexcusedParts()) {
             if (!check.concerns(part)) continue;
             CheckResult result = check.check(part, budget);
-            if (result.verdict() == Verdict.INVALID) return result;
+            if (result.verdict() == Verdict.INVALID) return partOf(whole, result);
             if (result.verdict() == Verdict.VALID) passed++;
             else if (result.facts().containsKey(Ruling.UNFINISHED)) ruling.unfinished(result.reason());
         }
@@ -91,6 +91,14 @@ public record ExcusingCheck(Check check, Scope scope, boolean violatedByLoss) im
         if (scope == Scope.ANY_PREFIX) ruling.doubt("nothing is left to check outside the faults; " + excused);
         else ruling.fact(WHOLLY_EXCUSED, true);
         return ruling.result(excused);
+    }
+
+    /** A waiver of the violations that stand must clear neither the check's doubts nor the violations that were left out. */
+    private static CheckResult partOf(CheckResult whole, CheckResult standing) {
+        Object doubt = whole.facts().get(Ruling.ALSO_UNKNOWN);
+        if (doubt != null) return Ruling.alsoUnknown(standing, doubt.toString());
+        return standing.anomalyCount() >= whole.anomalyCount() ? standing
+                : Ruling.alsoUnknown(standing, "it found further violations, which faults outside the guarantees may excuse");
     }
 
     private static String excused(CheckResult whole, ExcusePeriods periods, Guarantees guarantees) {

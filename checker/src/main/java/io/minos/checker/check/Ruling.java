@@ -132,6 +132,14 @@ public final class Ruling {
         return new CheckResult(check, promise, Verdict.VALID, whenValid, List.of(), 0, facts, 0);
     }
 
+    /** Returns an INVALID result with the fact {@link #ALSO_UNKNOWN}, which keeps its reason if it has one already. */
+    static CheckResult alsoUnknown(CheckResult invalid, String reason) {
+        Map<String, Object> facts = new LinkedHashMap<>(invalid.facts());
+        facts.putIfAbsent(ALSO_UNKNOWN, reason);
+        return new CheckResult(invalid.check(), invalid.promise(), invalid.verdict(), invalid.reason(), invalid.anomalies(),
+                invalid.anomalyCount(), invalid.violations(), facts, invalid.millis());
+    }
+
     private String shownDoubts() {
         String more = doubts.size() > DOUBTS_SHOWN_MAX ? "; and " + (doubts.size() - DOUBTS_SHOWN_MAX) + " more" : "";
         return String.join("; ", doubts.stream().limit(DOUBTS_SHOWN_MAX).toList()) + more;

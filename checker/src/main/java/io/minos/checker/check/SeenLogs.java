@@ -4,9 +4,7 @@ import io.minos.checker.history.History;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * The check of the nodes' logs where some of them are not to be had: it cannot say of all nodes what it says.
@@ -27,12 +25,7 @@ public record SeenLogs(Check logs, List<String> missing) implements Check {
     @Override
     public CheckResult check(History history, Budget budget) {
         CheckResult seen = logs.check(history, budget);
-        if (seen.verdict() == Verdict.INVALID) {
-            Map<String, Object> facts = new LinkedHashMap<>(seen.facts());
-            facts.putIfAbsent(Ruling.ALSO_UNKNOWN, String.join(", ", missing));
-            return new CheckResult(seen.check(), seen.promise(), seen.verdict(), seen.reason(), seen.anomalies(),
-                    seen.anomalyCount(), seen.violations(), facts, seen.millis());
-        }
+        if (seen.verdict() == Verdict.INVALID) return Ruling.alsoUnknown(seen, String.join(", ", missing));
         String reason = String.join(", ", missing) + (seen.verdict() == Verdict.UNKNOWN ? "" : "; " + seen.reason());
         return new CheckResult(seen.check(), seen.promise(), Verdict.UNKNOWN, reason, seen.anomalies(), seen.anomalyCount(), seen.facts(), seen.millis());
     }

@@ -214,6 +214,18 @@ class PromisesTest {
     }
 
     @Test
+    void a_violation_that_stands_does_not_hide_that_others_were_excused() {
+        Guarantees promises = linearizable(true, "power-cut");
+        String cut = "0 w x 1 | fault f1 power-cut n1 | healed f1 true | +2000 | 0 w y 1 | ";
+        String diverged = cut + "8:n1 sfinal * x=1 y=1 | 9:n2 sfinal *";
+
+        assertThat(result(judged(promises, cut + "0 r x - | 0 r y -"), "linearizable-register").facts()).containsKey(Ruling.ALSO_UNKNOWN);
+        assertThat(result(judged(promises, cut + "0 r y -"), "linearizable-register").facts()).doesNotContainKey(Ruling.ALSO_UNKNOWN);
+        assertThat(result(judged(promises, diverged), "convergence").facts()).containsKey(Ruling.ALSO_UNKNOWN);
+        assertThat(result(judged(promises, diverged + " x=1"), "convergence").facts()).doesNotContainKey(Ruling.ALSO_UNKNOWN);
+    }
+
+    @Test
     void divergence_is_excused_only_on_keys_that_the_fault_can_have_touched() {
         String cut = "0 w x 1 | fault f1 power-cut n1 | healed f1 true | +2000 | 0 w y 1 | 8:n1 sfinal * x=1 y=1 | ";
 
