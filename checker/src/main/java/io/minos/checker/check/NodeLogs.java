@@ -26,9 +26,10 @@ public final class NodeLogs implements Check {
     public static final String NAME = "node-logs";
     /** The fact that lists the excused crashes, one clause each. */
     public static final String EXCUSED = "excused";
+    /** The kind of anomaly for a line of a stack trace. */
+    public static final String STACK_TRACE = "stack-trace";
     /** The reference node logs this for an exception that ends it, such as a broken invariant. */
     static final String REFERENCE_PANIC = " cannot go on, it stops at once: ";
-    private static final String STACK_TRACE = "stack-trace";
     private static final String GO_PANIC = "panic: ";
 
     /** @param word a part of every line that matches, which is much quicker to look for */

@@ -3,6 +3,7 @@ package io.minos.scenarios.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.verdict.Verdict;
+import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.installation.Launcher;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
@@ -24,6 +25,16 @@ class ShrinkRunCommandTest {
 
     private int shrink(boolean lost, String facts, String... options) {
         LostWriteRun.write(temporary.resolve("run"), lost, "e1", facts);
+        return shrink(options);
+    }
+
+    private int shrinkCrashes(String... options) throws IOException {
+        LostWriteRun.crashing(temporary.resolve("run"), "lease 7 is missing", "index out of range [3]");
+        Files.writeString(temporary.resolve("run/scenario.yaml"), "{name: mine, workloads: [{kind: set}]}");
+        return shrink(options);
+    }
+
+    private int shrink(String... options) {
         String[] words = Stream.concat(Stream.of("shrink", temporary.resolve("run").toString(), "--time-limit", "1s",
                 "--out", temporary.resolve("out").toString()), Stream.of(options)).toArray(String[]::new);
         return Main.execute(words, new PrintWriter(printed, true), new PrintWriter(printed, true));
@@ -45,6 +56,21 @@ class ShrinkRunCommandTest {
         assertThat(scenario.duration()).hasSeconds(21);
         assertThat(Files.readString(temporary.resolve("out/issue.md"))).contains("minos --mutant quorum-is-half run");
         assertThat(Launcher.mutant()).isEmpty();
+    }
+
+    @Test
+    void the_first_crash_is_preserved_unless_matching_chooses_another() throws IOException {
+        shrinkCrashes();
+        assertThat(printed.toString()).contains("shrinking node-logs/none/panic", "(--matching): panic: lease # is missing");
+
+        FileTrees.delete(temporary.resolve("out"));
+        shrinkCrashes("--matching", "out of range");
+        assertThat(Files.readString(temporary.resolve("out/issue.md")).lines().findFirst().orElseThrow()).contains("out of range");
+    }
+
+    @Test
+    void a_text_that_no_crash_has_is_refused() throws IOException {
+        assertRefused(shrinkCrashes("--matching", "disk"), "has no crash whose message contains 'disk'");
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.minos.checker.verdict.KnownBug;
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.draw.DrawnScenario;
 import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.shrink.Symptom;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,13 +105,13 @@ final class FakeHuntRunner implements HuntRunner {
     }
 
     @Override
-    public ShrinkOutput shrink(Path run, String fingerprint, Path out, Duration budget) throws IOException {
+    public ShrinkOutput shrink(Path run, Symptom symptom, Path out, Duration budget) throws IOException {
         shrinkBudgets.add(budget);
         nanos.addAndGet(budget.toNanos());
         if (shrinkingFails) {
             throw new IOException("no space left");
         }
         return new ShrinkOutput("One fault is left.",
-                Map.of("draft", Files.writeString(out.resolve("draft.md"), fingerprint)));
+                Map.of("draft", Files.writeString(out.resolve("draft.md"), symptom.toString())));
     }
 }

@@ -16,6 +16,7 @@ import io.minos.scenarios.draw.Feature;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.hunt.HuntSubject.UnsupportedFeature;
 import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.shrink.LostWriteRun;
 import io.minos.scenarios.suite.CampaignState;
 import io.minos.scenarios.suite.Merge;
 import io.minos.scenarios.suite.Shard;
@@ -165,6 +166,19 @@ class HuntTest {
         hunt(runs(1));
 
         assertThat(printed()).contains("NEW FINDING", "n2 logged a new panic");
+    }
+
+    @Test
+    void every_panic_of_a_run_counts_and_the_stack_trace_that_they_share_is_no_finding() throws Exception {
+        runner.behaviours.put(1L, (run, seed) -> LostWriteRun.crashing(run, "lease 1 is missing"));
+        runner.behaviours.put(2L, (run, seed) -> LostWriteRun.crashing(run, "lease 22 is missing", "index out of range"));
+
+        hunt(new HuntLimits(Optional.empty(), 2, Duration.ofMinutes(1), false));
+
+        assertThat(json().path("findings")).map(finding -> finding.path("summary").asText())
+                .containsExactly("n1 logged: panic: lease 1 is missing", "n1 logged: panic: index out of range");
+        assertThat(out.resolve("findings").resolve(json().at("/findings/1/name").asText()).resolve("draft.md"))
+                .hasContent("node-logs/none/panic panic: index out of range");
     }
 
     @Test

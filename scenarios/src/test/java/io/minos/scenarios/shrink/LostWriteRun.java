@@ -14,12 +14,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Writes and judges the directory of a run in which a leader that was cut off loses a write. */
 public final class LostWriteRun {
-    public static final Fingerprint LOST = Fingerprint.of("set/read/lost");
+    static final Symptom LOST = new Symptom(Fingerprint.of("set/read/lost"), "");
     static final String SCENARIO = """
             name: mine
             cluster: {target: etcd}
@@ -70,17 +71,29 @@ public final class LostWriteRun {
                 .replace("COUNT", lost ? "0" : "1").replace("FACTS", facts).replace("VALUE", json));
     }
 
+    /** Writes a run that loses nothing, but whose node crashes with each of these messages. */
+    public static Judgement crashing(Path directory, String... messages) {
+        String log = Stream.of(messages).map(message -> "panic: " + message + "\n\ngoroutine 7 [running]:\nmain.serve()\n")
+                .collect(Collectors.joining("2026-01-01 10:00:17.000 I | started\n", LOG, ""));
+        return judged(directory, HISTORY.replace("KVS", "{\"key\":\"s/0/1\",\"value\":VALUE}").replace("HEADER", "")
+                .replace("COUNT", "1").replace("FACTS", "").replace("VALUE", "\"e1\""), log);
+    }
+
     /** @param events one a line: the time in milliseconds, and the other fields */
     static Judgement judged(Path directory, String events) {
+        return judged(directory, events, LOG);
+    }
+
+    private static Judgement judged(Path directory, String events, String log) {
         List<String> lines = events.lines().toList();
         try {
             Files.createDirectories(directory.resolve(RunLogs.NODES));
-            Files.writeString(directory.resolve(RunLogs.NODES).resolve("n1.log"), LOG);
+            Files.writeString(directory.resolve(RunLogs.NODES).resolve("n1.log"), log);
             Files.write(directory.resolve(Reports.HISTORY), IntStream.range(0, lines.size()).mapToObj(i -> {
                 String[] line = lines.get(i).split(" ", 2);
                 return "{\"index\":" + i + ",\"time\":" + Long.parseLong(line[0]) * 1_000_000 + "," + line[1] + "}";
             }).toList());
-            Judgement judgement = Run.judge(directory, directory.resolve(Reports.HISTORY), Map.of(),
+            Judgement judgement = Run.judge(directory, directory.resolve(Reports.HISTORY), RunLogs.in(directory),
                     new Judge(Runnable::run, Duration.ofMinutes(1)));
             JudgementFile.write(judgement, directory.resolve(Reports.RESULT));
             Files.writeString(directory.resolve(Reports.HTML), "the report of " + directory);

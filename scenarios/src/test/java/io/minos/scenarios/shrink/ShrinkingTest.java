@@ -160,7 +160,7 @@ class ShrinkingTest {
                 60 RESPONSE"revision":2,"events":[{"type":"put","kv":KV}]}
                 """.replace("RESPONSE", response).replace("KV", kv));
         FailingRun failing = FailingRun.of(run, ScenarioFile.parse("f", LostWriteRun.SCENARIO), judgement,
-                Fingerprint.of("watch/watch/progress-out-of-step")).orElseThrow();
+                new Symptom(Fingerprint.of("watch/watch/progress-out-of-step"), "")).orElseThrow();
         assertThat(new EventSequence(failing).markdown()).containsSubsequence("`watch r/*", "its confirmation",
                 "a progress notification from n1, header revision 2", "`put r/1=v (mod 2)`", "shows the violation");
     }
@@ -185,6 +185,29 @@ class ShrinkingTest {
         assertThat(new EventSequence(failing).markdown()).containsSubsequence("are traced.", "`write s/0/1=e`",
                 "**0.040 s** n1 crashes: `n1: killed before ftruncate on log`", "n1 is started again", "`range s/0/*`");
         assertThat(FaultWords.brief(failing.injected().get(0), "the leader")).isEqualTo("a crash of the leader at ftruncate");
+    }
+
+    @Test
+    void a_crash_is_not_shrunk_to_another_crash() throws IOException {
+        Path run = temporary.resolve("run");
+        LostWriteRun.crashing(run, "lease 7 is missing", "open " + run + "/wal/12.log: no such file");
+        Files.writeString(run.resolve(SavedScenario.FILE), LostWriteRun.SCENARIO);
+        Symptom symptom = Symptom.of(Fingerprint.of("node-logs/none/panic"), "n1 logged: panic: open /any/wal/3.log: no such file");
+
+        // Every run has the first panic, and only a kill causes the second.
+        ShrinkResult result = Shrinking.of(run, symptom).within(Duration.ofMinutes(20)).withClock(nanos::get)
+                .into(temporary.resolve("out"), (file, directory, failFast) -> {
+                    Scenario scenario = ScenarioFile.read(file);
+                    nanos.addAndGet(scenario.duration().plusSeconds(3).toNanos());
+                    return scenario.faultKinds().contains(FaultKind.KILL)
+                            ? LostWriteRun.crashing(directory, "lease 8 is missing", "open " + directory + "/wal/5.log: no such file")
+                            : LostWriteRun.crashing(directory, "lease 9 is missing");
+                });
+
+        assertThat(result.repeated()).isTrue();
+        assertThat(ScenarioFile.read(result.scenario()).faultKinds()).containsExactly(FaultKind.KILL);
+        assertThat(Files.readString(result.issue()).lines().findFirst().orElseThrow()).contains("panic: open");
+        assertThat(result.directory().resolve(ShrinkResult.FILE)).content().contains("\"instead\" : \"n1 logged: panic: lease 9");
     }
 
     @Test

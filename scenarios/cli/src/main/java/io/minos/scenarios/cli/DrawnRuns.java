@@ -3,7 +3,6 @@ package io.minos.scenarios.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.minos.checker.judge.JudgementFile;
-import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.IoPoints;
@@ -30,6 +29,7 @@ import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.shrink.ShrinkResult;
 import io.minos.scenarios.shrink.Shrinking;
+import io.minos.scenarios.shrink.Symptom;
 import io.minos.scenarios.store.Executables;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
@@ -184,8 +184,8 @@ final class DrawnRuns implements HuntRunner {
     }
 
     @Override
-    public ShrinkOutput shrink(Path run, String fingerprint, Path out, Duration budget) {
-        ShrinkResult result = Shrinking.of(run, Fingerprint.of(fingerprint)).within(budget).into(out, new ShrinkRuns());
+    public ShrinkOutput shrink(Path run, Symptom symptom, Path out, Duration budget) {
+        ShrinkResult result = Shrinking.of(run, symptom).within(budget).into(out, new ShrinkRuns());
         Map<String, Path> files = new LinkedHashMap<>();
         files.put("scenario", result.scenario());
         files.put("report", result.report());

@@ -19,6 +19,7 @@ import io.minos.scenarios.shrink.SavedScenario;
 import io.minos.scenarios.shrink.ScenarioSize;
 import io.minos.scenarios.shrink.ShrinkResult;
 import io.minos.scenarios.shrink.Shrinking;
+import io.minos.scenarios.shrink.Symptom;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,6 +56,11 @@ final class ShrinkRunCommand extends Subcommand {
                     + "violation of the first failed check).")
     private String wanted = "";
 
+    @Option(names = "--matching", paramLabel = "TEXT",
+            description = "Text that a node must log when it crashes, or '' for any (default: the message of the run's "
+                    + "first crash).")
+    private @Nullable String matching;
+
     @Option(names = "--time-limit", paramLabel = "TIME", defaultValue = "10m",
             description = "Total time for shrinking, including the runs that measure the reproduction rate "
                     + "(default: ${DEFAULT-VALUE}).")
@@ -78,9 +84,10 @@ final class ShrinkRunCommand extends Subcommand {
     private int shrink(Judgement judgement) {
         Duration budget = Overrides.duration(timeLimit);
         List<Violations> all = Shrinking.violations(judgement);
-        Fingerprint fingerprint = chosen(all);
+        Symptom symptom = symptom(all, judgement);
+        Fingerprint fingerprint = symptom.fingerprint();
         Scenario scenario = scenario(judgement);
-        Shrinking shrinking = Shrinking.of(run, fingerprint, scenario);
+        Shrinking shrinking = Shrinking.of(run, symptom, scenario);
         ShrinkRuns.requireRunnable(scenario, judgement);
         Path directory = RunSeries.directory("shrink-" + scenario.name(), out);
         PrintWriter terminal = terminal();
@@ -90,27 +97,47 @@ final class ShrinkRunCommand extends Subcommand {
             terminal.println("--fingerprint chooses among the run's violations:");
             all.forEach(each -> terminal.printf(Locale.ROOT, "%,8d  %s%n", each.count(), each.fingerprint()));
         }
+        if (!symptom.message().isEmpty()) {
+            terminal.println(PlainText.line("only crashes with this message count (--matching): " + symptom.message()));
+        }
         ShrinkResult result;
         try (var interruption = new Interruption(terminal, () -> "the smallest scenario so far is in " + directory)) {
             result = shrinking.within(budget).reportingTo(terminal::println).into(directory, new ShrinkRuns());
         }
-        conclude(result, terminal);
+        conclude(result, symptom, terminal);
         if (result.failure().isPresent()) {
             throw new HarnessFailure("shrinking ended early, since its runs failed: " + result.failure().get());
         }
         return (result.repeated() ? Verdict.INVALID : Verdict.UNKNOWN).exitCode();
     }
 
-    /** Of those that match, this takes the first check's most frequent one, which is the likeliest to recur. */
-    private Fingerprint chosen(List<Violations> all) {
+    private Symptom symptom(List<Violations> all, Judgement judgement) {
         if (all.isEmpty()) {
             throw new ScenarioException(run + " lists no fingerprints; 'minos recheck' adds them");
+        } else if (matching == null) {
+            var any = new Symptom(chosen(all), "");
+            return any.exampleIn(judgement).map(example -> Symptom.of(any.fingerprint(), example.summary())).orElse(any);
         }
-        List<Violations> matching = all.stream().filter(each -> each.fingerprint().toString().startsWith(wanted))
+        String text = matching;
+        List<Violations> withText = all.stream()
+                .filter(each -> new Symptom(each.fingerprint(), text).exampleIn(judgement).isPresent()).toList();
+        if (withText.isEmpty()) {
+            throw new ScenarioException(run + " has no crash whose message contains '" + text + "'; its report lists the crashes");
+        }
+        return new Symptom(chosen(withText), text);
+    }
+
+    /**
+     * Of those that match, this takes the first check's most frequent one, which is the likeliest to recur. A stack trace
+     * has more lines than its crash, but says less.
+     */
+    private Fingerprint chosen(List<Violations> all) {
+        List<Violations> named = all.stream().filter(each -> each.fingerprint().toString().startsWith(wanted))
                 .toList();
-        return matching.stream()
-                .filter(each -> each.fingerprint().promise().equals(matching.get(0).fingerprint().promise()))
+        return named.stream()
+                .filter(each -> each.fingerprint().promise().equals(named.get(0).fingerprint().promise()))
                 .max(Comparator.<Violations, Boolean>comparing(each -> each.fingerprint().toString().equals(wanted))
+                        .thenComparing(each -> !Symptom.isStackTrace(each.fingerprint()))
                         .thenComparingLong(Violations::count))
                 .map(Violations::fingerprint)
                 .orElseThrow(() -> new ScenarioException(run + " has no violation " + wanted + "; it has "
@@ -150,12 +177,14 @@ final class ShrinkRunCommand extends Subcommand {
         return scenario;
     }
 
-    private static void conclude(ShrinkResult result, PrintWriter terminal) {
+    private static void conclude(ShrinkResult result, Symptom symptom, PrintWriter terminal) {
         terminal.println();
         terminal.println(result.sentence());
         if (result.repeated() && !result.finished() && result.failure().isEmpty()) {
-            terminal.println("The time ended before all was tried; 'minos shrink " + RunFacts.quoted(
-                    result.failingRun().toString()) + "' resumes from here.");
+            terminal.println("The time ended before all was tried. To continue from here:");
+            terminal.println("  minos shrink " + RunFacts.quoted(result.failingRun().toString()) + " --fingerprint "
+                    + RunFacts.quoted(symptom.fingerprint().toString())
+                    + (symptom.message().isEmpty() ? "" : " --matching " + RunFacts.quoted(symptom.message())));
         }
         result.knownBug().ifPresent(bug -> terminal.println(bug.sentence()));
         terminal.println("scenario  " + result.scenario());

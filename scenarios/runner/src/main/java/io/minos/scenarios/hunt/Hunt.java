@@ -256,7 +256,7 @@ public final class Hunt implements AutoCloseable {
         ShrinkOutput output;
         try {
             output = await(new DeadlineThread<>("hunt-shrink",
-                    () -> runner.shrink(run, finding.fingerprint(), out, budget)), budget);
+                    () -> runner.shrink(run, finding.symptom(), out, budget)), budget);
         } catch (ExecutionException e) {
             Throwable failure = Objects.requireNonNullElse(e.getCause(), e);
             if (!stopped) {

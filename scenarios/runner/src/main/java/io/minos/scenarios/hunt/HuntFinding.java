@@ -2,6 +2,7 @@ package io.minos.scenarios.hunt;
 
 import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.hunt.HuntedRun.SeenViolation;
+import io.minos.scenarios.shrink.Symptom;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,18 +20,18 @@ record HuntFinding(List<SeenViolation> violations, List<HuntedRun> runs) {
 
     /** Returns the findings in the order in which they first occurred. */
     static List<HuntFinding> in(List<HuntedRun> runs) {
-        Map<String, SeenViolation> first = new LinkedHashMap<>();
-        Map<String, Map<Long, HuntedRun>> showing = new LinkedHashMap<>();
+        Map<Symptom, SeenViolation> first = new LinkedHashMap<>();
+        Map<Symptom, Map<Long, HuntedRun>> showing = new LinkedHashMap<>();
         for (HuntedRun run : runs) {
             for (SeenViolation violation : run.unexplained()) {
-                first.putIfAbsent(violation.identity(), violation);
-                showing.computeIfAbsent(violation.identity(), key -> new LinkedHashMap<>()).put(run.seed(), run);
+                first.putIfAbsent(violation.symptom(), violation);
+                showing.computeIfAbsent(violation.symptom(), key -> new LinkedHashMap<>()).put(run.seed(), run);
             }
         }
         Map<List<Long>, HuntFinding> bySeeds = new LinkedHashMap<>();
-        showing.forEach((identity, shown) -> bySeeds.computeIfAbsent(List.copyOf(shown.keySet()),
+        showing.forEach((symptom, shown) -> bySeeds.computeIfAbsent(List.copyOf(shown.keySet()),
                 seeds -> new HuntFinding(new ArrayList<>(), List.copyOf(shown.values())))
-                .violations().add(first.get(identity)));
+                .violations().add(first.get(symptom)));
         return List.copyOf(bySeeds.values());
     }
 
@@ -39,8 +40,12 @@ record HuntFinding(List<SeenViolation> violations, List<HuntedRun> runs) {
         return violations.get(0).fingerprint();
     }
 
+    Symptom symptom() {
+        return violations.get(0).symptom();
+    }
+
     List<String> fingerprints() {
-        return violations.stream().map(SeenViolation::fingerprint).toList();
+        return violations.stream().map(SeenViolation::fingerprint).distinct().toList();
     }
 
     /** Leaves out the dots with which large values are padded. */
@@ -56,6 +61,6 @@ record HuntFinding(List<SeenViolation> violations, List<HuntedRun> runs) {
     String name() {
         String words = fingerprint().replaceAll("[^A-Za-z0-9]+", "-");
         return words.substring(0, Math.min(words.length(), NAME_LENGTH_MAX)) + "-"
-                + Sha256.ofText(violations.get(0).identity()).substring(0, DIGEST_LENGTH);
+                + Sha256.ofText(symptom().toString()).substring(0, DIGEST_LENGTH);
     }
 }

@@ -9,7 +9,6 @@ import io.minos.reports.VerdictMark;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
 import io.minos.reports.serve.page.Links;
-import io.minos.scenarios.hunt.HuntedRun.SeenViolation;
 import io.minos.scenarios.suite.CampaignDirectory;
 import io.minos.scenarios.suite.Ending;
 import io.minos.scenarios.suite.Shard;
@@ -109,7 +108,7 @@ final class HuntPage {
         page.open("dl");
         if (finding.violations().size() > 1) {
             page.leaf("dt", "Always with").leaf("dd", finding.violations().stream().skip(1)
-                    .map(SeenViolation::fingerprint).collect(Collectors.joining(", ")));
+                    .map(other -> other.symptom().toString()).collect(Collectors.joining("; ")));
         }
         if (finding.runs().stream().noneMatch(run -> run.knownBugs().isEmpty())) {
             page.leaf("dt", "Known bugs")

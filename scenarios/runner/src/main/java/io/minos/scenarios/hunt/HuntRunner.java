@@ -1,6 +1,7 @@
 package io.minos.scenarios.hunt;
 
 import io.minos.scenarios.draw.DrawnScenario;
+import io.minos.scenarios.shrink.Symptom;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,10 +27,10 @@ public interface HuntRunner {
     void run(Path scenarioFile, long seed) throws IOException;
 
     /**
-     * Repeats and shrinks the violation with this fingerprint.
+     * Repeats and shrinks the violation with this symptom.
      *
      * @param out an empty directory
      */
-    ShrinkOutput shrink(Path run, String fingerprint, Path out, Duration budget)
+    ShrinkOutput shrink(Path run, Symptom symptom, Path out, Duration budget)
             throws IOException, InterruptedException;
 }

@@ -1,22 +1,21 @@
 package io.minos.scenarios.hunt;
 
 import io.minos.checker.check.NodeLogs;
-import io.minos.checker.check.RecoveryCheck;
-import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.KnownBug;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.Exhibit;
 import io.minos.reports.runs.Violation;
+import io.minos.scenarios.shrink.Symptom;
 import io.minos.scenarios.suite.CampaignDirectory;
 import io.minos.scenarios.suite.CampaignRun;
 import io.minos.scenarios.suite.Ending;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,27 +29,14 @@ record HuntedRun(long seed, Ending ending, String cause, String reason, List<See
         RunFeatures features) {
     /** @param knownBug null if it looks like none that Minos knows */
     record SeenViolation(String fingerprint, String summary, @Nullable KnownBug knownBug) {
-        private static final String LOGGED = " logged: ";
-        private static final Pattern JSON_MESSAGE = Pattern.compile("\"msg\":\"([^\"]*)");
-        /** A summary is cut at a fixed length, which keeps less of a message whose numbers are longer. */
-        private static final int MESSAGE_LENGTH_MAX = 120;
-
-        /** Returns what findings are grouped by. Panics share a fingerprint, as do crash loops, so their messages are added. */
-        String identity() {
-            int logged = summary.indexOf(LOGGED);
-            boolean quotesLog = fingerprint.startsWith(NodeLogs.NAME + "/") || fingerprint.startsWith(RecoveryCheck.NAME + "/");
-            if (!quotesLog || logged < 0) {
-                return fingerprint;
-            }
-            String line = summary.substring(logged + LOGGED.length());
-            Matcher json = JSON_MESSAGE.matcher(line);
-            String message = NodeLogs.withoutNumbers(json.find() ? json.group(1) : line);
-            return fingerprint + " " + message.substring(0, Math.min(message.length(), MESSAGE_LENGTH_MAX));
+        /** Returns what findings are grouped by. */
+        Symptom symptom() {
+            return Symptom.of(Fingerprint.of(fingerprint), summary);
         }
     }
 
     static HuntedRun judged(long seed, Judgement judgement, RunFeatures features) {
-        List<SeenViolation> violations = Violation.of(judgement).stream().map(each -> seen(each, judgement)).toList();
+        List<SeenViolation> violations = Violation.of(judgement).stream().flatMap(each -> seen(each, judgement)).toList();
         List<String> order = Exhibit.of(judgement).stream().map(each -> each.fingerprint().toString()).toList();
         Optional<CheckResult> undecided = judgement.checks().stream()
                 .filter(check -> check.verdict() == Verdict.UNKNOWN).findFirst();
@@ -61,20 +47,14 @@ record HuntedRun(long seed, Ending ending, String cause, String reason, List<See
                         order.indexOf(other.fingerprint()))).toList(), features);
     }
 
-    private static SeenViolation seen(Violation violation, Judgement judgement) {
-        Optional<Anomaly> shown = Exhibit.of(judgement).stream()
-                .filter(each -> each.fingerprint().equals(violation.fingerprint())).findFirst().map(HuntedRun::leastKnown);
-        return new SeenViolation(violation.fingerprint().toString(), shown.map(Anomaly::summary).orElse(violation.summary()),
-                shown.map(Anomaly::looksLike).orElse(null));
-    }
-
-    /** All panics share a fingerprint, so a known one must not stand for another in the same run. */
-    private static Anomaly leastKnown(Exhibit exhibit) {
-        Anomaly example = exhibit.anomaly();
-        return example.looksLike() == null || !example.calls().isEmpty() ? example
-                : exhibit.check().anomalies().stream()
-                        .filter(other -> other.kind().equals(example.kind()) && other.looksLike() == null)
-                        .findFirst().orElse(example);
+    private static Stream<SeenViolation> seen(Violation violation, Judgement judgement) {
+        String fingerprint = violation.fingerprint().toString();
+        return Exhibit.of(judgement).stream().filter(each -> each.fingerprint().equals(violation.fingerprint())).findFirst()
+                .map(exhibit -> Symptom.examples(exhibit).stream()
+                        // Each line of a stack trace is an anomaly.
+                        .limit(Symptom.isStackTrace(exhibit.fingerprint()) ? 1 : Long.MAX_VALUE)
+                        .map(example -> new SeenViolation(fingerprint, example.summary(), example.looksLike())))
+                .orElseGet(() -> Stream.of(new SeenViolation(fingerprint, violation.summary(), null)));
     }
 
     /** Returns a run that has no judgement. The campaign still knows the violations of one that was deleted. */
@@ -92,9 +72,16 @@ record HuntedRun(long seed, Ending ending, String cause, String reason, List<See
         return CampaignDirectory.RUNS + "/" + name();
     }
 
-    /** Returns the violations that look like no known bug. */
+    /**
+     * Returns the violations that look like no known bug. The stack trace of such a crash is left out, because different
+     * crashes print the same lines, which would become a finding of their own.
+     */
     List<SeenViolation> unexplained() {
-        return violations.stream().filter(violation -> violation.knownBug() == null).toList();
+        List<SeenViolation> unknown = violations.stream().filter(violation -> violation.knownBug() == null).toList();
+        List<SeenViolation> withoutTraces = unknown.stream()
+                .filter(violation -> !Symptom.isStackTrace(violation.symptom().fingerprint())).toList();
+        return withoutTraces.stream().anyMatch(violation -> violation.symptom().fingerprint().promise().equals(NodeLogs.NAME))
+                ? withoutTraces : unknown;
     }
 
     List<KnownBug> knownBugs() {

@@ -4,6 +4,7 @@ import io.minos.reports.PageHead;
 import io.minos.reports.Reports;
 import io.minos.reports.plot.Markup;
 import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.shrink.Symptom;
 import io.minos.scenarios.suite.Ending;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,7 +54,7 @@ final class RunPruning {
         if (run.ending() == Ending.INVALID) {
             return hasNewFinding(run, others) || run.violations().stream().anyMatch(violation -> isRare(others,
                     other -> other.violations().stream()
-                            .anyMatch(seen -> seen.identity().equals(violation.identity()))));
+                            .anyMatch(seen -> seen.symptom().equals(violation.symptom()))));
         }
         return run.ending() != Ending.VALID
                 && isRare(others, other -> other.ending() == run.ending() && other.cause().equals(run.cause()));
@@ -64,8 +65,8 @@ final class RunPruning {
     }
 
     private static boolean hasNewFinding(HuntedRun run, List<HuntedRun> others) {
-        List<String> seen = others.stream().flatMap(other -> other.unexplained().stream())
-                .map(HuntedRun.SeenViolation::identity).toList();
-        return run.unexplained().stream().anyMatch(violation -> !seen.contains(violation.identity()));
+        List<Symptom> seen = others.stream().flatMap(other -> other.unexplained().stream())
+                .map(HuntedRun.SeenViolation::symptom).toList();
+        return run.unexplained().stream().anyMatch(violation -> !seen.contains(violation.symptom()));
     }
 }

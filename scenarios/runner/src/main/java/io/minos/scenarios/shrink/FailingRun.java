@@ -11,7 +11,6 @@ import io.minos.checker.verdict.Impossible;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Verdict;
-import io.minos.checker.verdict.Violations;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.reports.Reports;
 import io.minos.scenarios.scenario.Scenario;
@@ -37,27 +36,26 @@ import org.jspecify.annotations.Nullable;
 /**
  * A run that shows the violation.
  *
- * @param example the violation with the fewest operations among those with the fingerprint
+ * @param example the violation with the fewest operations among those with the symptom
  */
-record FailingRun(Path directory, Scenario scenario, Judgement judgement, Fingerprint fingerprint, CheckResult check,
+record FailingRun(Path directory, Scenario scenario, Judgement judgement, Symptom symptom, CheckResult check,
         Anomaly example, RunEvents events) implements ShrinkSearch.Failure {
     /** The history ends before the nodes are stopped and the run is judged. */
     private static final Duration JUDGING = Duration.ofSeconds(3);
     private static final Pattern WORD = Pattern.compile("[\\w.]+");
 
-    /** Returns nothing if the judgement has no violation with this fingerprint. */
-    static Optional<FailingRun> of(Path directory, Scenario scenario, Judgement judgement, Fingerprint fingerprint) {
-        for (CheckResult check : judgement.checks()) {
-            for (Violations violations : check.violations()) {
-                if (check.verdict() == Verdict.INVALID && violations.fingerprint().equals(fingerprint)) {
-                    Anomaly example = check.anomalies().get(violations.smallest());
-                    Set<Long> lines = check.anomalies().stream().flatMap(FailingRun::lines).collect(Collectors.toSet());
-                    return Optional.of(new FailingRun(directory, scenario, judgement, fingerprint, check, example,
-                            RunEvents.read(directory.resolve(Reports.HISTORY), lines)));
-                }
-            }
-        }
-        return Optional.empty();
+    /** Returns nothing if the judgement has no violation with this symptom. */
+    static Optional<FailingRun> of(Path directory, Scenario scenario, Judgement judgement, Symptom symptom) {
+        return symptom.exampleIn(judgement).map(example -> {
+            CheckResult check = judgement.checks().stream().filter(each -> each.anomalies().contains(example)).findFirst().orElseThrow();
+            Set<Long> lines = check.anomalies().stream().flatMap(FailingRun::lines).collect(Collectors.toSet());
+            return new FailingRun(directory, scenario, judgement, symptom, check, example,
+                    RunEvents.read(directory.resolve(Reports.HISTORY), lines));
+        });
+    }
+
+    Fingerprint fingerprint() {
+        return symptom.fingerprint();
     }
 
     private static Stream<Long> lines(Anomaly anomaly) {
@@ -107,7 +105,8 @@ record FailingRun(Path directory, Scenario scenario, Judgement judgement, Finger
     @Override
     public Observation observation() {
         Anomaly first = check.anomalies().stream()
-                .filter(other -> other.kind().equals(example.kind()) && Objects.equals(other.shape(), example.shape()))
+                .filter(other -> other.kind().equals(example.kind()) && Objects.equals(other.shape(), example.shape())
+                        && Symptom.of(fingerprint(), other.summary()).equals(Symptom.of(fingerprint(), example.summary())))
                 .min(Comparator.comparingLong(other -> seenNanos(other).orElse(Long.MAX_VALUE))).orElse(example);
         OptionalLong seen = seenNanos(first);
         boolean isFirst = seen.isPresent() && judgement.checks().stream()
@@ -157,7 +156,7 @@ record FailingRun(Path directory, Scenario scenario, Judgement judgement, Finger
         if (!kinds.isEmpty() && anomaly.operations().stream().anyMatch(index -> is(index, F.WATCH))) {
             scenario.workloads(Workload.Watch.class).forEach(watch -> kinds.add(watch.kind()));
         }
-        if (kinds.contains("register") && fingerprint.operation().equals("read")) {
+        if (kinds.contains("register") && fingerprint().operation().equals("read")) {
             scenario.workloads(Workload.Readers.class).forEach(readers -> kinds.add(readers.kind()));
         }
         return kinds;

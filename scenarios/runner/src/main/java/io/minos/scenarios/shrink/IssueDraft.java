@@ -231,7 +231,7 @@ final class IssueDraft {
         }
         long count = run.check().violations().stream().filter(each -> each.fingerprint().equals(run.fingerprint()))
                 .mapToLong(Violations::count).sum();
-        add(count > 1 ? "This run has " + Units.count(count, "violation") + " of this kind." : "");
+        add(count > 1 && run.symptom().message().isEmpty() ? "This run has " + Units.count(count, "violation") + " of this kind." : "");
     }
 
     private void logs() {
@@ -287,6 +287,7 @@ final class IssueDraft {
                 "Minos " + DraftText.prose(run.fact("version")) + " starts the nodes, runs the load and the faults, and"
                         + " checks the responses. The bug has recurred if it ends with `INVALID`, and its"
                         + " `result.json` lists " + DraftText.code(run.fingerprint().toString())
+                        + (run.symptom().message().isEmpty() ? "" : " with the message above")
                         + ". Timing differs from run to run, so it may take several runs.");
     }
 }

@@ -3,6 +3,7 @@ package io.minos.scenarios.shrink;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.Reports;
@@ -48,6 +49,8 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
     private final Thread atShutdown = new Thread(this::stop, "shrink-shutdown");
     private State<FailingRun> state;
     private Optional<String> failure = Optional.empty();
+    /** What the last run showed instead, if it had the fingerprint but not the message. */
+    private Optional<String> otherCrash = Optional.empty();
     private int failuresInRow;
     private int begun;
     private int judged;
@@ -115,7 +118,9 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
     private Attempt<FailingRun> attempt(Scenario scenario, Path file, Path run, Purpose purpose, boolean failFast) {
         try {
             Judgement judgement = runner.run(file, run, failFast);
-            Optional<FailingRun> failing = FailingRun.of(run, scenario, judgement, original.fingerprint());
+            Optional<FailingRun> failing = FailingRun.of(run, scenario, judgement, original.symptom());
+            otherCrash = failing.isPresent() ? Optional.empty()
+                    : new Symptom(original.fingerprint(), "").exampleIn(judgement).map(Anomaly::summary);
             failuresInRow = 0;
             judged += isStopped() ? 0 : 1;
             boolean endedByAnother = failFast && judgement.verdict() == Verdict.INVALID;
@@ -137,11 +142,16 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
     private void note(Scenario scenario, Purpose purpose, String step, Outcome outcome) throws IOException {
         ScenarioSize size = ScenarioSize.of(scenario);
         String word = outcome.name().toLowerCase(Locale.ROOT);
-        attempts.addObject().put("run", begun).put("purpose", purpose.name().toLowerCase(Locale.ROOT)).put("step", step)
-                .put("outcome", word).set("size", JSON.valueToTree(size));
+        ObjectNode attempt = attempts.addObject().put("run", begun).put("purpose", purpose.name().toLowerCase(Locale.ROOT))
+                .put("step", step).put("outcome", word).set("size", JSON.valueToTree(size));
         long seconds = Duration.ofNanos(nanos.getAsLong() - startNanos).toSeconds();
         progress.accept(String.format(Locale.ROOT, "%3d:%02d  run %-3d %-12s  %s: %s",
                 seconds / 60, seconds % 60, begun, word, step, size.line()));
+        otherCrash.map(Passwords::masked).ifPresent(summary -> {
+            attempt.put("instead", summary);
+            progress.accept("        instead: " + summary);
+        });
+        otherCrash = Optional.empty();
         if (outcome != Outcome.RECURRED && purpose != Purpose.MEASUREMENT) {
             save(state); // the number of runs has changed, which the search does not count
         }
@@ -191,9 +201,9 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
 
     private ObjectNode json(ShrinkResult result) {
         ObjectNode json = JSON.createObjectNode().put("formatVersion", FORMAT_VERSION)
-                .put("fingerprint", result.fingerprint().toString()).put("run", relative(original.directory()))
-                .put("failingRun", relative(result.failingRun())).put("repeated", result.repeated())
-                .put("finished", result.finished()).put("runs", result.runs());
+                .put("fingerprint", result.fingerprint().toString()).put("matching", Passwords.masked(original.symptom().message()))
+                .put("run", relative(original.directory())).put("failingRun", relative(result.failingRun()))
+                .put("repeated", result.repeated()).put("finished", result.finished()).put("runs", result.runs());
         json.set("repeatRate", JSON.valueToTree(result.repeatRate()));
         json.set("before", JSON.valueToTree(result.before()));
         json.set("after", JSON.valueToTree(result.after()));

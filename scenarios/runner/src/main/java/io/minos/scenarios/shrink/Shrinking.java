@@ -25,7 +25,7 @@ import java.util.function.LongSupplier;
  * Shrinks one violation of a run on real processes, and measures how often the result fails.
  *
  * <pre>{@code
- * ShrinkResult result = Shrinking.of(run, fingerprint).within(Duration.ofMinutes(5)).into(directory, runner);
+ * ShrinkResult result = Shrinking.of(run, symptom).within(Duration.ofMinutes(5)).into(directory, runner);
  * }</pre>
  *
  * The directory holds a usable result from the start, and after every step. The search ends early if its thread is
@@ -48,19 +48,19 @@ public final class Shrinking {
      *
      * @throws ScenarioException if the directory has no such violation or no scenario, or its run cannot be repeated
      */
-    public static Shrinking of(Path run, Fingerprint fingerprint) {
-        return of(run, fingerprint, ScenarioFile.read(run.resolve(SavedScenario.FILE)));
+    public static Shrinking of(Path run, Symptom symptom) {
+        return of(run, symptom, ScenarioFile.read(run.resolve(SavedScenario.FILE)));
     }
 
-    /** As {@link #of(Path, Fingerprint)}, for a run whose scenario is known from elsewhere. */
-    public static Shrinking of(Path run, Fingerprint fingerprint, Scenario scenario) {
+    /** As {@link #of(Path, Symptom)}, for a run whose scenario is known from elsewhere. */
+    public static Shrinking of(Path run, Symptom symptom, Scenario scenario) {
         Judgement judgement = judgement(run);
         long seed = judgement.run().get("seed") instanceof Number number
                 ? number.longValue() : scenario.seed().orElse(0);
-        Scenario start = focused(SavedScenario.portable(scenario, seed), fingerprint);
+        Scenario start = focused(SavedScenario.portable(scenario, seed), symptom.fingerprint());
         try {
-            return FailingRun.of(run, start, judgement, fingerprint).map(Shrinking::new)
-                    .orElseThrow(() -> new ScenarioException(run + " has no violation " + fingerprint));
+            return FailingRun.of(run, start, judgement, symptom).map(Shrinking::new)
+                    .orElseThrow(() -> new ScenarioException(run + " has no violation " + symptom));
         } catch (HarnessFailure damaged) {
             throw new ScenarioException(damaged.getMessage());
         }
