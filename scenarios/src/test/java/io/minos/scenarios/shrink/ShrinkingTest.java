@@ -188,6 +188,30 @@ class ShrinkingTest {
     }
 
     @Test
+    void steps_count_from_the_first_request_and_show_the_restart_that_heals_a_fault() throws IOException {
+        Path run = Files.createDirectory(temporary.resolve("slow"));
+        Judgement judgement = LostWriteRun.judged(run, """
+                0 "process":"runner","type":"info","f":"run","value":{"historyVersion":1,"target":"mine"}
+                1000 "process":"runner","type":"info","f":"phase","value":{"name":"load"}
+                12000 "process":"0","node":"n1","type":"invoke","f":"add","value":{"key":"s/0/1","value":"e"}
+                12100 "process":"0","node":"n1","type":"ok","f":"add","value":{"key":"s/0/1","value":"e"}
+                14000 NEMESIS"fault-inject","value":{"id":"f1","kind":"read-only-disk","target":["n1"],"parameters":{}}
+                14000 NEMESIS"fault-active","value":{"id":"f1","evidence":[]}
+                15000 NEMESIS"fault-heal","value":{"id":"f1"}
+                15100 "process":"runner","type":"info","f":"node-state","value":{"node":"n1","state":"exited","detail":"wanted, exit status 137"}
+                15200 "process":"runner","type":"info","f":"node-state","value":{"node":"n1","state":"started","detail":"pid 1"}
+                15300 NEMESIS"fault-healed","value":{"id":"f1","evidence":[],"effective":true}
+                16000 "process":"1","node":"n1","type":"invoke","f":"members","value":{"prefix":"s/0/"}
+                16100 "process":"1","node":"n1","type":"ok","f":"members","value":{"prefix":"s/0/","kvs":[],"count":0}
+                """.replace("NEMESIS", "\"process\":\"nemesis\",\"type\":\"info\",\"f\":"));
+        FailingRun failing = FailingRun.of(run, ScenarioFile.parse("f", LostWriteRun.SCENARIO), judgement, LostWriteRun.LOST).orElseThrow();
+
+        assertThat(failing.observation().injections()).extracting(each -> each.at().toString()).containsExactly("PT2S");
+        assertThat(new EventSequence(failing).markdown()).containsSubsequence("**0.000 s** Client 0", "**2.000 s** The fault",
+                "**3.100 s** n1 is killed with SIGKILL.", "**3.200 s** n1 is started.");
+    }
+
+    @Test
     void a_crash_is_not_shrunk_to_another_crash() throws IOException {
         Path run = temporary.resolve("run");
         LostWriteRun.crashing(run, "lease 7 is missing", "open " + run + "/wal/12.log: no such file");

@@ -45,7 +45,7 @@ public record Programs(String name, Path directory, Template start, Template ada
             List.of(LIN_KV, TXN_RW_REGISTER, G_SET, TXN_LIST_APPEND, DELETE, BANK, COUNTER, WATCH, LEASE, LOCK);
 
     /** The store that is described in a scenario file, as a target: this and the file. */
-    static final String TARGET = "program:";
+    public static final String TARGET = "program:";
     static final List<String> FIELDS = Stream.concat(
             Stream.of("start", "adapter", "ready", "leader", "speaks", "setup", "version", "timeouts", "leaderOnly"),
             NodeLayout.FIELDS.stream()).toList();

@@ -39,7 +39,7 @@ final class EventSequence {
 
     EventSequence(FailingRun run) {
         this.run = run;
-        this.terms = StoreTerms.of(run.fact("target"));
+        this.terms = StoreTerms.of(run);
         this.seenNanos = run.seenNanos(run.example()).orElse(run.events().lastNanos());
         addCalls();
         addFaults();
@@ -164,7 +164,8 @@ final class EventSequence {
         if (before.size() > FAULTS_MAX) {
             omissions.add("The list omits " + Quantity.of(before.size() - FAULTS_MAX, "earlier fault") + ".");
         }
-        for (FaultRecord fault : before.subList(Math.max(0, before.size() - FAULTS_MAX), before.size())) {
+        List<FaultRecord> listed = before.subList(Math.max(0, before.size() - FAULTS_MAX), before.size());
+        for (FaultRecord fault : listed) {
             String who = DraftText.prose(DraftText.list(fault.target()));
             String role = fault.target().size() == 1
                     && run.leaderAt(fault.injectedNanos()).filter(fault.target()::contains).isPresent()
@@ -177,6 +178,18 @@ final class EventSequence {
             run.events().faultNanos(F.FAULT_HEAL, fault.id()).stream().filter(nanos -> nanos <= seenNanos)
                     .forEach(nanos -> steps.add(new Step(nanos, -1, FaultWords.healed(fault, who))));
         }
+        listed.stream().findFirst().ifPresent(first -> addRestarts(first.injectedNanos()));
+    }
+
+    /** Many faults restart a node on the way, which may be all that a bug needs. */
+    private void addRestarts(long fromNanos) {
+        List<FaultRecord> told = run.injected().stream().filter(FaultWords::tellsOfRestart).toList();
+        run.events().notes(F.NODE_STATE).filter(note -> note.timeNanos() >= fromNanos && note.timeNanos() <= seenNanos)
+                .filter(note -> told.stream().noneMatch(fault -> fault.target().contains(RunEvents.text(note, "node"))
+                        && fault.injectedNanos() <= note.timeNanos()
+                        && note.timeNanos() <= Objects.requireNonNullElse(fault.healedNanos(), Long.MAX_VALUE)))
+                .flatMap(note -> FaultWords.restart(note).map(text -> new Step(note.timeNanos(), -1, text)).stream())
+                .limit(CALLS_MAX).forEach(steps::add);
     }
 
     /** The node runs on after the injection of an {@code io-point}, until it makes the call. */

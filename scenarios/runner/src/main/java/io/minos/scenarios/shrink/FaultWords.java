@@ -1,5 +1,6 @@
 package io.minos.scenarios.shrink;
 
+import io.minos.checker.history.Event;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.nemesis.fault.FaultKind;
 import java.util.Optional;
@@ -66,6 +67,23 @@ final class FaultWords {
     static boolean crashedAtCall(FaultRecord fault) {
         return fault.effective() && hit(fault).isPresent()
                 && CRASHES.contains(String.valueOf(fault.parameters().getOrDefault("action", "kill")));
+    }
+
+    /** Returns whether the sentences about the fault say already that its node ends and starts. */
+    static boolean tellsOfRestart(FaultRecord fault) {
+        return crashedAtCall(fault) || fault.kind().equals("kill") || fault.kind().equals("power-cut");
+    }
+
+    /** Returns a sentence if the note says that Minos stopped or started a node. */
+    static Optional<String> restart(Event note) {
+        String node = DraftText.prose(RunEvents.text(note, "node"));
+        String detail = RunEvents.text(note, "detail");
+        return switch (RunEvents.text(note, "state")) {
+            case "started" -> Optional.of(node + " is started.");
+            case "exited" -> Optional.of(node + (detail.endsWith(" 137") ? " is killed with SIGKILL." : " is stopped."))
+                    .filter(any -> detail.startsWith("wanted"));
+            default -> Optional.empty();
+        };
     }
 
     static String healed(FaultRecord fault, String who) {

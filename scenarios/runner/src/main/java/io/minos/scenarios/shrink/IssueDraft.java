@@ -73,7 +73,7 @@ final class IssueDraft {
     private IssueDraft(FailingRun run, ShrinkResult result) {
         this.run = run;
         this.result = result;
-        this.terms = StoreTerms.of(run.fact("target"));
+        this.terms = StoreTerms.of(run);
         this.sequence = new EventSequence(run);
     }
 
@@ -281,7 +281,7 @@ final class IssueDraft {
                 + (run.scenario().cluster().target().contains(":") ? ", and adjust the path in `target`:" : ":"),
                 DraftText.block("yaml", SavedScenario.text(run.scenario())));
         description().ifPresent(text -> add("`target` names this file, whose `cluster` says how the nodes are started."
-                        + " Any workloads and faults in it are not used:",
+                        + " It is shown as it was during shrinking, and any workloads and faults in it are not used:",
                 DraftText.block("yaml", text)));
         add(DraftText.block("sh", "minos " + mutant + "run scenario.yaml"),
                 "Minos " + DraftText.prose(run.fact("version")) + " starts the nodes, runs the load and the faults, and"

@@ -27,6 +27,8 @@ final class RunEvents {
     private final Map<String, Map<Boolean, Event>> lastResponses = new HashMap<>();
     private final Map<Long, List<Event>> earlierResponses = new HashMap<>();
     private long lastNanos;
+    private long loadNanos;
+    private boolean isConnecting;
 
     private RunEvents() {}
 
@@ -43,6 +45,7 @@ final class RunEvents {
                 events.chosen.put(event.index(), event);
             }
             events.followWatches(event);
+            events.findLoad(event);
             if (event.process().equals(Event.NEMESIS) || event.f().equals(F.PHASE) || event.f().equals(F.NODE_STATE)
                     || event.f().equals(F.FAIL_FAST)) {
                 events.notes.add(event);
@@ -51,6 +54,17 @@ final class RunEvents {
             }
         });
         return events;
+    }
+
+    /** The phase {@code load} begins before the clients connect, which takes seconds if each one starts an adapter. */
+    private void findLoad(Event event) {
+        if (event.f().equals(F.PHASE)) {
+            isConnecting = text(event, "name").equals("load");
+            loadNanos = isConnecting ? event.timeNanos() : loadNanos;
+        } else if (isConnecting && (event.type() == Event.Type.INVOKE || event.process().equals(Event.NEMESIS))) {
+            loadNanos = event.type() == Event.Type.INVOKE ? event.timeNanos() : loadNanos;
+            isConnecting = false;
+        }
     }
 
     /** Remembers what the chosen watches had received last when a chosen response came. */
@@ -101,7 +115,7 @@ final class RunEvents {
 
     /** Returns when the load began, or zero if the cluster did not get that far. */
     long loadNanos() {
-        return phaseNanos("load").orElse(0);
+        return loadNanos;
     }
 
     /** Returns the time of the first event {@code f} of a fault. */

@@ -4,6 +4,7 @@ import static java.util.Map.entry;
 
 import io.minos.checker.history.F;
 import io.minos.checker.model.etcd.EtcdError;
+import io.minos.scenarios.scenario.Programs;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -37,6 +38,9 @@ record StoreTerms(String leader, String revision, Map<String, String> requests, 
             F.FINAL_READ, "getChildren and getData"),
             "The key `s/0/15` is the znode `/s:0/15`. Unless a read says that it is serializable, an empty `multi`"
                     + " precedes it, so that it must see every earlier write.", "");
+    private static final StoreTerms ADAPTER = new StoreTerms("leader", "revision", Map.of(),
+            "Requests reach the store through an adapter. One that covers a prefix, such as `range r/*`, is not atomic: it may"
+                    + " stand for a separate read of each key that was written.", "");
     private static final StoreTerms OTHER = new StoreTerms("leader", "revision", Map.of(), "", "");
 
     /** Returns the store's own message for an error that a history knows by name, or else that name. */
@@ -44,6 +48,10 @@ record StoreTerms(String leader, String revision, Map<String, String> requests, 
         return Stream.of(EtcdError.values())
                 .filter(error -> equals(ETCD) && error.name().equalsIgnoreCase(name.replace('-', '_')))
                 .map(EtcdError::text).findFirst().orElse(name);
+    }
+
+    static StoreTerms of(FailingRun run) {
+        return run.scenario().cluster().target().startsWith(Programs.TARGET) ? ADAPTER : of(run.fact("target"));
     }
 
     /** @param store as the run's fact {@code target} names it */
