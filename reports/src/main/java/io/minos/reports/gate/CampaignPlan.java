@@ -11,10 +11,20 @@ import java.util.Optional;
  * @param suiteSha256 the same for all shards of a suite, and for their merge
  * @param runs of the whole suite, whichever shard this is
  * @param unreadable why its record cannot be read; empty if it can
+ * @param missingShards of a hunt, the shards that are in none of the gate's directories
  */
-public record CampaignPlan(Path directory, String suiteSha256, List<Slot> runs, String unreadable) {
+public record CampaignPlan(Path directory, String suiteSha256, List<Slot> runs, String unreadable, List<String> missingShards) {
     public CampaignPlan {
         runs = List.copyOf(runs);
+        missingShards = List.copyOf(missingShards);
+    }
+
+    public CampaignPlan(Path directory, String suiteSha256, List<Slot> runs, String unreadable) {
+        this(directory, suiteSha256, runs, unreadable, List.of());
+    }
+
+    public CampaignPlan lacking(List<String> shards) {
+        return new CampaignPlan(directory, suiteSha256, runs, unreadable, shards);
     }
 
     /**

@@ -67,6 +67,11 @@ final class Campaigns {
         });
         String campaign = "The campaign in " + shards.get(0).directory()
                 + (shards.size() == 1 ? "" : " and " + Units.count(shards.size() - 1, "other place"));
+        List<String> missingShards = shards.get(0).missingShards();
+        if (missing.isEmpty() && !missingShards.isEmpty()) {
+            return Optional.of(new Finding(RULE, "", Verdict.UNKNOWN, campaign + " lacks " + Units.count(missingShards.size(), "shard")
+                    + ". Give the gate all of its directories.", missingShards.stream().map(shard -> new Place("shard " + shard, "")).toList()));
+        }
         String runs = Units.count(byName.size(), "run");
         return Optional.of(missing.isEmpty()
                 ? new Finding(RULE, "", Verdict.VALID, campaign + " is complete, with " + runs + ".")

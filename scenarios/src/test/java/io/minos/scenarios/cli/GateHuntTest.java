@@ -8,9 +8,11 @@ import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.suite.CampaignDirectory;
 import io.minos.scenarios.suite.CampaignRun;
 import io.minos.scenarios.suite.CampaignState;
+import io.minos.scenarios.suite.Merge;
 import io.minos.scenarios.suite.Shard;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A hunt as the gate's evidence. */
@@ -21,7 +23,11 @@ class GateHuntTest extends GateFixture {
     }
 
     private void hunt(String place, long firstSeed, Verdict... verdicts) {
-        try (var hunt = CampaignDirectory.open(directory.resolve(place), CampaignState.ofHunt(BUILD, Shard.WHOLE))) {
+        hunt(place, Shard.WHOLE, firstSeed, verdicts);
+    }
+
+    private void hunt(String place, Shard shard, long firstSeed, Verdict... verdicts) {
+        try (var hunt = CampaignDirectory.open(directory.resolve(place), CampaignState.ofHunt(BUILD, shard))) {
             for (int i = 0; i < verdicts.length; i++) {
                 drawn(firstSeed + i).verdict(verdicts[i]).in(hunt.beginDrawn("etcd", firstSeed + i));
                 hunt.end(CampaignRun.drawnName(firstSeed + i));
@@ -61,6 +67,19 @@ class GateHuntTest extends GateFixture {
         assertThat(gate("hunt: {runs: 1}", "hunt")).isEqualTo(DO_NOT_SHIP);
         FileTrees.delete(directory.resolve("hunt/runs/hunt-2"));
         assertThat(gate("hunt: {runs: 1}", "hunt")).isEqualTo(NOT_ENOUGH);
+    }
+
+    @Test
+    void a_hunt_does_not_ship_without_all_its_shards_whether_merged_or_not() {
+        hunt("first", new Shard(1, 2), 1, Verdict.VALID);
+        hunt("second", new Shard(2, 2), 2, Verdict.VALID);
+        Merge.into(directory.resolve("merged"), List.of(directory.resolve("second")));
+
+        assertThat(gate("{}", "second")).isEqualTo(NOT_ENOUGH);
+        assertThat(printed).contains("lacks 1 shard", "shard 1/2");
+        assertThat(gate("{}", "merged")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("{}", "first", "second")).isEqualTo(SHIP);
+        assertThat(gate("{}", "first", "merged")).isEqualTo(SHIP);
     }
 
     @Test

@@ -8,6 +8,8 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.IoActivity;
 import io.minos.nemesis.fault.IoPoints;
+import io.minos.scenarios.hunt.HuntSubject;
+import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -15,6 +17,10 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -70,6 +76,28 @@ class HuntCommandTest {
 
         assertThat(printed).contains(says).hasLineCount(1);
         assertThat(directory).isEmptyDirectory();
+    }
+
+    private Map<String, String> digests(String start, String adapterSource) throws IOException {
+        Files.writeString(directory.resolve("adapter.sh"), adapterSource);
+        Path file = Files.writeString(directory.resolve("store.yaml"),
+                "name: mine\ncluster:\n  start: " + start + "\n  adapter: sh adapter.sh\nworkloads: [{kind: register}]\n");
+        Scenario subject = DrawnRuns.subject(Optional.of(file.toString()), List.of(), Optional.empty(), false);
+        HuntSubject described = new DrawnRuns(subject, List.of(), "", false).described();
+        Map<String, String> digests = new HashMap<>(described.digests());
+        digests.put("all", described.sha256());
+        return digests;
+    }
+
+    @Test
+    void a_store_is_another_one_if_its_commands_or_its_adapter_change() throws IOException {
+        Map<String, String> first = digests("sleep 1", "true");
+
+        assertThat(digests("sleep 1 # a comment", "true")).isEqualTo(first);
+        assertThat(digests("sleep 2", "true").entrySet()).filteredOn(entry -> !first.entrySet().contains(entry))
+                .map(Map.Entry::getKey).containsOnly("all", "the store's commands");
+        assertThat(digests("sleep 1", "false").entrySet()).filteredOn(entry -> !first.entrySet().contains(entry))
+                .map(Map.Entry::getKey).containsOnly("all", "the adapter");
     }
 
     /** An overloaded machine may make the run UNKNOWN, which is as good here. */

@@ -72,12 +72,17 @@ final class FakeHuntRunner implements HuntRunner {
     }
 
     static void judge(Path directory, long seed, Verdict verdict, List<Anomaly> anomalies) throws IOException {
+        judge(directory, seed, verdict, anomalies, Map.of());
+    }
+
+    static void judge(Path directory, long seed, Verdict verdict, List<Anomaly> anomalies, Map<String, Object> moreFacts)
+            throws IOException {
         Files.createDirectories(directory.resolve("nodes/n1.data"));
         for (String file : List.of("nodes/n1.log", "history.jsonl", "timeline.html", "report.html")) {
             Files.writeString(directory.resolve(file), "");
         }
-        Map<String, Object> facts = Map.of("scenario", "hunt", "seed", seed, "target", "etcd",
-                "started", Instant.ofEpochSecond(seed).toString());
+        Map<String, Object> facts = new HashMap<>(moreFacts);
+        facts.putAll(Map.of("scenario", "hunt", "seed", seed, "target", "etcd", "started", Instant.ofEpochSecond(seed).toString()));
         List<FaultRecord> faults = List.of(
                 new FaultRecord("f1", "kill", List.of("n1"), Map.of(), 0, 1L, true, List.of()),
                 new FaultRecord("f2", "pause", List.of("n1"), Map.of(), 0, 1L, false, List.of()));

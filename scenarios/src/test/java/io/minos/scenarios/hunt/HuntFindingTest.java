@@ -9,13 +9,13 @@ import org.junit.jupiter.api.Test;
 class HuntFindingTest {
     private static HuntedRun panicked(long seed, String summary) {
         var violation = new HuntedRun.SeenViolation("node-logs/none/panic", summary, null);
-        return new HuntedRun(seed, Ending.INVALID, "", "", List.of(violation), null);
+        return new HuntedRun(seed, Ending.INVALID, "", "", List.of(violation), null, "", false);
     }
 
     private static HuntedRun crashLoop(long seed, String error) {
         var violation = new HuntedRun.SeenViolation("recovery/read/node-down",
                 "n" + seed + " exited whenever it was started. n" + seed + " logged: " + error, null);
-        return new HuntedRun(seed, Ending.INVALID, "", "", List.of(violation), null);
+        return new HuntedRun(seed, Ending.INVALID, "", "", List.of(violation), null, "", false);
     }
 
     @Test

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.KnownBug;
 import io.minos.checker.verdict.Verdict;
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
@@ -71,7 +73,7 @@ class HuntTest {
     }
 
     private Hunt open(HuntLimits limits) throws IOException {
-        var subject = new HuntSubject("etcd", "etcd", build, POSSIBLE,
+        var subject = new HuntSubject("etcd", "etcd", build, Map.of("the store's build", build), POSSIBLE,
                 List.of(new UnsupportedFeature(new Feature("fault", "clock"), "libfaketime is not installed")));
         var directory = HuntDirectory.open(out, subject, CampaignState.ofHunt(build, shard), firstSeed,
                 () -> freshSeed);
@@ -126,7 +128,10 @@ class HuntTest {
                 .hasMessageContaining("began with seed 1");
         build = "other";
         assertThatThrownBy(() -> open(runs(1))).isInstanceOf(ScenarioException.class)
-                .hasMessageContaining("another store, build or shard");
+                .hasMessageContaining("has a hunt that differs in the store's build");
+        out = root.resolve("second");
+        hunt(runs(1));
+        assertThatThrownBy(() -> HuntMerge.requireMergeable(List.of(root))).hasMessageContaining("differ in the store's build");
     }
 
     @Test
@@ -179,6 +184,17 @@ class HuntTest {
                 .containsExactly("n1 logged: panic: lease 1 is missing", "n1 logged: panic: index out of range");
         assertThat(out.resolve("findings").resolve(json().at("/findings/1/name").asText()).resolve("draft.md"))
                 .hasContent("node-logs/none/panic panic: index out of range");
+    }
+
+    @Test
+    void panics_that_always_come_together_are_one_finding_that_shows_them_all() throws Exception {
+        runner.behaviours.put(1L, (run, seed) -> LostWriteRun.crashing(run, "lease 1 is missing", "index out of range"));
+
+        hunt(runs(1));
+
+        assertThat(printed()).containsOnlyOnce("NEW FINDING").contains("and n1 logged: panic: index out of range");
+        assertThat(json().at("/findings/0/otherCrashes")).hasSize(1);
+        assertThat(out.resolve("hunt.html")).content().contains("lease 1 is missing", "index out of range");
     }
 
     @Test
@@ -405,6 +421,51 @@ class HuntTest {
         assertThat(json().path("spentMillis").asLong()).isEqualTo(4 * 20_000 + 60_000);
         assertThat(out.resolve("runs").toFile().list())
                 .containsExactlyInAnyOrder("hunt-1", "hunt-2", "hunt-4", "hunt-5");
+    }
+
+    @Test
+    void a_merge_does_not_pass_until_it_has_every_shard() throws Exception {
+        for (int index = 1; index <= 2; index++) {
+            shard = new Shard(index, 2);
+            out = root.resolve("shards/" + index);
+            assertThat(hunt(runs(1))).isZero();
+        }
+        out = root.resolve("half");
+        assertThat(merge(root.resolve("shards/2")).lines()).contains("MISSING: No run showed a violation, but the hunt lacks 1 shard.");
+        shard = Shard.WHOLE;
+        assertThat(hunt(runs(2))).as("resumed").isEqualTo(2);
+
+        out = root.resolve("whole");
+        assertThat(merge(root.resolve("half")).exitCode()).isEqualTo(2);
+        HuntResult result = merge(root.resolve("shards/1"));
+        assertThat(result.exitCode()).isZero();
+        assertThat(result.lines()).noneMatch(line -> line.contains("is missing"));
+    }
+
+    @Test
+    void a_merge_keeps_a_violation_whose_run_was_deleted() throws Exception {
+        runner.behaviours.put(1L, violating("gap"));
+        hunt(runs(1));
+        FileTrees.delete(run(1));
+        runner.behaviours.clear();
+        out = root.resolve("rerun");
+        hunt(runs(1));
+        out = root.resolve("whole");
+
+        assertThat(merge(root).exitCode()).isEqualTo(1);
+    }
+
+    @Test
+    void excused_violations_and_the_weaker_guarantees_are_reported() throws Exception {
+        runner.behaviours.put(2L, (run, seed) -> FakeHuntRunner.judge(run, seed, Verdict.VALID, List.of(),
+                Map.of(Judge.WEAKER_PROMISES, "writes are not durable", Judge.EXCUSED_VIOLATIONS, List.of("set: 44 violations excused"))));
+
+        assertThat(hunt(runs(2))).isZero();
+
+        String sentence = "weaker guarantees: writes are not durable. 1 run had violations that these guarantees allow.";
+        assertThat(printed()).contains(sentence).containsOnlyOnce("excused violations");
+        assertThat(out.resolve("hunt.html")).content().contains(sentence);
+        assertThat(json().path("excused")).map(JsonNode::asText).containsExactly("runs/hunt-2");
     }
 
     private HuntResult merge(Path hunts) throws IOException {

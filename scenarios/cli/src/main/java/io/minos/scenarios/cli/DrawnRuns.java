@@ -24,8 +24,10 @@ import io.minos.scenarios.maelstrom.cluster.MaelstromProgram;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.shrink.ShrinkResult;
 import io.minos.scenarios.shrink.Shrinking;
@@ -114,11 +116,29 @@ final class DrawnRuns implements HuntRunner {
             title = programs.stream().map(program -> (program.name() + " " + program.version()).strip())
                     .collect(Collectors.joining(" with "));
         }
-        String identity = String.join("\n", "hunt", ScenarioText.of(subject).toString(), otherVersions.toString(),
-                Launcher.mutant().orElse(""), Sha256.ofFiles(files).orElse(""));
-        return new HuntSubject(title, target, Sha256.ofText(identity), List.copyOf(draw.possible()),
+        Map<String, String> parts = new LinkedHashMap<>();
+        parts.put("the target, scenario file or options", ScenarioText.of(subject).toString());
+        parts.put("the other versions", otherVersions.toString());
+        parts.put("the planted bug", Launcher.mutant().orElse(""));
+        parts.put("the store's build", Sha256.ofFiles(files).orElse(""));
+        Stream.of(Programs.TARGET, Scenario.Cluster.MAELSTROM).filter(target::startsWith).forEach(prefix ->
+                parts.put("the store's commands", ScenarioFile.clusterText(Path.of(target.substring(prefix.length())))));
+        if (target.startsWith(Programs.TARGET)) {
+            parts.put("the adapter", Sha256.ofFiles(adapterFiles(Path.of(target.substring(Programs.TARGET.length())))).orElse(""));
+        }
+        String identity = Sha256.ofText("hunt\n" + String.join("\n", parts.values()));
+        parts.replaceAll((name, text) -> Sha256.ofText(text));
+        return new HuntSubject(title, target, identity, parts, List.copyOf(draw.possible()),
                 draw.impossible().entrySet().stream()
                         .map(each -> new UnsupportedFeature(each.getKey(), each.getValue())).toList());
+    }
+
+    /** An executable that is named by its path is left out, since the store's commands may be what builds it. */
+    private static List<Path> adapterFiles(Path description) {
+        Programs programs = ScenarioFile.programs(description);
+        List<String> words = programs.adapter().words();
+        List<Path> executable = words.get(0).contains("/") ? Executables.filesOf(words.subList(0, 1), programs.directory()) : List.of();
+        return Executables.filesOf(words, programs.directory()).stream().filter(file -> !executable.contains(file)).toList();
     }
 
     /** Aims the faults {@code io-point} at the store's points, which are learned once for a hunt's directory. */

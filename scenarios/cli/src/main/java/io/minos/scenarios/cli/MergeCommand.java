@@ -33,6 +33,7 @@ final class MergeCommand extends Subcommand {
 
     @Override
     public Integer call() throws IOException {
+        HuntMerge.requireMergeable(directories);
         CampaignState joined = Merge.into(out, directories);
         return joined.isHunt() ? HuntCommand.concluded(HuntMerge.complete(out, joined, directories), terminal())
                 : CampaignCommand.concluded(joined, out, terminal());

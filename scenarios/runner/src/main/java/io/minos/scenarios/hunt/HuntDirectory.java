@@ -54,6 +54,7 @@ final class HuntDirectory implements AutoCloseable {
      */
     static HuntDirectory open(Path directory, HuntSubject subject, CampaignState planned, OptionalLong seed,
             LongSupplier freshSeed) throws IOException {
+        requireSameSubject(directory, subject);
         var campaign = CampaignDirectory.open(directory, planned);
         try {
             long first = Files.exists(directory.resolve(HuntJson.FILE)) ? HuntJson.origin(directory).firstSeed()
@@ -68,6 +69,15 @@ final class HuntDirectory implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             campaign.close();
             throw e;
+        }
+    }
+
+    private static void requireSameSubject(Path directory, HuntSubject subject) {
+        List<String> differences = Files.exists(directory.resolve(HuntJson.FILE))
+                ? subject.differences(HuntJson.origin(directory).subject()) : List.of();
+        if (!differences.isEmpty()) {
+            throw new ScenarioException("--out " + directory + " has a hunt that differs in " + String.join(" and ", differences)
+                    + "; undo the change to resume it, or give another --out");
         }
     }
 

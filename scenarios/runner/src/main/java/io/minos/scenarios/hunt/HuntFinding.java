@@ -53,6 +53,12 @@ record HuntFinding(List<SeenViolation> violations, List<HuntedRun> runs) {
         return violations.get(0).summary().replaceAll("[.…]{8,}", "…");
     }
 
+    /** Returns the summaries of its further crashes, which the fingerprints do not show. */
+    List<String> otherCrashes() {
+        return violations.stream().skip(1).filter(violation -> !violation.symptom().message().isEmpty())
+                .map(SeenViolation::summary).toList();
+    }
+
     HuntedRun firstRun() {
         return runs.get(0);
     }

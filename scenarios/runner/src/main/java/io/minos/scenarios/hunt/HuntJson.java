@@ -58,7 +58,7 @@ final class HuntJson {
         ArrayNode findings = json.putArray("findings");
         for (HuntFinding finding : hunt.findings()) {
             ObjectNode entry = findings.addObject().put("name", finding.name()).put("summary", finding.summary())
-                    .putPOJO("fingerprints", finding.fingerprints())
+                    .putPOJO("fingerprints", finding.fingerprints()).putPOJO("otherCrashes", finding.otherCrashes())
                     .put("foundAfterMillis", hunt.timeUntil(finding).toMillis()).putPOJO("runs", paths(finding.runs()));
             hunt.shrunk(finding).ifPresent(shrunk -> entry.putPOJO("shrunk", shrunk));
         }
@@ -66,6 +66,7 @@ final class HuntJson {
         hunt.knownBugs().forEach((bug, runs) -> known.addObject().putPOJO("bug", bug).putPOJO("runs", paths(runs)));
         ObjectNode unknown = json.putObject("unknown");
         hunt.unknownByCause().forEach((cause, runs) -> unknown.putPOJO(cause, paths(runs)));
+        json.putPOJO("excused", paths(hunt.excused()));
         coverage(json, hunt.coverage());
         return json.putPOJO("subject", hunt.subject());
     }

@@ -3,6 +3,7 @@ package io.minos.scenarios.hunt;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.hunt.HuntJson.Origin;
+import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.suite.CampaignDirectory;
 import io.minos.scenarios.suite.CampaignState;
 import io.minos.scenarios.suite.Merge;
@@ -15,10 +16,41 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /** Adds the shrunk findings and the hunt's page to a directory in which {@link Merge} has joined the runs of hunts. */
 public final class HuntMerge {
     private HuntMerge() {}
+
+    /**
+     * Checks the hunts before anything is written.
+     *
+     * @throws ScenarioException one line that says in what two of them differ, which {@link Merge} cannot tell
+     * @throws HarnessFailure one line, if one of their files is damaged
+     */
+    public static void requireMergeable(List<Path> directories) throws IOException {
+        Map<Path, HuntSubject> subjects = new LinkedHashMap<>();
+        for (Path hunt : huntsBelow(directories)) {
+            HuntSubject subject = HuntJson.origin(hunt).subject();
+            subjects.forEach((earlier, other) -> {
+                List<String> differences = subject.differences(other);
+                if (!differences.isEmpty()) {
+                    throw new ScenarioException("the hunts in " + earlier + " and " + hunt + " differ in "
+                            + String.join(" and ", differences) + ", so they cannot be merged");
+                }
+            });
+            subjects.put(hunt, subject);
+            readFeatures(hunt.resolve(CampaignDirectory.RUNS));
+        }
+    }
+
+    private static void readFeatures(Path runs) throws IOException {
+        if (Files.isDirectory(runs)) {
+            try (Stream<Path> each = Files.list(runs)) {
+                each.map(run -> run.resolve(RunFeatures.FILE)).filter(Files::exists).forEach(file -> HuntJson.read(file, RunFeatures.class));
+            }
+        }
+    }
 
     public static HuntResult complete(Path out, CampaignState joined, List<Path> directories) throws IOException {
         Map<Path, Origin> hunts = new LinkedHashMap<>();

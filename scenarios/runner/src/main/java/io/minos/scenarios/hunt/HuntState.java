@@ -48,6 +48,11 @@ record HuntState(HuntSubject subject, long firstSeed, CampaignState campaign, Li
         return runs.stream().filter(run -> run.ending() == ending).toList();
     }
 
+    /** Returns the runs with violations that the store's guarantees allow. */
+    List<HuntedRun> excused() {
+        return runs.stream().filter(HuntedRun::excused).toList();
+    }
+
     List<HuntFinding> findings() {
         return HuntFinding.in(runs);
     }

@@ -2,6 +2,8 @@ package io.minos.scenarios.hunt;
 
 import io.minos.scenarios.draw.Feature;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The store that a hunt tests, and what can be drawn for it.
@@ -9,14 +11,21 @@ import java.util.List;
  * @param title the store and its version, for people
  * @param target as {@code --target} names it
  * @param sha256 the same for hunts that draw the same runs on the same build
+ * @param digests of the things that {@code sha256} covers, by what people call them
  * @param possible the features that a seed can draw
  * @param impossible those that this store or machine does not support
  */
-public record HuntSubject(String title, String target, String sha256, List<Feature> possible,
+public record HuntSubject(String title, String target, String sha256, Map<String, String> digests, List<Feature> possible,
         List<UnsupportedFeature> impossible) {
     public HuntSubject {
+        digests = digests == null ? Map.of() : new TreeMap<>(digests);
         possible = List.copyOf(possible);
         impossible = List.copyOf(impossible);
+    }
+
+    /** Names the things in which another subject is known to differ. */
+    List<String> differences(HuntSubject other) {
+        return digests.keySet().stream().filter(name -> other.digests.containsKey(name) && !other.digests.get(name).equals(digests.get(name))).toList();
     }
 
     /** A feature that no seed draws, with the reason. */

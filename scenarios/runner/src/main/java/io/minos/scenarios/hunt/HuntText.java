@@ -60,15 +60,17 @@ final class HuntText {
 
     /** Returns the run's own line, followed by what is new in it. */
     static List<String> ofRun(HuntedRun run, HuntState before, HuntState after, Path directory) {
-        List<Feature> drawn = run.features().drawn();
+        // Of a run with a verdict, only the faults that took effect are listed.
+        List<Feature> features = run.features().met().isEmpty() ? run.features().drawn() : run.features().met();
         List<String> lines = new ArrayList<>();
         lines.add(String.format(Locale.ROOT, "seed %d  %-7s %3d s  %-7s  %s  %s%s", run.seed(), run.ending(),
                 Math.round(run.features().millis() / 1e3), nodes(run),
-                column(RunFeatures.values(drawn, Feature.WORKLOAD), ""),
-                column(RunFeatures.values(drawn, Feature.FAULT), "no faults"), remark(run, after)).strip());
+                column(RunFeatures.values(features, Feature.WORKLOAD), ""),
+                column(RunFeatures.values(features, Feature.FAULT), "no faults"), remark(run, after)).strip());
         for (HuntFinding finding : newFindings(run, after)) {
             lines.add(INDENT + "NEW FINDING " + String.join(", ", finding.fingerprints()));
             lines.add(INDENT + finding.summary());
+            finding.otherCrashes().forEach(summary -> lines.add(INDENT + "and " + summary));
             lines.add(INDENT + "report " + directory.resolve(run.path()).resolve(Reports.HTML));
         }
         run.knownBugs().stream().filter(bug -> !before.knownBugs().containsKey(bug))
@@ -98,7 +100,8 @@ final class HuntText {
         } else if (!run.unexplained().isEmpty()) {
             return newFindings(run, hunt).isEmpty() ? "  again " + run.unexplained().get(0).fingerprint() : "";
         }
-        return run.knownBugs().stream().map(KnownBug::name).map(name -> "  " + name).collect(joining());
+        return run.knownBugs().stream().map(KnownBug::name).map(name -> "  " + name).collect(joining())
+                + (run.excused() ? "  excused violations" : "");
     }
 
     static String shrinking(HuntFinding finding, Duration budget) {
@@ -149,6 +152,13 @@ final class HuntText {
 
     /** Returns what the hunt has shown, without the name of its ending. */
     static String verdict(HuntState hunt) {
+        List<String> weaker = hunt.runs().stream().map(HuntedRun::weakerGuarantees).filter(text -> !text.isEmpty()).distinct().toList();
+        int excused = hunt.excused().size();
+        return ending(hunt) + (weaker.isEmpty() ? "" : " The store was checked against weaker guarantees: " + String.join("; or ", weaker) + ".")
+                + (excused == 0 ? "" : " " + Units.count(excused, "run") + " had violations that these guarantees allow.");
+    }
+
+    private static String ending(HuntState hunt) {
         String runs = Units.count(hunt.runs().size(), "run");
         int valid = hunt.runs(Ending.VALID).size();
         return switch (hunt.campaign().ending()) {
@@ -157,8 +167,9 @@ final class HuntText {
                             + " some known bugs, but not of all." : ".");
             case FAILED -> "Minos itself failed in " + hunt.runs(Ending.FAILED).size() + " of " + runs
                     + ". No run showed a violation.";
-            case MISSING -> "No run showed a violation, but the hunt lacks the result of "
-                    + hunt.runs(Ending.MISSING).size() + " of its " + runs + ".";
+            case MISSING -> "No run showed a violation, but the hunt lacks " + (hunt.runs(Ending.MISSING).isEmpty()
+                    ? Units.count(hunt.campaign().missingShards().size(), "shard") + "."
+                    : "the result of " + hunt.runs(Ending.MISSING).size() + " of its " + runs + ".");
             case UNKNOWN, ELSEWHERE -> valid == 0 ? "No run came to a verdict, so nothing was shown."
                     : "No run showed a violation, but " + hunt.runs(Ending.UNKNOWN).size() + " of " + runs
                             + " had no verdict, which is more than a fifth.";

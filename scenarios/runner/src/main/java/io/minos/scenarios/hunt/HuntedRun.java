@@ -1,6 +1,7 @@
 package io.minos.scenarios.hunt;
 
 import io.minos.checker.check.NodeLogs;
+import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Judgement;
@@ -24,9 +25,11 @@ import org.jspecify.annotations.Nullable;
  * @param cause what UNKNOWN runs are grouped by: the check that could not decide
  * @param reason why the run is not VALID
  * @param violations the most telling first
+ * @param weakerGuarantees how the store's guarantees fall short of the strongest ones; empty if they do not
+ * @param excused whether it has violations that these guarantees allow
  */
 record HuntedRun(long seed, Ending ending, String cause, String reason, List<SeenViolation> violations,
-        RunFeatures features) {
+        RunFeatures features, String weakerGuarantees, boolean excused) {
     /** @param knownBug null if it looks like none that Minos knows */
     record SeenViolation(String fingerprint, String summary, @Nullable KnownBug knownBug) {
         /** Returns what findings are grouped by. */
@@ -44,7 +47,8 @@ record HuntedRun(long seed, Ending ending, String cause, String reason, List<See
                 undecided.map(CheckResult::check).orElse("no check"),
                 undecided.map(CheckResult::reason).orElse(judgement.reason()),
                 violations.stream().sorted((one, other) -> Integer.compareUnsigned(order.indexOf(one.fingerprint()),
-                        order.indexOf(other.fingerprint()))).toList(), features);
+                        order.indexOf(other.fingerprint()))).toList(), features,
+                String.valueOf(judgement.run().getOrDefault(Judge.WEAKER_PROMISES, "")), judgement.run().containsKey(Judge.EXCUSED_VIOLATIONS));
     }
 
     private static Stream<SeenViolation> seen(Violation violation, Judgement judgement) {
@@ -60,7 +64,7 @@ record HuntedRun(long seed, Ending ending, String cause, String reason, List<See
     /** Returns a run that has no judgement. The campaign still knows the violations of one that was deleted. */
     static HuntedRun unjudged(CampaignRun run, String reason, RunFeatures features) {
         return new HuntedRun(run.seed(), run.ending(), "", reason, run.fingerprints().stream()
-                .map(fingerprint -> new SeenViolation(fingerprint, run.sentence(), null)).toList(), features);
+                .map(fingerprint -> new SeenViolation(fingerprint, run.sentence(), null)).toList(), features, "", false);
     }
 
     String name() {

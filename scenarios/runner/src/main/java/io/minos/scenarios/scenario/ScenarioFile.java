@@ -114,6 +114,12 @@ public final class ScenarioFile {
                 top.truth(Scenario.AVOID_KNOWN_BUGS, false)));
     }
 
+    /** Returns what a file says under {@code cluster}, without its comments and layout. */
+    public static String clusterText(Path file) {
+        return YamlTree.read(file.toString(), text(file)).properties().stream().filter(field -> field.getKey().equalsIgnoreCase("cluster"))
+                .map(field -> field.getValue().toString()).findFirst().orElse("");
+    }
+
     /** The store that a scenario file describes by commands. */
     public static Programs programs(Path file) {
         String yaml = text(file);

@@ -122,7 +122,8 @@ public final class CampaignDirectory implements AutoCloseable {
                         : " has a campaign of another suite or shard; give another one"));
             }
             if (campaign.isHunt()) {
-                campaign = campaign.withRuns(union(Stream.of(earlier, campaign), campaign.shard()));
+                campaign = campaign.withRuns(union(Stream.of(earlier, campaign), campaign.shard()))
+                        .withShards(earlier.mergedShards().stream());
             }
             // A violation stays on record if its run is deleted: a rerun that passes must not take its place.
             Map<String, CampaignRun> invalid = earlier.runs().stream().filter(run -> run.ending() == Ending.INVALID)
@@ -225,9 +226,14 @@ public final class CampaignDirectory implements AutoCloseable {
         write();
     }
 
-    /** Takes down how all runs ended, and what was found besides. */
-    CampaignState conclude(List<String> unusable) {
-        campaign = new CampaignState(campaign.formatVersion(), campaign.suite(), campaign.suiteSha256(), campaign.shard(), campaign.runs().stream().map(this::asRecorded).toList(), unusable);
+    /**
+     * Takes down how all runs ended, and what was found besides.
+     *
+     * @param lost by name, the runs that are on record as INVALID, but whose directories are gone
+     */
+    CampaignState conclude(List<String> unusable, Map<String, CampaignRun> lost) {
+        List<CampaignRun> runs = campaign.runs().stream().map(run -> asRecorded(lost.getOrDefault(run.name(), run))).toList();
+        campaign = new CampaignState(campaign.formatVersion(), campaign.suite(), campaign.suiteSha256(), campaign.shard(), runs, unusable, campaign.mergedShards());
         write();
         return campaign;
     }

@@ -32,6 +32,8 @@ public final class CampaignPlans {
     private final Set<String> starts = new HashSet<>();
     /** By their real paths. */
     private final Map<Path, Path> campaigns = new LinkedHashMap<>();
+    /** By the digests of the hunts. */
+    private final Map<String, List<Shard>> shardsOfHunts = new HashMap<>();
 
     private CampaignPlans() {}
 
@@ -65,6 +67,8 @@ public final class CampaignPlans {
         for (Path campaign : campaigns.values()) {
             plans.add(plan(campaign));
         }
+        plans.replaceAll(plan -> plan.lacking(Shard.missingAmong(shardsOfHunts.getOrDefault(plan.suiteSha256(), List.of()))
+                .stream().map(Shard::toString).toList()));
         for (RecordedRun run : runs.runs()) {
             Path place = run.directory().toRealPath();
             if (Files.exists(place.resolve(CampaignDirectory.HUNT_RUN))
@@ -114,6 +118,7 @@ public final class CampaignPlans {
         } catch (HarnessFailure e) {
             return new CampaignPlan(directory, "", List.of(), String.valueOf(e.getMessage()));
         }
+        shardsOfHunts.computeIfAbsent(campaign.suiteSha256(), first -> new ArrayList<>()).addAll(campaign.shards().toList());
         List<Slot> slots = new ArrayList<>();
         for (CampaignRun planned : campaign.runs()) {
             Path place = directory.resolve(CampaignDirectory.RUNS).resolve(planned.name());

@@ -67,6 +67,11 @@ public record CampaignRun(String name, String scenario, String target, long seed
         return new CampaignRun(name, scenario, target, seed, shard, how, why, "", 0, List.of());
     }
 
+    /** Returns the same record, as the only shard of a merged campaign has it. */
+    CampaignRun merged() {
+        return new CampaignRun(name, scenario, target, seed, Shard.WHOLE.index(), ending, sentence, started, loadMillis, fingerprints, skippedFaults);
+    }
+
     /** The same run, planned for another shard. */
     CampaignRun in(int other) {
         return new CampaignRun(name, scenario, target, seed, other, Ending.MISSING, NOT_YET, "", 0, List.of());

@@ -18,8 +18,10 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a campaign is to run, and how it has ended so far: {@value #FILE}.
@@ -28,10 +30,12 @@ import java.util.stream.Collectors;
  * @param suiteSha256 the same for suites that run the same
  * @param runs of the whole suite, in its order; of a hunt, those that it has begun
  * @param unusable what was found and does not count, a sentence each
+ * @param mergedShards of a hunt that is the result of a merge, the shards whose runs it has
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
-@JsonPropertyOrder({"formatVersion", "ending", "sentence", "suite", "suiteSha256", "shard", "counts", "unusable", "runs"})
-public record CampaignState(int formatVersion, String suite, String suiteSha256, Shard shard, List<CampaignRun> runs, List<String> unusable) {
+@JsonPropertyOrder({"formatVersion", "ending", "sentence", "suite", "suiteSha256", "shard", "counts", "unusable", "mergedShards", "runs"})
+public record CampaignState(int formatVersion, String suite, String suiteSha256, Shard shard, List<CampaignRun> runs, List<String> unusable,
+        List<Shard> mergedShards) {
     static final int FORMAT_VERSION = 1;
     /** A hunt has no list of runs in advance. Its own format keeps an older Minos from taking it for a suite. */
     static final int HUNT_FORMAT_VERSION = 2;
@@ -44,6 +48,13 @@ public record CampaignState(int formatVersion, String suite, String suiteSha256,
     public CampaignState {
         runs = runs == null ? List.of() : List.copyOf(runs);
         unusable = unusable == null ? List.of() : List.copyOf(unusable);
+        mergedShards = mergedShards == null ? List.of() : mergedShards.stream().filter(Objects::nonNull).distinct()
+                .sorted(Comparator.comparingInt(Shard::count).thenComparingInt(Shard::index)).toList();
+    }
+
+    /** Creates one that is no merge of a hunt's shards. */
+    public CampaignState(int formatVersion, String suite, String suiteSha256, Shard shard, List<CampaignRun> runs, List<String> unusable) {
+        this(formatVersion, suite, suiteSha256, shard, runs, unusable, List.of());
     }
 
     /** Returns a hunt that has begun no run yet. Hunts with the same digest can be merged. */
@@ -59,11 +70,21 @@ public record CampaignState(int formatVersion, String suite, String suiteSha256,
     /** The worst of its runs. A hunt tolerates a few UNKNOWN ones, since some drawn runs test too little. */
     @JsonProperty(access = JsonProperty.Access.READ_ONLY)
     public Ending ending() {
-        Ending worst = runs.stream().map(CampaignRun::ending).max(Comparator.naturalOrder())
-                .orElse(isHunt() ? Ending.UNKNOWN : Ending.ELSEWHERE);
+        Ending worst = Stream.concat(runs.stream().map(CampaignRun::ending), missingShards().stream().map(any -> Ending.MISSING))
+                .max(Comparator.naturalOrder()).orElse(isHunt() ? Ending.UNKNOWN : Ending.ELSEWHERE);
         boolean fewAreUnknown = isHunt() && !runs.isEmpty()
                 && counts().getOrDefault(Ending.UNKNOWN, 0L) * HUNT_RUNS_PER_UNKNOWN <= runs.size();
         return worst == Ending.UNKNOWN && fewAreUnknown ? Ending.VALID : worst;
+    }
+
+    /** Returns the shards that a merged hunt lacks. Its runs do not show that, since a hunt does not plan them. */
+    public List<Shard> missingShards() {
+        return Shard.missingAmong(mergedShards);
+    }
+
+    /** Returns the shards of a hunt whose runs are here, whether merged or not. */
+    Stream<Shard> shards() {
+        return Stream.concat(mergedShards.stream(), Stream.of(shard)).filter(each -> isHunt() && !each.equals(Shard.WHOLE));
     }
 
     /** Of this shard's runs, by ending. */
@@ -86,7 +107,11 @@ public record CampaignState(int formatVersion, String suite, String suiteSha256,
     }
 
     CampaignState withRuns(List<CampaignRun> others) {
-        return new CampaignState(formatVersion, suite, suiteSha256, shard, others, unusable);
+        return new CampaignState(formatVersion, suite, suiteSha256, shard, others, unusable, mergedShards);
+    }
+
+    CampaignState withShards(Stream<Shard> more) {
+        return new CampaignState(formatVersion, suite, suiteSha256, shard, runs, unusable, Stream.concat(mergedShards.stream(), more).toList());
     }
 
     /** Whether it is the same part of the same suite. */

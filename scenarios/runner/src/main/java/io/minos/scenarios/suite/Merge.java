@@ -1,7 +1,9 @@
 package io.minos.scenarios.suite;
 
 import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.verdict.Verdict;
 import io.minos.reports.FileProblem;
+import io.minos.reports.Reports;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.RecordedRuns;
 import io.minos.scenarios.files.FileTrees;
@@ -67,15 +69,29 @@ public final class Merge {
                 .collect(Collectors.toSet());
         sources.stream().collect(Collectors.toMap(source -> source.directory.toAbsolutePath().normalize(), Function.identity(), (one, same) -> one, LinkedHashMap::new))
                 .values().forEach(source -> collect(source, names));
+        Map<String, CampaignRun> lost = lostViolations();
         try (var joined = CampaignDirectory.open(out, planned)) {
+            joined.campaign().missingShards().forEach(shard -> unusable.add("Shard " + shard + " is missing."));
             for (CampaignRun run : planned.runs()) {
-                Optional<Path> best = best(run.name());
+                Optional<Path> best = lost.containsKey(run.name()) ? Optional.empty() : best(run.name());
                 if (best.isPresent() && !best.get().toAbsolutePath().normalize().startsWith(out.toAbsolutePath().normalize().resolve(CampaignDirectory.RUNS))) {
                     FileTrees.copy(best.get(), joined.begin(run.name()));
                 }
             }
-            return joined.conclude(unusable);
+            return joined.conclude(unusable, lost);
         }
+    }
+
+    /** A violation stays on record if its run is deleted, as it does when a campaign is resumed. */
+    private Map<String, CampaignRun> lostViolations() {
+        Map<String, CampaignRun> lost = new LinkedHashMap<>();
+        for (Source source : sources) {
+            source.campaign.runs().stream().filter(run -> run.ending() == Ending.INVALID
+                    && !Files.exists(source.directory.resolve(CampaignDirectory.RUNS).resolve(run.name()).resolve(Reports.RESULT))
+                    && judged.getOrDefault(run.name(), List.of()).stream().noneMatch(copy -> copy.judgement().verdict() == Verdict.INVALID))
+                    .forEach(run -> lost.putIfAbsent(run.name(), run.merged()));
+        }
+        return lost;
     }
 
     private void find(Path directory) throws IOException {
@@ -107,7 +123,8 @@ public final class Merge {
         CampaignState any = sources.get(0).campaign;
         if (any.isHunt()) {
             return CampaignState.ofHunt(any.suiteSha256(), Shard.WHOLE)
-                    .withRuns(CampaignDirectory.union(sources.stream().map(Source::campaign), Shard.WHOLE));
+                    .withRuns(CampaignDirectory.union(sources.stream().map(Source::campaign), Shard.WHOLE))
+                    .withShards(sources.stream().flatMap(source -> source.campaign.shards()));
         }
         return new CampaignState(CampaignState.FORMAT_VERSION, any.suite(), any.suiteSha256(), Shard.WHOLE, any.runs().stream().map(run -> run.in(1)).toList(), List.of());
     }
@@ -119,15 +136,14 @@ public final class Merge {
     /** Known only if all were cut alike; what is missing otherwise is seen from the runs. */
     private List<String> missingShards() {
         Set<Integer> counts = sources.stream().map(source -> source.campaign.shard().count()).collect(Collectors.toSet());
-        if (counts.size() != 1) {
+        CampaignState any = sources.get(0).campaign;
+        if (counts.size() != 1 || any.isHunt()) {
             return List.of();
         }
-        CampaignState any = sources.get(0).campaign;
         Set<Integer> there = sources.stream().map(source -> source.campaign.shard().index()).collect(Collectors.toSet());
         return IntStream.rangeClosed(1, any.shard().count()).filter(index -> !there.contains(index)).mapToObj(index -> {
             long runs = any.runs().stream().filter(run -> run.shard() == index).count();
-            return "Shard " + new Shard(index, any.shard().count()) + " is missing"
-                    + (any.isHunt() ? "." : "; runs of its own: " + runs + ".");
+            return "Shard " + new Shard(index, any.shard().count()) + " is missing; runs of its own: " + runs + ".";
         }).toList();
     }
 

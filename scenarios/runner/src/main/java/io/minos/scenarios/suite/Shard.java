@@ -3,11 +3,15 @@ package io.minos.scenarios.suite;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.minos.scenarios.scenario.ScenarioException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** {@code 3/8}: the third of eight parts of a suite. */
@@ -91,6 +95,13 @@ public record Shard(int index, int count) {
             throw new ScenarioException("--shard auto needs a number in " + variable + ", which " + (text.isEmpty() ? "is not set" : "is \"" + text + "\""));
         }
         return Long.parseLong(text);
+    }
+
+    /** Returns the shards that are not among these, although another one of the same count is. */
+    static List<Shard> missingAmong(Collection<Shard> shards) {
+        return shards.stream().map(Shard::count).distinct().sorted()
+                .flatMap(count -> IntStream.rangeClosed(1, count).mapToObj(index -> new Shard(index, count)))
+                .filter(Predicate.not(Set.copyOf(shards)::contains)).toList();
     }
 
     @JsonCreator
