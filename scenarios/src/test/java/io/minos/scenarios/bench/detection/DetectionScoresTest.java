@@ -105,6 +105,19 @@ class DetectionScoresTest {
                 "- planted, hunt: 1 of 1 found, 1 with a clean control.");
     }
 
+    @Test
+    void a_bug_that_was_not_hunted_is_not_taken_for_a_miss() {
+        assertThat(DetectionTable.of(List.of(ledger(BUG))).markdown()).contains("0 of 1 found", "Not hunted yet: 1.");
+        assertThat(DetectionTable.of(List.of(ledger(BUG, valid(10)))).markdown()).doesNotContain("Not hunted yet");
+    }
+
+    @Test
+    void a_finding_that_does_not_count_is_mentioned_only_if_it_came_first() {
+        HuntLedger hunt = ledger(BUG, violates(1, "set/read/lost"), violates(2, "raft-log/none/two-votes"));
+
+        assertThat(row("some-bug", hunt, ledger(NODE, valid(2)))).doesNotContain("does not count");
+    }
+
     private static String row(String bug, HuntLedger... ledgers) {
         return DetectionTable.of(List.of(ledgers)).markdown().lines().filter(line -> line.startsWith("| " + bug + " |"))
                 .findFirst().orElseThrow();

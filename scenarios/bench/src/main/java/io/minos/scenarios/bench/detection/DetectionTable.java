@@ -87,7 +87,7 @@ record DetectionTable(int formatVersion, List<BugScore> bugs, List<HuntTotals> h
         if (isPublished) {
             score.missed().forEach(miss -> remarks.add("not in " + minutes(miss.millis()) + " min of " + miss.subject()));
         }
-        if (score.apart() != null) {
+        if (score.apart() != null && (found == null || score.apart().millis() < found.millis())) {
             remarks.add("by " + score.apart().check() + " after " + minutes(score.apart().millis()) + " min, which does not count");
         }
         List<String> result = found != null
@@ -111,12 +111,17 @@ record DetectionTable(int formatVersion, List<BugScore> bugs, List<HuntTotals> h
         };
     }
 
+    private static String notHunted(List<BugScore> scores) {
+        long count = scores.stream().filter(score -> score.found() == null && score.missed().isEmpty()).count();
+        return count == 0 ? "" : " Not hunted yet: " + count + ".";
+    }
+
     private List<String> summary() {
         List<String> lines = new ArrayList<>();
         bugs.stream().collect(Collectors.groupingBy(score -> score.group() + ", " + score.method(), LinkedHashMap::new, Collectors.toList()))
                 .forEach((title, scores) -> lines.add(title + ": " + scores.stream().filter(BugScore::counts).count() + " of "
                         + scores.size() + " found, " + scores.stream().filter(score -> score.hasControl(ControlState.CLEAN)).count()
-                        + " with a clean control."));
+                        + " with a clean control." + notHunted(scores)));
         for (BugScore score : bugs) {
             if (score.control() != null && score.control().run() != null) {
                 lines.add(score.bug() + " does not count: " + score.control().run() + " has its symptom too.");
