@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
  */
 final class ReadOnlyDisk implements Fault {
     static final Particulars PARTICULARS = Particulars.breaking(Part.DISK, ReadOnlyDisk::new).onDevices()
-            .needs(Capability.DISKS).says("The targets' file systems turn read-only and lose what was not synced. Healing restarts the nodes.");
+            .needs(Capability.DISKS).says("The targets' file systems turn read-only and lose what was not synced, until a repair and a restart.");
 
     private static final Pattern READ_ONLY = Pattern.compile("(?i)read-only file ?system|EROFS");
 
