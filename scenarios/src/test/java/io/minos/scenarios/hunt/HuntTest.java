@@ -432,6 +432,7 @@ class HuntTest {
         }
         out = root.resolve("half");
         assertThat(merge(root.resolve("shards/2")).lines()).contains("MISSING: No run showed a violation, but the hunt lacks 1 shard.");
+        assertThat(out.resolve("junit.xml")).content().contains("errors=\"1\"", "name=\"shard 1/2\"");
         shard = Shard.WHOLE;
         assertThat(hunt(runs(2))).as("resumed").isEqualTo(2);
 

@@ -10,15 +10,18 @@ final class CampaignJunit {
 
     static String xml(CampaignState campaign) {
         List<CampaignRun> runs = campaign.runs().stream().filter(run -> run.ending() != Ending.ELSEWHERE).toList();
+        List<Shard> missing = campaign.missingShards();
         long failures = runs.stream().filter(run -> run.ending() == Ending.INVALID).count();
         long valid = runs.stream().filter(run -> run.ending() == Ending.VALID).count();
         boolean toleratesUnknown = campaign.isHunt() && campaign.ending() == Ending.VALID;
         long skipped = toleratesUnknown ? runs.size() - valid : 0;
         String suite = "minos." + campaign.suite();
         Markup xml = new Markup().raw("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
-        xml.open("testsuite", "name", suite, "time", seconds(runs.stream().mapToLong(CampaignRun::loadMillis).sum()), "tests", runs.size(),
-                "errors", runs.size() - valid - failures - skipped, "skipped", skipped, "failures", failures).line();
+        xml.open("testsuite", "name", suite, "time", seconds(runs.stream().mapToLong(CampaignRun::loadMillis).sum()), "tests", runs.size() + missing.size(),
+                "errors", runs.size() + missing.size() - valid - failures - skipped, "skipped", skipped, "failures", failures).line();
         runs.forEach(run -> write(xml, suite, run, toleratesUnknown));
+        missing.forEach(shard -> xml.open("testcase", "name", "shard " + shard, "classname", suite, "time", seconds(0)).line()
+                .empty("error", "message", "The shard is missing.", "type", Ending.MISSING.name()).close());
         return xml.close().toString();
     }
 
