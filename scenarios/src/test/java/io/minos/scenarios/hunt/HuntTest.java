@@ -8,24 +8,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.KnownBug;
 import io.minos.checker.verdict.Verdict;
-import io.minos.scenarios.draw.Feature;
 import io.minos.scenarios.files.FileTrees;
-import io.minos.scenarios.hunt.HuntSubject.UnsupportedFeature;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.shrink.LostWriteRun;
-import io.minos.scenarios.suite.CampaignState;
-import io.minos.scenarios.suite.Merge;
 import io.minos.scenarios.suite.Shard;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,73 +27,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
-/** The course of a hunt, with runs that take no real time. */
+/** The course of a hunt. */
 @Timeout(120)
-class HuntTest {
-    private static final List<Feature> POSSIBLE = List.of(new Feature("fault", "kill"), new Feature("fault", "pause"),
-            new Feature("fault", "partition"), new Feature("workload", "register"),
-            new Feature("moment", "leaderElected"));
-
-    @TempDir
-    Path root;
-
-    private final FakeHuntRunner runner = new FakeHuntRunner();
-    private final List<String> console = new ArrayList<>();
-    private Path out;
-    private String build = "one";
-    private Shard shard = Shard.WHOLE;
-    private OptionalLong firstSeed = OptionalLong.empty();
-    private long freshSeed = 1;
-    private Duration deadline = Duration.ofMinutes(1);
-    private Duration grace = Duration.ofMinutes(1);
-
-    @BeforeEach
-    void chooseDirectory() {
-        out = root.resolve("hunt");
-    }
-
-    private static HuntLimits runs(int count) {
-        return new HuntLimits(Optional.empty(), count, Duration.ZERO, false);
-    }
-
-    private static HuntLimits minutes(int time, int shrink) {
-        return new HuntLimits(Optional.of(Duration.ofMinutes(time)), 1000, Duration.ofMinutes(shrink), false);
-    }
-
-    private Hunt open(HuntLimits limits) throws IOException {
-        var subject = new HuntSubject("etcd", "etcd", build, Map.of("the store's build", build), POSSIBLE,
-                List.of(new UnsupportedFeature(new Feature("fault", "clock"), "libfaketime is not installed")));
-        var directory = HuntDirectory.open(out, subject, CampaignState.ofHunt(build, shard), firstSeed,
-                () -> freshSeed);
-        return new Hunt(directory, runner, limits, console::add,
-                new Hunt.Timing(runner.nanos::get, expected -> deadline, grace));
-    }
-
-    private int hunt(HuntLimits limits) throws IOException, InterruptedException {
-        try (Hunt hunt = open(limits)) {
-            HuntResult result = hunt.perform().orElseThrow();
-            console.addAll(result.lines());
-            return result.exitCode();
-        }
-    }
-
-    private String printed() {
-        return String.join("\n", console);
-    }
-
-    private JsonNode json() throws IOException {
-        return new ObjectMapper().readTree(out.resolve("hunt.json").toFile());
-    }
-
-    private Path run(long seed) {
-        return out.resolve("runs/hunt-" + seed);
-    }
-
+class HuntTest extends HuntFixture {
     @Test
     void the_time_limit_and_the_first_seed_hold_across_resumptions() throws Exception {
         freshSeed = 41;
@@ -399,64 +331,6 @@ class HuntTest {
     }
 
     @Test
-    void merged_shards_have_all_runs_findings_and_time_once() throws Exception {
-        runner.behaviours.put(1L, violating("gap"));
-        runner.behaviours.put(2L, violating("gap"));
-        for (int index = 1; index <= 2; index++) {
-            shard = new Shard(index, 3);
-            out = root.resolve("shards/" + index);
-            hunt(new HuntLimits(Optional.empty(), 2, Duration.ofMinutes(1), false));
-        }
-        out = root.resolve("whole");
-
-        merge(root.resolve("shards/2"));
-        merge(root.resolve("shards/1"));
-        HuntResult result = merge(root.resolve("shards"));
-
-        assertThat(result.exitCode()).isEqualTo(1);
-        assertThat(result.lines()).contains("not counted: Shard 3/3 is missing.");
-        assertThat(json().path("findings")).hasSize(1);
-        assertThat(json().at("/findings/0/runs")).hasSize(2);
-        assertThat(json().at("/findings/0/shrunk/files/draft").asText()).isEqualTo("draft.md");
-        assertThat(json().path("spentMillis").asLong()).isEqualTo(4 * 20_000 + 60_000);
-        assertThat(out.resolve("runs").toFile().list())
-                .containsExactlyInAnyOrder("hunt-1", "hunt-2", "hunt-4", "hunt-5");
-    }
-
-    @Test
-    void a_merge_does_not_pass_until_it_has_every_shard() throws Exception {
-        for (int index = 1; index <= 2; index++) {
-            shard = new Shard(index, 2);
-            out = root.resolve("shards/" + index);
-            assertThat(hunt(runs(1))).isZero();
-        }
-        out = root.resolve("half");
-        assertThat(merge(root.resolve("shards/2")).lines()).contains("MISSING: No run showed a violation, but the hunt lacks 1 shard.");
-        assertThat(out.resolve("junit.xml")).content().contains("errors=\"1\"", "name=\"shard 1/2\"");
-        shard = Shard.WHOLE;
-        assertThat(hunt(runs(2))).as("resumed").isEqualTo(2);
-
-        out = root.resolve("whole");
-        assertThat(merge(root.resolve("half")).exitCode()).isEqualTo(2);
-        HuntResult result = merge(root.resolve("shards/1"));
-        assertThat(result.exitCode()).isZero();
-        assertThat(result.lines()).noneMatch(line -> line.contains("is missing"));
-    }
-
-    @Test
-    void a_merge_keeps_a_violation_whose_run_was_deleted() throws Exception {
-        runner.behaviours.put(1L, violating("gap"));
-        hunt(runs(1));
-        FileTrees.delete(run(1));
-        runner.behaviours.clear();
-        out = root.resolve("rerun");
-        hunt(runs(1));
-        out = root.resolve("whole");
-
-        assertThat(merge(root).exitCode()).isEqualTo(1);
-    }
-
-    @Test
     void excused_violations_and_the_weaker_guarantees_are_reported() throws Exception {
         runner.behaviours.put(2L, (run, seed) -> FakeHuntRunner.judge(run, seed, Verdict.VALID, List.of(),
                 Map.of(Judge.WEAKER_PROMISES, "writes are not durable", Judge.EXCUSED_VIOLATIONS, List.of("set: 44 violations excused"))));
@@ -467,9 +341,5 @@ class HuntTest {
         assertThat(printed()).contains(sentence).containsOnlyOnce("excused violations");
         assertThat(out.resolve("hunt.html")).content().contains(sentence);
         assertThat(json().path("excused")).map(JsonNode::asText).containsExactly("runs/hunt-2");
-    }
-
-    private HuntResult merge(Path hunts) throws IOException {
-        return HuntMerge.complete(out, Merge.into(out, List.of(hunts)), List.of(hunts));
     }
 }

@@ -227,7 +227,7 @@ public final class CampaignDirectory implements AutoCloseable {
     }
 
     /**
-     * Takes down how all runs ended, and what was found besides.
+     * Records the ending of every run, and the inputs that do not count.
      *
      * @param lost by name, the runs that are on record as INVALID, but whose directories are gone
      */

@@ -73,8 +73,10 @@ public final class Merge {
         try (var joined = CampaignDirectory.open(out, planned)) {
             joined.campaign().missingShards().forEach(shard -> unusable.add("Shard " + shard + " is missing."));
             for (CampaignRun run : planned.runs()) {
-                Optional<Path> best = lost.containsKey(run.name()) ? Optional.empty() : best(run.name());
-                if (best.isPresent() && !best.get().toAbsolutePath().normalize().startsWith(out.toAbsolutePath().normalize().resolve(CampaignDirectory.RUNS))) {
+                Optional<Path> best = best(run.name());
+                if (lost.containsKey(run.name())) {
+                    FileTrees.delete(joined.place(run.name())); // A rerun that passed must not take its place.
+                } else if (best.isPresent() && !best.get().toAbsolutePath().normalize().startsWith(out.toAbsolutePath().normalize().resolve(CampaignDirectory.RUNS))) {
                     FileTrees.copy(best.get(), joined.begin(run.name()));
                 }
             }
