@@ -28,7 +28,8 @@ final class HandOver implements Fault {
     public void inject(Consumer<Evidence> seen) throws IOException {
         String leader = cluster.leader().orElseThrow(() -> new IOException("nobody leads"));
         String next = target.equals(leader) ? follower(leader) : target;
-        String said = cluster.get(Operators.class).handOver(leader, next);
+        String said = MomentSources.send(cluster, Moment.Work.LEADERSHIP_TRANSFER, "move-leader", leader, next,
+                () -> cluster.get(Operators.class).handOver(leader, next));
         boolean handedOver = Deadline.await(LEADS_WITHIN, () -> cluster.leader().filter(next::equals).isPresent());
         Optional<String> now = cluster.leader();
         seen.accept(handedOver ? Evidence.proof("leader-change", leader + " → " + next + ": " + said)

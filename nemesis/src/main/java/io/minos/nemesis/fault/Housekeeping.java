@@ -5,7 +5,6 @@ import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Particulars.Part;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -39,20 +38,8 @@ final class Housekeeping implements Fault {
         return Particulars.straining(Part.MEMBERSHIP, it -> new Housekeeping(it.cluster(), it.targets(), request.apply(it)), parameters);
     }
 
-    /** A snapshot is not in the history, where the moments find the other requests. */
     private static String snapshot(Injection it, Operators operators, String node) throws IOException {
-        Optional<MomentSources.Request> request = it.cluster().find(MomentSources.class)
-                .map(sources -> sources.begin(Moment.Work.SNAPSHOT, "snapshot", node));
-        boolean succeeded = false;
-        try {
-            String result = operators.snapshot(node);
-            succeeded = true;
-            return result;
-        } finally {
-            if (request.isPresent()) {
-                request.get().end(succeeded);
-            }
-        }
+        return MomentSources.send(it.cluster(), Moment.Work.SNAPSHOT, "snapshot", node, node, () -> operators.snapshot(node));
     }
 
     @Override

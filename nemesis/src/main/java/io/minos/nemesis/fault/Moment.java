@@ -117,7 +117,7 @@ public sealed interface Moment {
 
     /** What Minos's own requests make a node do. */
     enum Work {
-        COMPACTION, DEFRAGMENTATION, SNAPSHOT, MEMBERSHIP_CHANGE;
+        COMPACTION, DEFRAGMENTATION, SNAPSHOT, MEMBERSHIP_CHANGE, LEADERSHIP_TRANSFER;
 
         /** Returns its name in scenario files. */
         public String text() {

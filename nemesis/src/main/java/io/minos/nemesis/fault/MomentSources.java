@@ -3,6 +3,7 @@ package io.minos.nemesis.fault;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.nemesis.cluster.Capabilities;
+import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,19 +22,27 @@ final class MomentSources {
             F.MEMBER_REMOVE, Moment.Work.MEMBERSHIP_CHANGE,
             F.MEMBER_PROMOTE, Moment.Work.MEMBERSHIP_CHANGE);
 
+    /** A request that is not recorded in the history. */
+    interface Unrecorded {
+        /** Returns what came of it, in a few words. */
+        String send() throws IOException;
+    }
+
     /** A request that has been sent. */
-    final class Request {
+    private final class Request {
         private final Moment.Work work;
         private final String name;
         private final String node;
+        private final String subject;
         private final long sentNanos = System.nanoTime();
         private volatile String outcome = "had no response when the fault was in force";
         private volatile boolean inFlight = true;
 
-        private Request(Moment.Work work, String name, String node) {
+        private Request(Moment.Work work, String name, String node, String subject) {
             this.work = work;
             this.name = name;
             this.node = node;
+            this.subject = subject;
         }
 
         void end(boolean succeeded) {
@@ -42,7 +51,7 @@ final class MomentSources {
             inFlight = false;
             for (MomentSensor sensor : sensors) {
                 if (succeeded && sensor.moment() instanceof Moment.After after && after.work() == work) {
-                    sensor.report(node, node + " responded to the request " + name, () -> true, () -> "");
+                    sensor.report(subject, node + " responded to the request " + name, () -> true, () -> "");
                 }
             }
         }
@@ -79,7 +88,7 @@ final class MomentSources {
             return;
         }
         if (event.type() == Event.Type.INVOKE) {
-            requestsByProcess.put(event.process(), begin(work, event.f(), node));
+            requestsByProcess.put(event.process(), begin(work, event.f(), node, node));
             return;
         }
         Request request = requestsByProcess.remove(event.process());
@@ -88,12 +97,33 @@ final class MomentSources {
         }
     }
 
+    /**
+     * Sends a request that is not in the history, and reports it to the faults that wait for one.
+     *
+     * @param node gets the request
+     * @param subject the node that those faults hit by default
+     */
+    static String send(Capabilities cluster, Moment.Work work, String name, String node, String subject,
+            Unrecorded request) throws IOException {
+        Optional<Request> sent = cluster.find(MomentSources.class).map(sources -> sources.begin(work, name, node, subject));
+        boolean succeeded = false;
+        try {
+            String result = request.send();
+            succeeded = true;
+            return result;
+        } finally {
+            if (sent.isPresent()) {
+                sent.get().end(succeeded);
+            }
+        }
+    }
+
     /** Reports a request that is about to be sent. */
-    Request begin(Moment.Work work, String name, String node) {
-        Request request = new Request(work, name, node);
+    private Request begin(Moment.Work work, String name, String node, String subject) {
+        Request request = new Request(work, name, node, subject);
         for (MomentSensor sensor : sensors) {
             if (sensor.moment() instanceof Moment.During during && during.work() == work) {
-                sensor.report(node, "the request " + name + " was sent to " + node,
+                sensor.report(subject, "the request " + name + " was sent to " + node,
                         () -> request.inFlight, () -> "; it " + request.outcome);
             }
         }

@@ -8,6 +8,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.HistoryWriter;
 import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.LeaderQuery;
 import io.minos.nemesis.cluster.LogFiles;
 import io.minos.nemesis.cluster.Nodes;
 import io.minos.nemesis.cluster.Processes;
@@ -48,7 +49,7 @@ final class EventMomentsTest {
         void run() throws IOException;
     }
 
-    /** Nodes that only sleep. A snapshot of one lasts until that node dies, or half a second. */
+    /** Nodes that only sleep. A snapshot of one, or a transfer to it, lasts until that node dies, or half a second. */
     private final class Sleepers implements Nodes, Processes, Operators {
         @Override
         public List<String> nodes() {
@@ -78,9 +79,19 @@ final class EventMomentsTest {
 
         @Override
         public String snapshot(String node) throws IOException {
+            return work(node);
+        }
+
+        @Override
+        public String handOver(String from, String next) throws IOException {
+            work(next);
+            throw new IOException("the transfer timed out");
+        }
+
+        private String work(String node) throws IOException {
             try {
                 if (processes.get(node).waitFor(500, TimeUnit.MILLISECONDS)) {
-                    throw new IOException(node + " died during the snapshot");
+                    throw new IOException(node + " died during the request");
                 }
                 return "whole";
             } catch (InterruptedException e) {
@@ -104,6 +115,7 @@ final class EventMomentsTest {
         }
         history = HistoryWriter.create(directory.resolve("history.jsonl"), JsonNodeFactory.instance.objectNode());
         nemesis = new Nemesis(Capabilities.of(nodes).with(Processes.class, nodes).with(Operators.class, nodes)
+                .with(LeaderQuery.class, () -> Optional.of("n1"))
                 .with(LogFiles.class, node -> Optional.of(directory.resolve(node))), history, new SplittableRandom(1));
     }
 
@@ -156,6 +168,14 @@ final class EventMomentsTest {
                 () -> {});
 
         assertKilled("n3", "the request snapshot was sent to n3; it ");
+    }
+
+    @Test
+    void the_successor_is_killed_during_a_transfer_and_not_the_leader_that_got_the_request() throws Exception {
+        play("{kind: transfer-leader, target: n3, every: 10ms, for: 1ms}, {kind: kill, when: {during: leadership-transfer}}",
+                DEADLINE, () -> {});
+
+        assertKilled("n3", "the request move-leader was sent to n1; it ");
     }
 
     @Test

@@ -271,6 +271,7 @@ public interface StoreProgram {
         return switch (work) {
             case COMPACTION -> answers(F.COMPACT);
             case DEFRAGMENTATION, SNAPSHOT -> capabilities().contains(Capability.OPERATORS);
+            case LEADERSHIP_TRANSFER -> tellsLeader() && capabilities().contains(Capability.OPERATORS);
             case MEMBERSHIP_CHANGE -> capabilities().contains(Capability.MEMBERS);
         };
     }
