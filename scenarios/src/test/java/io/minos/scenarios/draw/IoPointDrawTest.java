@@ -37,6 +37,14 @@ final class IoPointDrawTest {
     }
 
     @Test
+    void about_a_quarter_of_the_calls_fail() {
+        List<Map<String, String>> faults = drawn("");
+
+        assertThat(faults).filteredOn(fault -> List.of("eio", "enospc").contains(fault.get("action")))
+                .hasSizeBetween(faults.size() / 5, faults.size() / 3);
+    }
+
+    @Test
     void actions_that_the_promises_do_not_cover_are_not_drawn() {
         assertThat(drawn("promises: {except: [power-cut, disk-error]}")).extracting(fault -> fault.get("action"))
                 .containsOnly("kill", "enospc", "delay");

@@ -179,10 +179,41 @@ class ScenarioDrawTest {
                     List<FaultSpec> faults = scenario.faults();
                     assertThat(scenario.workloads()).map(workload -> workload.kind()).contains("register", "readers", "lease", "watch");
                     assertThat(faults).filteredOn(fault -> fault.target() instanceof Target.Leader).hasSizeGreaterThan(3);
-                    assertThat(faults.subList(0, faults.size() - 1)).map(FaultSpec::kind)
-                            .doesNotContain(FaultKind.KILL, FaultKind.POWER_CUT);
+                    assertThat(faults).filteredOn(ScenarioDrawTest::crashes).hasSizeBetween(2, 3)
+                            .allMatch(crash -> crash.trigger().first().toSeconds() >= 15);
                 });
         assertThat(drawn("cluster: {target: etcd}")).noneMatch(churns);
+    }
+
+    private static boolean crashes(FaultSpec fault) {
+        return fault.kind() == FaultKind.KILL || fault.kind() == FaultKind.POWER_CUT;
+    }
+
+    @Test
+    void the_three_churn_runs_of_a_block_crash_nodes_in_three_different_steps_of_the_protocol() {
+        List<Scenario> all = drawn("");
+        for (int first = 0; first < SEEDS; first += 8) {
+            assertThat(all.subList(first, first + 8)).filteredOn(one -> one.duration().toSeconds() > 30)
+                    .map(one -> one.faults().stream().flatMap(fault -> fault.trigger().event().stream()).map(Moment::name).toList())
+                    .containsExactlyInAnyOrder(List.of("during leadership-transfer"), List.of("logLine"), List.of());
+        }
+    }
+
+    @Test
+    void a_single_node_first_crashes_while_its_disk_is_slow() {
+        assertThat(drawn("")).filteredOn(one -> one.cluster().nodes() == 1 && !one.faults().isEmpty())
+                .hasSizeGreaterThan(SEEDS / 10).map(Scenario::faults).allSatisfy(faults -> {
+                    assertThat(faults.get(0).kind()).isEqualTo(FaultKind.SLOW_DISK);
+                    assertThat(faults.get(1)).matches(ScenarioDrawTest::crashes);
+                    assertThat(faults.get(1).trigger().first()).isLessThan(end(faults.get(0)));
+                });
+    }
+
+    @Test
+    void a_light_sweep_waits_only_for_the_first_call_of_its_load() {
+        assertThat(drawn("")).filteredOn(scenario -> scenario.rate() < 50).flatMap(Scenario::faults).map(FaultSpec::parameters)
+                .filteredOn(parameters -> "load".equals(parameters.get("during")))
+                .isNotEmpty().allMatch(parameters -> parameters.get("count").equals("1"));
     }
 
     @Test

@@ -117,7 +117,7 @@ final class FaultDraw {
 
     private List<FaultSpec> episodes() {
         long exclusiveFrom = exclusive.isEmpty() ? Long.MAX_VALUE : dice.oneOf(0, 2_000);
-        long at = FIRST_MILLIS;
+        long at = sequences.open(FIRST_MILLIS);
         long last = loadMillis - LAST_MILLIS - (endsWithRestart ? RESTART_MILLIS : 0);
         while (at + faults.overheadMillis() < last) {
             if (at >= exclusiveFrom) {

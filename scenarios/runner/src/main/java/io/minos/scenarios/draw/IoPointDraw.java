@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /**
  * Draws faults at a store's I/O points. A point that occurs once is as likely as one that occurs all the time. A crash
  * window is a small part of the points, so besides the single faults among others, some runs are a sweep: one point
- * after the other, and no other fault.
+ * after the other.
  */
 final class IoPointDraw {
     private static final double SWEEPS = 0.25;
@@ -31,8 +31,9 @@ final class IoPointDraw {
     private static final long LENGTH_MILLIS = 200;
     private static final long FIRST_MILLIS = 1_000;
     private static final long LAST_MILLIS = 1_500;
+    /** Crashes at random times reach many points too, but only a failed call runs the code that handles its error. */
     private static final Map<IoAction, Double> WEIGHTS = Map.of(IoAction.KILL, 8.0, IoAction.POWER_CUT, 6.0,
-            IoAction.TORN_WRITE, 4.0, IoAction.DELAY, 1.5, IoAction.EIO, 1.0, IoAction.ENOSPC, 1.0);
+            IoAction.TORN_WRITE, 4.0, IoAction.DELAY, 1.5, IoAction.EIO, 3.5, IoAction.ENOSPC, 3.5);
     /** A full disk does not keep a file from being removed or cut. */
     private static final Set<String> NEED_NO_SPACE = Set.of("unlink", "ftruncate");
 
@@ -51,14 +52,18 @@ final class IoPointDraw {
     /** Returns the recipe for single faults among others. */
     FaultRecipe recipe() {
         return new FaultRecipe(FaultKind.IO_POINT, FaultRecipe.Role.OUTAGE, 3, Aim.LEADER, Aim.FOLLOWER)
-                .with((dice, setup) -> parameters(dice, setup, activity(dice))).onlyIf(setup -> !points.isEmpty());
+                .with((dice, setup) -> parameters(dice, setup, activity(dice), false)).onlyIf(setup -> !points.isEmpty());
     }
 
     boolean isSweep(Dice dice) {
         return !points.isEmpty() && dice.chance(SWEEPS);
     }
 
-    List<FaultSpec> sweep(Dice dice, Setup setup, Duration load) {
+    /**
+     * @param allowed the recipes whose faults the cluster can have and the store's guarantees cover
+     * @param light whether the load is much lighter than the one with which the points were learned
+     */
+    List<FaultSpec> sweep(Dice dice, Setup setup, List<FaultRecipe> allowed, Duration load, boolean light) {
         IoActivity favourite = activity(dice);
         // Without its leader a cluster waits for an election, in which it reaches few points.
         Aim aim = dice.oneOf(Aim.FOLLOWER, Aim.FOLLOWER, Aim.RANDOM, Aim.LEADER);
@@ -67,11 +72,13 @@ final class IoPointDraw {
         long count = Math.max(1, (load.toMillis() - FIRST_MILLIS - LAST_MILLIS) / (stepMillis + recipe().overheadMillis()));
         // The load lasts until each fault has had one turn. A store that restarts quickly gets further rounds.
         Duration round = Duration.ofMillis(count * stepMillis);
-        List<FaultSpec> faults = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            Map<String, String> parameters = parameters(dice, setup, dice.chance(0.6) ? favourite : activity(dice));
+        var opening = new FaultTimetable(dice, setup, allowed);
+        long first = new FaultSequences(dice, setup, opening, false).open(FIRST_MILLIS);
+        List<FaultSpec> faults = new ArrayList<>(opening.before(load.toMillis()));
+        for (int i = 0; i < count && first + i * stepMillis < load.toMillis(); i++) {
+            Map<String, String> parameters = parameters(dice, setup, dice.chance(0.6) ? favourite : activity(dice), light);
             faults.add(new FaultSpec(FaultKind.IO_POINT, aim.targets(setup).get(0), parameters,
-                    new Trigger.Every(Duration.ofMillis(FIRST_MILLIS + i * stepMillis), round, false),
+                    new Trigger.Every(Duration.ofMillis(first + i * stepMillis), round, false),
                     Duration.ofMillis(LENGTH_MILLIS), true));
         }
         return faults;
@@ -81,12 +88,13 @@ final class IoPointDraw {
         return dice.pick(points.stream().map(Point::activity).distinct().toList());
     }
 
-    private Map<String, String> parameters(Dice dice, Setup setup, IoActivity activity) {
+    private Map<String, String> parameters(Dice dice, Setup setup, IoActivity activity, boolean light) {
         Point point = dice.pick(points.stream().filter(one -> one.activity() == activity).toList());
         IoAction action = dice.weighted(actions(point), WEIGHTS::get);
+        int countMax = light && activity == IoActivity.LOAD ? 1 : Math.min(point.count(), COUNT_MAX);
         Map<String, String> parameters = new TreeMap<>(Map.of("during", activity.text(), "call", point.call(),
                 "file", point.file(), "action", action.text(),
-                "count", Long.toString(dice.scaled(1, Math.min(point.count(), COUNT_MAX)))));
+                "count", Long.toString(dice.scaled(1, countMax))));
         boolean crash = action == IoAction.KILL || action == IoAction.POWER_CUT;
         if ((crash || action == IoAction.DELAY) && dice.chance(0.5)) {
             parameters.put("position", "after");

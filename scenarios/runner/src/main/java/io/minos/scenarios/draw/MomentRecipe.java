@@ -38,6 +38,8 @@ record MomentRecipe(double weight, Aim aim, Function<Dice, Moment> draw, Predica
             during(2, Work.DEFRAGMENTATION, Set.of(FaultKind.DEFRAGMENT)),
             after(3, Work.DEFRAGMENTATION, Set.of(FaultKind.DEFRAGMENT)),
             during(0.5, Work.SNAPSHOT, Set.of(FaultKind.SNAPSHOT)),
+            new MomentRecipe(1, Aim.RANDOM, dice -> new Moment.During(Work.LEADERSHIP_TRANSFER, delay(dice, 0, 1, 2, 5)),
+                    Setup::hasRoles, Set.of(FaultKind.TRANSFER_LEADER)),
             during(1, Work.MEMBERSHIP_CHANGE, MEMBER_CHANGES),
             after(1, Work.MEMBERSHIP_CHANGE, MEMBER_CHANGES));
 

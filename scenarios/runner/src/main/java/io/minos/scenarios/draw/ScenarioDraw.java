@@ -149,8 +149,8 @@ public final class ScenarioDraw {
         }
         List<FaultSpec> series = isSeries ? ExclusiveSeries.of(Dice.of(seed, "faults"), setup, allowed, damage) : List.of();
         faults.addAll(!series.isEmpty() ? series
-                : sweeps ? covered.sweep(points, setup, duration)
-                : churns ? LeaderChurn.of(Dice.of(seed, "faults"), setup, allowed, duration)
+                : sweeps ? covered.sweep(points, setup, allowed, duration, light)
+                : churns ? LeaderChurn.of(Dice.of(seed, "faults"), diceFor.apply("crash"), setup, allowed, duration)
                 : FaultDraw.of(Dice.of(seed, "faults"), setup, allowed, duration));
 
         boolean ownPace = base.cluster().isMaelstrom();
