@@ -34,6 +34,7 @@ my $OPTIONS = 0x1f;    # TRACESYSGOOD, TRACEFORK, TRACEVFORK, TRACECLONE, TRACEE
 my ($NT_PRSTATUS, $NT_ARM_SYSTEM_CALL, $EVENT_STOP, $SIGTRAP, $WALL, $EINTR) = (1, 0x404, 128, 5, 0x40000000, 4);
 my ($AT_FDCWD, $O_CREAT, $O_APPEND, $MS_SYNC, $SECTOR, $PAGE, $PATH_MAX) = (-100, 0x40, 0x400, 4, 512, 4096, 4096);
 my %ERRNO = (EIO => 5, ENOSPC => 28);
+my $SIGSTOP = 19;
 my $TICK = 0.02;
 
 my %wanted = map { $_ => 1 } split /,/, $rule{calls};
@@ -45,6 +46,7 @@ my ($root, @descendants);
 my %threads;    # all that are traced
 my %inside;     # by thread, the selected call that it is in
 my %held;       # by thread, [until when, what to do then]
+my %stopped;    # the threads that SIGSTOP has stopped
 my ($count, $frozen, $done, $ticked) = (0, 0, 0, 0);
 my $parent = getppid;
 
@@ -230,12 +232,21 @@ sub leave {
     $rule{position} eq 'after' ? reach($thread, $call) : finish($thread, $call);
 }
 
+# The signal stays pending in a process that has no thread but the held one.
+sub is_stopped {
+    my ($thread) = @_;
+    return 1 if %stopped;
+    open my $status, '<', "/proc/$thread/status" or return 0;
+    return scalar grep { /^ShdPnd:.*(\w{8})$/ && hex($1) >> ($SIGSTOP - 1) & 1 } <$status>;
+}
+
+# A power cut stops the process first and the disk later. A sync that is held must not reach the disk in between.
 sub release_due {
     my $next = $TICK;
     for my $thread (keys %held) {
         my $left = $held{$thread}[0] - now();
         if ($left <= 0) {
-            take_effect($thread, delete($held{$thread})->[1]);
+            take_effect($thread, delete($held{$thread})->[1]) unless is_stopped($thread);
         } elsif ($left < $next) {
             $next = $left;
         }
@@ -285,6 +296,7 @@ while ($frozen || !$done) {
         $! == $EINTR ? next : last;
     }
     my ($state, $signal, $event) = unpack 'C3', $status;
+    $ticked = 1 if delete $stopped{$thread};
     if ($state != 0x7f) {
         delete $_->{$thread} for \%threads, \%inside, \%held;
     } elsif ($frozen) {
@@ -300,6 +312,7 @@ while ($frozen || !$done) {
             syscall $PTRACE, $SYSCALL, $thread, 0, 0;
         }
     } elsif ($event == $EVENT_STOP && $signal != $SIGTRAP) {
+        $stopped{$thread} = 1;
         syscall $PTRACE, $LISTEN, $thread, 0, 0;    # a paused process stays paused
     } else {
         $threads{$thread} = 1;

@@ -26,6 +26,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The tracer on a real process, which makes each call in a new thread. */
 @Timeout(120)
@@ -127,6 +129,28 @@ final class IoTracerTest {
         assertThat(hit()).isEqualTo(new IoTrace.Hit("write", "3.wal", ""));
         assertThat(data.resolve("3.wal")).isEmptyFile();
         await().until(() -> ProcFs.tracer(writer.pid()) == 0);
+    }
+
+    /** A power cut stops the process a while before its disk. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_held_call_is_not_made_while_its_process_is_stopped(boolean hasOtherThreads) throws Exception {
+        if (!hasOtherThreads) {
+            kill();
+            writer = new ProcessBuilder("sh", "-c", "echo ready; read line; echo 1 >log; read line").directory(data.toFile()).start();
+            assertThat(writer.inputReader().readLine()).isEqualTo("ready");
+        }
+        Duration delay = Duration.ofSeconds(2);
+        trace("write", "log", 1, false, delay, Effect.NONE);
+        send("append log 2");
+        hit();
+
+        Signal.STOP.send(writer.pid());
+        Thread.sleep(delay.plusMillis(300).toMillis());
+        assertThat(data.resolve("log")).isEmptyFile();
+
+        Signal.CONT.send(writer.pid());
+        await().until(() -> data.resolve("log").toFile().length() == 2);
     }
 
     @Test
