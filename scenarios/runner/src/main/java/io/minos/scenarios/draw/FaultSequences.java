@@ -47,8 +47,8 @@ final class FaultSequences {
     }
 
     /**
-     * Adds what a run begins with, and returns when that ends. A single node has no replicas to fall back on, so each
-     * of its runs tests that it syncs before it answers.
+     * Adds what a run begins with, and returns when that ends. A single node has no replicas to fall back on, so it
+     * crashes while its disk is slow. Most such crashes are power cuts, which show whether it syncs before it answers.
      */
     long open(long start) {
         return setup.nodes() == 1 ? crashWhileDisksLag(start) : start;
