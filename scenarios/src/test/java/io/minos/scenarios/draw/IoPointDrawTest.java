@@ -8,22 +8,66 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.IoActivity;
 import io.minos.nemesis.fault.IoPoints;
 import io.minos.nemesis.fault.IoPoints.Point;
+import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class IoPointDrawTest {
     private static final IoPoints LEARNED = new IoPoints(List.of(new Point(IoActivity.LOAD, "write", "wal/*", 5_000),
             new Point(IoActivity.LOAD, "unlink", "snap/*", 1), new Point(IoActivity.DEFRAGMENTATION, "rename", "db.*", 1)));
 
-    private static List<Map<String, String>> drawn(String subject) {
+    private static List<Scenario> scenarios(String subject, IoPoints learned, int seeds) {
         assumeTrue(FaultKind.IO_POINT.missing().isEmpty(), "skipped: this machine cannot trace processes");
         ScenarioDraw draw = ScenarioDraw.of(ScenarioFile.parse("subject.yaml",
-                "name: subject\nworkloads: [{kind: register}]\n" + subject), List.of()).with(LEARNED);
-        return LongStream.rangeClosed(1, 800).mapToObj(draw::draw).flatMap(one -> one.scenario().faults().stream())
-                .filter(fault -> fault.kind() == FaultKind.IO_POINT).map(FaultSpec::parameters).toList();
+                "name: subject\nworkloads: [{kind: register}]\n" + subject), List.of()).with(learned);
+        return LongStream.rangeClosed(1, seeds).mapToObj(draw::draw).map(DrawnScenario::scenario).toList();
+    }
+
+    private static List<Map<String, String>> drawn(String subject) {
+        return scenarios(subject, LEARNED, 800).stream().flatMap(scenario -> ioFaults(scenario).stream()).toList();
+    }
+
+    private static List<Map<String, String>> ioFaults(Scenario scenario) {
+        return scenario.faults().stream().filter(fault -> fault.kind() == FaultKind.IO_POINT).map(FaultSpec::parameters).toList();
+    }
+
+    private static List<Scenario> sweeps(List<Scenario> scenarios) {
+        return scenarios.stream().filter(scenario -> ioFaults(scenario).size() == 12).toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "cluster: {target: etcd}", "cluster: {nodes: 1}"})
+    void the_two_sweeps_of_each_block_continue_where_the_last_ones_ended(String subject) {
+        var learned = new IoPoints(IntStream.range(0, 72).mapToObj(file -> new Point(IoActivity.LOAD, "write", "f" + file, 9)).toList());
+        List<Scenario> all = scenarios(subject, learned, 24);
+
+        for (int first = 0; first < all.size(); first += 8) {
+            assertThat(sweeps(all.subList(first, first + 8))).hasSize(2).allSatisfy(sweep -> {
+                assertThat(sweep.cluster().nodes()).isLessThanOrEqualTo(3);
+                assertThat(sweep.faults()).allMatch(fault -> fault.trigger().first().compareTo(sweep.duration()) < 0);
+            });
+        }
+        assertThat(sweeps(all)).flatMap(IoPointDrawTest::ioFaults).map(fault -> fault.get("file")).hasSize(72).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void a_fault_waits_for_no_more_calls_than_its_load_can_be_expected_to_make() {
+        var learned = new IoPoints(List.of(new Point(IoActivity.LOAD, "fsync", "wal", 12),
+                new Point(IoActivity.COMPACTION, "fsync", "wal", 6), new Point(IoActivity.COMPACTION, "write", "db", 6)));
+        Map<String, Integer> highest = new TreeMap<>();
+        sweeps(scenarios("", learned, 800)).forEach(sweep -> ioFaults(sweep).forEach(fault -> highest.merge(
+                (sweep.rate() < 50 ? "light " : "") + fault.get("during") + " " + fault.get("file"),
+                Integer.parseInt(fault.get("count")), Math::max)));
+
+        assertThat(highest).isEqualTo(Map.of("load wal", 4, "compaction wal", 6, "compaction db", 6,
+                "light load wal", 1, "light compaction wal", 2, "light compaction db", 6));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.minos.scenarios.draw;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.random.RandomGenerator;
@@ -66,6 +67,15 @@ public record Dice(RandomGenerator random) {
     /** Returns the time until an event that happens once in {@code mean} on average. */
     public long exponential(long mean) {
         return Math.round(-StrictMath.log(1 - random.nextDouble()) * mean);
+    }
+
+    /** Returns the elements in a random order. */
+    <T> List<T> shuffled(List<T> all) {
+        List<T> order = new ArrayList<>(all);
+        for (int left = order.size(); left > 1; left--) {
+            Collections.swap(order, left - 1, random.nextInt(left));
+        }
+        return order;
     }
 
     /** Returns {@code count} of the elements, in their order. */

@@ -20,14 +20,18 @@ import java.util.stream.Stream;
 
 /**
  * Draws faults at a store's I/O points. A point that occurs once is as likely as one that occurs all the time. A crash
- * window is a small part of the points, so besides the single faults among others, some runs are a sweep: one point
- * after the other.
+ * window is a small part of the points, so besides the single faults among others, some runs are a sweep. Each sweep
+ * tries the next points of an {@link IoPointDeck}, one after the other.
  */
 final class IoPointDraw {
-    private static final double SWEEPS = 0.25;
+    private static final int POINTS_PER_SWEEP = 12;
     private static final String ANY_CALL = "any";
     /** A later call of the load is like an earlier one, and takes longer to reach. */
     private static final int COUNT_MAX = 30;
+    /** The load's calls were counted for three times as long as a fault waits for them. */
+    private static final int LEARNED_LOAD_PER_WAIT = 3;
+    /** Where the load makes the same call, most of those that were counted during an activity were the load's. */
+    private static final int CALLS_PER_CALL_OF_ACTIVITY = 3;
     private static final long LENGTH_MILLIS = 200;
     private static final long FIRST_MILLIS = 1_000;
     private static final long LAST_MILLIS = 1_500;
@@ -41,6 +45,9 @@ final class IoPointDraw {
     /** Those at which some action is allowed. */
     private final List<Point> points;
 
+    /** @param load how long the load has to last for each fault to have its turn */
+    record Sweep(List<FaultSpec> faults, Duration load) {}
+
     /** @param learned if there are none, any call on any file stands in for them */
     IoPointDraw(Subject subject, IoPoints learned) {
         this.subject = subject;
@@ -52,46 +59,48 @@ final class IoPointDraw {
     /** Returns the recipe for single faults among others. */
     FaultRecipe recipe() {
         return new FaultRecipe(FaultKind.IO_POINT, FaultRecipe.Role.OUTAGE, 3, Aim.LEADER, Aim.FOLLOWER)
-                .with((dice, setup) -> parameters(dice, setup, activity(dice), false)).onlyIf(setup -> !points.isEmpty());
+                .with((dice, setup) -> parameters(dice, setup, anyPoint(dice), false)).onlyIf(setup -> hasPoints());
     }
 
-    boolean isSweep(Dice dice) {
-        return !points.isEmpty() && dice.chance(SWEEPS);
+    boolean hasPoints() {
+        return !points.isEmpty();
     }
 
     /**
+     * @param number counts the sweeps of earlier seeds
      * @param allowed the recipes whose faults the cluster can have and the store's guarantees cover
      * @param light whether the load is much lighter than the one with which the points were learned
      */
-    List<FaultSpec> sweep(Dice dice, Setup setup, List<FaultRecipe> allowed, Duration load, boolean light) {
-        IoActivity favourite = activity(dice);
+    Sweep sweep(long number, Dice dice, Setup setup, List<FaultRecipe> allowed, boolean light) {
         // Without its leader a cluster waits for an election, in which it reaches few points.
         Aim aim = dice.oneOf(Aim.FOLLOWER, Aim.FOLLOWER, Aim.RANDOM, Aim.LEADER);
         long pauseMillis = aim == Aim.FOLLOWER && setup.nodes() > 1 ? 200 : 200 + setup.electionMillis();
         long stepMillis = LENGTH_MILLIS + pauseMillis;
-        long count = Math.max(1, (load.toMillis() - FIRST_MILLIS - LAST_MILLIS) / (stepMillis + recipe().overheadMillis()));
-        // The load lasts until each fault has had one turn. A store that restarts quickly gets further rounds.
-        Duration round = Duration.ofMillis(count * stepMillis);
         var opening = new FaultTimetable(dice, setup, allowed);
         long first = new FaultSequences(dice, setup, opening, false).open(FIRST_MILLIS);
-        List<FaultSpec> faults = new ArrayList<>(opening.before(load.toMillis()));
-        for (int i = 0; i < count && first + i * stepMillis < load.toMillis(); i++) {
-            Map<String, String> parameters = parameters(dice, setup, dice.chance(0.6) ? favourite : activity(dice), light);
-            faults.add(new FaultSpec(FaultKind.IO_POINT, aim.targets(setup).get(0), parameters,
-                    new Trigger.Every(Duration.ofMillis(first + i * stepMillis), round, false),
-                    Duration.ofMillis(LENGTH_MILLIS), true));
+        List<FaultSpec> faults = new ArrayList<>(opening.before(first));
+        var deck = new IoPointDeck(points);
+        for (int i = 0; i < POINTS_PER_SWEEP; i++) {
+            IoPointDeck.Card card = deck.at(number * POINTS_PER_SWEEP + i);
+            // The visits of a point share out the actions among them, as neighbouring seeds do with other choices.
+            Point point = card.point();
+            Dice forVisit = Dice.of(card.visit() + 1, String.join(" ", point.activity().text(), point.call(), point.file()));
+            faults.add(new FaultSpec(FaultKind.IO_POINT, aim.targets(setup).get(0), parameters(forVisit, setup, point, light),
+                    new Trigger.After(Duration.ofMillis(first + i * stepMillis)), Duration.ofMillis(LENGTH_MILLIS), true));
         }
-        return faults;
+        // Restarts make the faults late, and the load then goes on until the last one is over.
+        return new Sweep(faults, Duration.ofMillis(first + POINTS_PER_SWEEP * stepMillis + LAST_MILLIS));
     }
 
-    private IoActivity activity(Dice dice) {
-        return dice.pick(points.stream().map(Point::activity).distinct().toList());
+    private Point anyPoint(Dice dice) {
+        IoActivity activity = dice.pick(points.stream().map(Point::activity).distinct().toList());
+        return dice.pick(points.stream().filter(one -> one.activity() == activity).toList());
     }
 
-    private Map<String, String> parameters(Dice dice, Setup setup, IoActivity activity, boolean light) {
-        Point point = dice.pick(points.stream().filter(one -> one.activity() == activity).toList());
+    private Map<String, String> parameters(Dice dice, Setup setup, Point point, boolean light) {
+        IoActivity activity = point.activity();
         IoAction action = dice.weighted(actions(point), WEIGHTS::get);
-        int countMax = light && activity == IoActivity.LOAD ? 1 : Math.min(point.count(), COUNT_MAX);
+        int countMax = Math.max(1, Math.min(reachableCount(point, light), COUNT_MAX));
         Map<String, String> parameters = new TreeMap<>(Map.of("during", activity.text(), "call", point.call(),
                 "file", point.file(), "action", action.text(),
                 "count", Long.toString(dice.scaled(1, countMax))));
@@ -106,10 +115,21 @@ final class IoPointDraw {
         }
         if (activity == IoActivity.COMPACTION) {
             parameters.put("keep", dice.oneOf("0", "0", "0", "10"));
-        } else if (activity == IoActivity.START) {
-            parameters.put("down", dice.oneOf("0s", "0s", "300ms", "1s"));
+        } else if (activity == IoActivity.START && setup.nodes() > 1) {
+            // The points were learned from a node that was down for 2 s, and some come only while it catches up.
+            parameters.put("down", dice.oneOf("0s", "300ms", "1s", "2s"));
         }
         return parameters;
+    }
+
+    /** Returns about how many of the point's calls a fault sees. A light load adds few to those of the activity. */
+    private int reachableCount(Point point, boolean light) {
+        if (point.activity() == IoActivity.LOAD) {
+            return light ? 1 : point.count() / LEARNED_LOAD_PER_WAIT;
+        }
+        boolean loadMakesIt = points.stream().anyMatch(other -> other.activity() == IoActivity.LOAD
+                && other.call().equals(point.call()) && other.file().equals(point.file()));
+        return light && loadMakesIt ? point.count() / CALLS_PER_CALL_OF_ACTIVITY : point.count();
     }
 
     private List<IoAction> actions(Point point) {

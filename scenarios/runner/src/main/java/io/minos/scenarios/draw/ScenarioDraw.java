@@ -28,6 +28,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Draws scenarios for one store. The same seed gives the same scenario on machines that allow the same faults. */
@@ -42,14 +44,15 @@ public final class ScenarioDraw {
     private static final int USUAL_NODES = 3;
     /** Under a light load, what a node did last before its crash is not covered up by later writes. */
     private static final double LIGHT_SWEEPS = 0.25;
-    /** It also leaves the processors to a node that starts. */
-    private static final double LIGHT_SWEEPS_OF_SLOW_NODES = 0.5;
     private static final double LIGHT_RATE = 20;
+    /** Nearly every fault of a sweep restarts a node, so the load leaves the processors to one that starts slowly. */
+    private static final double SWEEP_RATE_OF_SLOW_NODES = 100;
     private static final Duration SLOW_START = Duration.ofSeconds(1);
     /** Each seed of a block takes another slot, which decides its size and whether it is a special kind of run. */
     private static final int SERIES_SLOT = 1;
     /** These are a {@link LeaderChurn} if nodes start slowly. */
     private static final List<Integer> CHURN_SLOTS = List.of(2, 3, 4);
+    private static final int SWEEPS_PER_BLOCK = 2;
     private static final long TIMEOUT_MIN_MILLIS = 600;
     /** A node that has just started needs this long for all clients' TLS handshakes, and each timeout causes another. */
     private static final long HANDSHAKE_MILLIS = 4_000;
@@ -108,24 +111,24 @@ public final class ScenarioDraw {
     public DrawnScenario draw(long seed) {
         Scenario base = subject.scenario();
         int slot = Dice.of(seed, "nodes").between(0, StratifiedRandom.BLOCK - 1);
-        int nodes = subject.sizes().get(slot % subject.sizes().size());
+        int nodes = nodes(slot);
         Duration start = subject.program().map(StoreProgram::startTime).orElse(Duration.ZERO);
         boolean startsSlowly = start.compareTo(SLOW_START) >= 0;
-        boolean isSeries = slot == SERIES_SLOT && nodes >= USUAL_NODES;
-        boolean churns = CHURN_SLOTS.contains(slot) && startsSlowly && nodes == USUAL_NODES && !subject.hasBackends()
-                && subject.offer().lacks(Capability.LEADER).isEmpty();
+        boolean isSeries = isSeries(slot);
+        boolean churns = churns(slot, startsSlowly);
         // The few churn runs of a block divide each range among themselves, so that no choice is missing from all.
         Function<String, Dice> diceFor = aspect -> churns
                 ? new Dice(new StratifiedRandom(seed, aspect, CHURN_SLOTS.indexOf(slot), CHURN_SLOTS.size())) : Dice.of(seed, aspect);
         Dice dice = diceFor.apply("load");
         Dice points = Dice.of(seed, "io-points");
-        boolean sweeps = ioPoints.isSweep(points) && !isSeries && !churns;
+        OptionalLong sweep = sweepNumber(seed, slot, startsSlowly);
+        boolean sweeps = sweep.isPresent();
         Dice forSettings = diceFor.apply("settings");
         Map<String, String> flags = sweeps ? settings.forSweep(forSettings) : churns ? settings.withQuickElections(forSettings)
                 : isSeries ? settings.withLongLog(forSettings) : settings.any(forSettings);
         Subject configured = subject.with(flags);
         IoPointDraw covered = ioPointsByPromises.computeIfAbsent(configured.promises(), any -> new IoPointDraw(configured, learned));
-        boolean light = points.chance(startsSlowly ? LIGHT_SWEEPS_OF_SLOW_NODES : LIGHT_SWEEPS) && sweeps;
+        boolean light = points.chance(LIGHT_SWEEPS) && sweeps;
         List<Workload> load = load(diceFor.apply("workloads"), light,
                 churns ? LeaderChurn.WORKLOADS : isSeries ? ExclusiveSeries.WORKLOADS : Set.of());
         Duration election = subject.program().flatMap(program -> program.electionTimeout(flags))
@@ -148,17 +151,22 @@ public final class ScenarioDraw {
             duration = duration.plus(start.multipliedBy(LOAD_PER_START)).plus(churns ? LeaderChurn.EXTRA_LOAD : Duration.ZERO);
         }
         List<FaultSpec> series = isSeries ? ExclusiveSeries.of(Dice.of(seed, "faults"), setup, allowed, damage) : List.of();
-        faults.addAll(!series.isEmpty() ? series
-                : sweeps ? covered.sweep(points, setup, allowed, duration, light)
-                : churns ? LeaderChurn.of(Dice.of(seed, "faults"), diceFor.apply("crash"), setup, allowed, duration)
-                : FaultDraw.of(Dice.of(seed, "faults"), setup, allowed, duration));
+        if (sweeps && covered.hasPoints()) {
+            IoPointDraw.Sweep drawn = covered.sweep(sweep.getAsLong(), points, setup, allowed, light);
+            faults.addAll(drawn.faults());
+            duration = Collections.max(List.of(duration, drawn.load()));
+        } else {
+            faults.addAll(!series.isEmpty() ? series
+                    : churns ? LeaderChurn.of(Dice.of(seed, "faults"), diceFor.apply("crash"), setup, allowed, duration)
+                    : FaultDraw.of(Dice.of(seed, "faults"), setup, allowed, duration));
+        }
 
         boolean ownPace = base.cluster().isMaelstrom();
         var cluster = new Scenario.Cluster(base.cluster().target(), nodes, flags, diskBytes(faults),
                 base.cluster().hosts(), connections(Dice.of(seed, "connections"), setup, !(isSeries && startsSlowly)));
         var scenario = new Scenario(NAME, "drawn from seed " + seed, cluster, load, faults, duration,
                 ownPace ? base.rate() : light ? LIGHT_RATE : churns ? dice.pick(LeaderChurn.RATES)
-                        : rate(dice, setup, startsSlowly || electsSlowly),
+                        : sweeps && startsSlowly ? SWEEP_RATE_OF_SLOW_NODES : rate(dice, setup, startsSlowly || electsSlowly),
                 ownPace ? base.concurrency() : clients(dice, churns) + WorkloadDraw.waitingClients(load),
                 ownPace ? base.timeout() : timeout(dice, setup, churns, startsSlowly && cluster.connections().tls()),
                 subject.offer().supports(F.COMPACT) && !ownPace ? compactEvery(dice) : Duration.ZERO,
@@ -167,6 +175,31 @@ public final class ScenarioDraw {
         Scenario drawn = Dice.of(seed, "held-back").chance(KEEPS_HELD_BACK) ? scenario
                 : knownBugs.map(triggers -> triggers.withoutCorruption(scenario)).orElse(scenario);
         return new DrawnScenario(ScenarioText.of(drawn).toString(), drawn);
+    }
+
+    private int nodes(int slot) {
+        return subject.sizes().get(slot % subject.sizes().size());
+    }
+
+    private boolean isSeries(int slot) {
+        return slot == SERIES_SLOT && nodes(slot) >= USUAL_NODES;
+    }
+
+    private boolean churns(int slot, boolean startsSlowly) {
+        return CHURN_SLOTS.contains(slot) && startsSlowly && nodes(slot) == USUAL_NODES && !subject.hasBackends()
+                && subject.offer().lacks(Capability.LEADER).isEmpty();
+    }
+
+    /**
+     * Returns how many sweeps come before this seed's, or nothing if it is not a sweep. The slots that have no other
+     * purpose take turns, except the last: it has the most nodes, which only slow down a fault within one of them.
+     */
+    private OptionalLong sweepNumber(long seed, int slot, boolean startsSlowly) {
+        List<Integer> free = IntStream.range(0, StratifiedRandom.BLOCK - 1)
+                .filter(one -> ioPoints.hasPoints() && !isSeries(one) && !churns(one, startsSlowly)).boxed().toList();
+        long first = Math.floorDiv(seed - 1, StratifiedRandom.BLOCK) * SWEEPS_PER_BLOCK;
+        return LongStream.range(first, first + SWEEPS_PER_BLOCK)
+                .filter(number -> !free.isEmpty() && free.get(Math.floorMod(number, free.size())) == slot).findFirst();
     }
 
     private List<Workload> load(Dice dice, boolean light, Set<String> always) {
