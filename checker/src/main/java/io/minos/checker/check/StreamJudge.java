@@ -248,7 +248,13 @@ final class StreamJudge {
     private void leftOut(String summary, String key, long after, long by, boolean deletion, @Nullable Response at, List<Known> knowns) {
         boolean below = after < timeline.compactRevisionMax();
         String shape = deletion && timeline.compactedWithin(after, by) ? Shapes.DELETION_AT_COMPACTION : below ? Shapes.GAP_BELOW_COMPACTION : null;
-        anomaly(below ? "compacted" : "reliable", gap(shape), summary, key, at, knowns);
+        anomaly(below ? "compacted" : "reliable", at == null ? gapUpTo(by, shape) : gap(shape), summary, key, at, knowns);
+    }
+
+    /** As {@link #gap}, but names a gap without another shape as overtaken if only requested progress has passed it. */
+    private @Nullable String gapUpTo(long revision, @Nullable String shape) {
+        boolean overtaken = revision > Math.max(lastRevision, ownBookmark);
+        return gap(overtaken && shape == null ? Shapes.PROGRESS_OUT_OF_STEP : shape);
     }
 
     private @Nullable String gap(@Nullable String shape) {
@@ -298,8 +304,7 @@ final class StreamJudge {
         String kind = below ? "compacted" : beforeFirst && watch.startRevision() > 0 ? "resumable" : "reliable";
         String summary = "Never delivered: " + known + (below ? ", compacted since, without the watch being cancelled" : "") + "; the stream went on to revision " + Math.max(lastRevision, bookmark) + ".";
         String shape = known.delete() && timeline.compactedAt(known.revision()) ? Shapes.DELETION_AT_COMPACTION : below ? Shapes.GAP_BELOW_COMPACTION : null;
-        boolean overtaken = known.revision() > Math.max(lastRevision, ownBookmark);
-        anomaly(kind, gap(overtaken && shape == null ? Shapes.PROGRESS_OUT_OF_STEP : shape), summary, known.key(), null, List.of(known));
+        anomaly(kind, gapUpTo(known.revision(), shape), summary, known.key(), null, List.of(known));
     }
 
     /** A stream that we ended must have been told, by then, of what happened long enough before. */

@@ -235,6 +235,24 @@ class WatchRequestsCheckTest {
                 + "{type:'put',kv:{key:'~/d',value:'4',create:6,mod:6,version:1}},{type:'delete',kv:{key:'~/d',mod:6}}]}", "none");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {progress:true,watchId:-1} | progress-out-of-step
+            {progress:true}            |
+            """)
+    void a_deletion_of_unknown_revision_is_named_as_overtaken_only_by_requested_progress(String progress, String shape) {
+        ok(F.WRITE, "{key:'~/a',value:'1'}", "{}", 2);
+        add("1", Event.Type.INVOKE, F.DELETE, json("{key:'~/a'}"), 0);
+        add("1", Event.Type.INFO, F.DELETE, json("{key:'~/a'}"), 0);
+        ok(F.READ, "{key:'~/a'}", "{kv:null}", 5);
+        CheckResult result = judge("v {askProgress:true}; v< CREATED; v< {events:[A2]}; v< " + progress);
+
+        assertThat(result.anomalies()).singleElement().satisfies(anomaly -> {
+            assertThat(anomaly.summary()).startsWith("The deletion of ~/a after revision 2 and by revision 5");
+            assertThat(anomaly.shape()).isEqualTo(shape);
+        });
+    }
+
     @Test
     void an_event_that_only_requested_progress_has_passed_is_named_as_overtaken() {
         writes();
