@@ -66,9 +66,8 @@ public record ExcusingCheck(Check check, Scope scope, boolean violatedByLoss) im
         Guarantees guarantees = Guarantees.of(history);
         var periods = new ExcusePeriods(history, kind -> isExcusedBy(kind, guarantees));
         if (periods.isEmpty()) return whole;
-        // A lost write does not come back, so it does not explain a read that missed what a later one observed.
         var uncovered = new ExcusePeriods(history, kind -> !guarantees.covers(kind));
-        List<Anomaly> standing = whole.anomalies().stream().filter(anomaly -> anomaly.kind().equals("stale")
+        List<Anomaly> standing = whole.anomalies().stream().filter(anomaly -> isStaleRead(anomaly)
                 ? uncovered.excuse(anomaly).isEmpty()
                 : scope == Scope.WHOLE_HISTORY && periods.excuse(anomaly).isEmpty()).toList();
         Ruling ruling = new Ruling(whole.check(), whole.promise(), history);
@@ -91,6 +90,11 @@ public record ExcusingCheck(Check check, Scope scope, boolean violatedByLoss) im
         if (scope == Scope.ANY_PREFIX) ruling.doubt("nothing is left to check outside the faults; " + excused);
         else ruling.fact(WHOLLY_EXCUSED, true);
         return ruling.result(excused);
+    }
+
+    /** A lost write does not come back, so it does not explain a read that missed what a later one observed. */
+    static boolean isStaleRead(Anomaly anomaly) {
+        return anomaly.kind().equals("stale");
     }
 
     /** A waiver of the violations that stand must clear neither the check's doubts nor the violations that were left out. */

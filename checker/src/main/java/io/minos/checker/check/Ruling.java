@@ -43,6 +43,8 @@ public final class Ruling {
     private final Set<String> doubts = new LinkedHashSet<>();
     private final Map<String, Object> facts = new LinkedHashMap<>();
     private long anomalyCount;
+    /** Null until there is an anomaly. */
+    private @Nullable UnexcusedExamples unexcused;
 
     /** A counterexample that was not shrunk lists only what could not come next, so it looks smaller than any that was. */
     private static boolean lacksPremises(Anomaly anomaly) {
@@ -71,6 +73,10 @@ public final class Ruling {
         anomalyCount++;
         Anomaly known = withProbeKey(anomaly.impossible() == null ? anomaly.with(Culprits.of(anomaly, history)) : anomaly);
         alike.computeIfAbsent(Culprits.fingerprint(check, known, history), absent -> new Alike()).add(known);
+        if (unexcused == null) {
+            unexcused = new UnexcusedExamples(history);
+        }
+        unexcused.offer(known);
         int at = anomalies.size();
         while (at > 0 && !known.onProbeKey() && anomalies.get(at - 1).onProbeKey()) at--;
         anomalies.add(at, known);
@@ -145,13 +151,14 @@ public final class Ruling {
         return String.join("; ", doubts.stream().limit(DOUBTS_SHOWN_MAX).toList()) + more;
     }
 
-    /** Sees to it that the smallest of each fingerprint is among the anomalies, in place of the last ones. */
+    /** Sees to it that the smallest of each fingerprint and the {@link UnexcusedExamples} are listed, in place of the last anomalies. */
     private List<Violations> violations() {
         List<Violations> violations = new ArrayList<>();
-        List<Anomaly> smallest = alike.values().stream().map(each -> Objects.requireNonNull(each.smallest)).toList();
-        List<Anomaly> missing = smallest.stream().filter(each -> !anomalies.contains(each)).toList();
+        List<Anomaly> needed = Stream.concat(alike.values().stream().map(each -> Objects.requireNonNull(each.smallest)),
+                Objects.requireNonNull(unexcused).examples().stream()).distinct().toList();
+        List<Anomaly> missing = needed.stream().filter(each -> !anomalies.contains(each)).toList();
         for (int i = anomalies.size() - 1; i > 0 && anomalies.size() + missing.size() > ANOMALIES_MAX; i--) {
-            if (!smallest.contains(anomalies.get(i))) anomalies.remove(i);
+            if (!needed.contains(anomalies.get(i))) anomalies.remove(i);
         }
         anomalies.addAll(missing);
         alike.forEach((fingerprint, each) -> violations.add(new Violations(fingerprint, each.count, anomalies.indexOf(each.smallest))));

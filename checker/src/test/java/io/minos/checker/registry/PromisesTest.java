@@ -20,17 +20,20 @@ import io.minos.checker.history.ObjectAction;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.txn.ConsistencyModel;
+import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A store is judged by what it promises. The histories are in the notation of {@link Notation}. */
 class PromisesTest {
@@ -252,8 +255,22 @@ class PromisesTest {
                 .isEqualTo(Verdict.INVALID);
     }
 
-    /** Returns a check that blames this operation, behind the excuses of the promises. */
-    private static Check excusing(Guarantees promises, long operation) {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_violation_that_no_fault_excuses_stands_behind_more_excused_ones_than_a_result_lists(boolean durable) {
+        var promises = durable ? linearizable(true, "power-cut") : linearizable(false);
+        History history = History.of(events(promises, "fault f1 power-cut n1 | healed f1 true | 0 r old 7 | +5000 | 0 r new 7"));
+        long[] blamed = new long[50];
+        Arrays.fill(blamed, history.operations().get(0).index());
+
+        assertThat(excusing(promises, blamed).check(history, Budget.unlimited()).verdict()).isEqualTo(Verdict.VALID);
+        blamed[40] = history.operations().get(1).index();
+        assertThat(excusing(promises, blamed).check(history, Budget.unlimited()).anomalies())
+                .map(Anomaly::operations).containsExactly(List.of(blamed[40]));
+    }
+
+    /** Returns a check that blames each of these operations, behind the excuses of the promises. */
+    private static Check excusing(Guarantees promises, long... operations) {
         return ExcusingCheck.around(new Check() {
             @Override
             public String name() {
@@ -263,7 +280,9 @@ class PromisesTest {
             @Override
             public CheckResult check(History history, Budget budget) {
                 Ruling ruling = new Ruling(name(), "", history);
-                ruling.anomaly("out-of-bounds", "It read 7.", null, List.of(operation), List.of());
+                for (long operation : operations) {
+                    ruling.anomaly("out-of-bounds", "It read 7.", null, List.of(operation), List.of());
+                }
                 return ruling.result("");
             }
         }, ExcusingCheck.Scope.WHOLE_HISTORY, true, promises);
