@@ -82,6 +82,9 @@ public record ExcusingCheck(Check check, Scope scope, boolean violatedByLoss) im
             if (result.verdict() == Verdict.VALID) passed++;
             else if (result.facts().containsKey(Ruling.UNFINISHED)) ruling.unfinished(result.reason());
         }
+        if (scope == Scope.WHOLE_HISTORY && whole.facts().get(Ruling.UNFINISHED) instanceof String reason) {
+            ruling.unfinished(reason);
+        }
         String excused = excused(whole, periods, guarantees);
         ruling.fact(EXCUSED, excused);
         if (passed > 0) {

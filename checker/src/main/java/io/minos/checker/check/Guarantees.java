@@ -156,6 +156,11 @@ public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durabl
         return history.derived(Guarantees.class, whole -> of(whole.run()));
     }
 
+    /** Returns whether some fault can excuse a violation. A check must then not stop at its first ones. */
+    public boolean allowsExcuses() {
+        return !durable || !faults.equals(Coverage.ALL);
+    }
+
     /** @throws HarnessFailure one line, if the run event states them wrongly */
     public static Guarantees of(JsonNode run) {
         JsonNode value = run.path(FIELD);

@@ -33,6 +33,8 @@ final class ResponseContents {
     private final boolean hasRevisions;
     /** If not, {@link UnversionedWatches} judges the events. */
     private final boolean streamsHaveRevisions;
+    /** If so, a value that was never written is not left to another check, whose violation a fault could excuse. */
+    private final boolean allowsExcuses;
 
     ResponseContents(History history, Ruling ruling) {
         this.history = history;
@@ -46,6 +48,7 @@ final class ResponseContents {
         omitted = OmittedFields.of(history);
         streamsHaveRevisions = Told.hasRevisions(history);
         hasRevisions = new KeyVersions().concerns(history);
+        allowsExcuses = Guarantees.of(history).allowsExcuses();
     }
 
     /** @param operation one that was answered */
@@ -149,12 +152,24 @@ final class ResponseContents {
             long reads = txn.ops().stream().filter(ObjectAction.ListOp::isRead).count();
             if (reads != txn.lists().size()) {
                 malformed(operation, "wrong-count", "has " + Quantity.of(txn.lists().size(), "list") + " for " + Quantity.of(reads, "read"));
+            } else if (allowsExcuses) {
+                appended(operation, txn, txn.lists().iterator());
             }
         } else if (action instanceof ObjectAction.Balances read && read.balances() != null) {
             List<String> accounts = read.balances().stream().map(ObjectAction.Balance::account).toList();
             accounts.stream().filter(account -> !read.keys().contains(account)).findFirst()
                     .ifPresent(account -> malformed(operation, "other-key", "shows " + account + ", which it did not ask for"));
             distinct(operation, accounts);
+        }
+    }
+
+    private void appended(Operation operation, ObjectAction.ListTxn txn, Iterator<ObjectAction.Elements> lists) {
+        WrittenValues values = WrittenValues.of(history);
+        for (ObjectAction.ListOp op : txn.ops()) {
+            if (op.isRead()) {
+                lists.next().elements().stream().filter(element -> !values.wasAppended(op.key(), element)).findFirst().ifPresent(element ->
+                        malformed(operation, "unwritten", "shows " + element + " in " + op.key() + ", which no request had appended"));
+            }
         }
     }
 
@@ -240,7 +255,11 @@ final class ResponseContents {
             if (response.compactRevision() != 0 && !response.canceled()) {
                 malformed(watch, response.index(), "watch-flags", "reports a compaction and does not cancel the watch");
             }
-            if (streamsHaveRevisions) response.events().forEach(event -> event(watch, response, event));
+            if (streamsHaveRevisions) {
+                response.events().forEach(event -> event(watch, response, event));
+            } else if (allowsExcuses) {
+                response.events().stream().filter(event -> !event.delete()).forEach(event -> written(watch, response.index(), event.kv()));
+            }
         }
     }
 
@@ -278,9 +297,10 @@ final class ResponseContents {
         written(operation, line, kv);
     }
 
-    /** A value with a mod revision is left to {@link KeyVersions}, which demands more of it. */
+    /** A value with a mod revision is left to {@link KeyVersions}, which demands more of it, or in a key space of calls to the model. */
     private void written(Operation operation, long line, Kv kv) {
-        if (kv.mod() > 0 && hasRevisions) return;
+        boolean ofCalls = operation.action() instanceof Action.Watch watch && watch.binary();
+        if (kv.mod() > 0 && hasRevisions && (!allowsExcuses || ofCalls)) return;
         WrittenValues values = WrittenValues.of(history);
         if (values.mayBeWrittenBy(kv, line) || ForeignWrites.of(history).mayOwn(kv.key())) return;
         Optional<Operation> failed = values.failedWrite(kv);

@@ -106,6 +106,15 @@ public final class Ruling {
         anomaly(new Anomaly(kind, summary, key, List.copyOf(new TreeSet<>(operations)), steps).with(impossible));
     }
 
+    /** Adds the anomalies of a part of the check that has its own result, and whether that part was finished. */
+    public void include(CheckResult part) {
+        part.anomalies().forEach(this::anomaly);
+        anomalyCount += part.anomalyCount() - part.anomalies().size();
+        if (part.facts().get(UNFINISHED) instanceof String reason) {
+            unfinished(reason);
+        }
+    }
+
     /** Something that keeps the promise from being judged. */
     public void doubt(String reason) {
         doubts.add(reason);

@@ -30,6 +30,8 @@ public final class TxnsCheck implements Check {
             List.of(Map.entry(ConsistencyModel.STRICT_SERIALIZABLE, ConsistencyModel.STRONG_SESSION_SERIALIZABLE),
                     Map.entry(ConsistencyModel.STRONG_SNAPSHOT_ISOLATION, ConsistencyModel.STRONG_SESSION_SNAPSHOT_ISOLATION)));
 
+    private static final int EXCUSABLE_MAX = 10_000;
+
     private final String name;
     private final Txns txns;
     private final List<ConsistencyModel> promised;
@@ -65,7 +67,8 @@ public final class TxnsCheck implements Check {
     public CheckResult check(History history, Budget budget) {
         String models = promised.stream().map(Object::toString).collect(Collectors.joining(" and "));
         Ruling ruling = new Ruling(name, "The transactions' reads and writes are consistent with a store that is " + models + ".", history);
-        TxnReport report = TxnAnalysis.of(txns, Options.NOTHING_GRANTED, budget);
+        TxnReport report = Guarantees.of(history).allowsExcuses() ? explainAll(budget, ruling)
+                : TxnAnalysis.of(txns, Options.NOTHING_GRANTED, budget);
         SerializableTxn.tell(report, ruling);
         List<TxnAnomaly> breaches = report.anomalies().stream().filter(anomaly -> forbidden(anomaly.kind())).toList();
         breaches.forEach(breach -> SerializableTxn.tell(breach, ruling));
@@ -77,6 +80,17 @@ public final class TxnsCheck implements Check {
         String allowed = report.anomalies().stream().map(TxnAnomaly::kind).filter(kind -> !forbidden(kind)).map(Object::toString).distinct().collect(Collectors.joining(", "));
         String dependencies = Quantity.of(report.transactions(), "transaction") + ", " + models;
         return ruling.result(dependencies + (allowed.isEmpty() ? "" : ", which allows the observed " + allowed));
+    }
+
+    /** Only an anomaly that is explained can be compared with the faults that may excuse it. */
+    private TxnReport explainAll(Budget budget, Ruling ruling) {
+        TxnReport report = TxnAnalysis.of(txns, Options.NOTHING_GRANTED, budget, EXCUSABLE_MAX);
+        report.counts().forEach((kind, count) -> {
+            if (count >= EXCUSABLE_MAX && forbidden(kind)) {
+                ruling.unfinished("only the first " + EXCUSABLE_MAX + " anomalies of the kind " + kind + " were examined");
+            }
+        });
+        return report;
     }
 
     private boolean forbidden(Phenomenon phenomenon) {

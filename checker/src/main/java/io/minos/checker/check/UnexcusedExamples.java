@@ -17,7 +17,7 @@ final class UnexcusedExamples {
 
     UnexcusedExamples(History history) {
         Guarantees guarantees = Guarantees.of(history);
-        if (guarantees.durable() && guarantees.faults().equals(Guarantees.Coverage.ALL)) {
+        if (!guarantees.allowsExcuses()) {
             return;
         }
         var uncovered = new ExcusePeriods(history, kind -> !guarantees.covers(kind));

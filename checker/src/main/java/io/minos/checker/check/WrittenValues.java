@@ -32,6 +32,9 @@ final class WrittenValues {
                 }
             } else if (operation.action() instanceof ObjectAction object) {
                 objects.addAll(object.keys());
+                if (object instanceof ObjectAction.ListTxn txn) {
+                    txn.ops().stream().filter(op -> !op.isRead()).forEach(op -> add(op.key(), op.append(), operation));
+                }
             } else {
                 Changes.requested(operation).forEach(change -> add(change.key(), change.value(), operation));
             }
@@ -53,6 +56,11 @@ final class WrittenValues {
             if (writer.index() < index && Changes.mayMakeRevision(writer)) return true;
         }
         return false;
+    }
+
+    /** Returns whether any request has appended the element to the list, whatever became of that request. */
+    boolean wasAppended(String list, String element) {
+        return writers.containsKey(new Fact(list, element));
     }
 
     /** Returns a request for this value that certainly had no effect, if all requests for it are of that kind. */

@@ -13,18 +13,21 @@ final class Findings {
     static final int EXPLAINED_MAX = 8;
 
     private final Txns txns;
+    private final int explainedMax;
     private final Map<Phenomenon, Long> counts = new EnumMap<>(Phenomenon.class);
     private final Set<Phenomenon> byValues = EnumSet.noneOf(Phenomenon.class);
     private final List<TxnAnomaly> explained = new ArrayList<>();
 
-    Findings(Txns txns) {
+    /** @param explainedMax of each kind */
+    Findings(Txns txns, int explainedMax) {
         this.txns = txns;
+        this.explainedMax = explainedMax;
     }
 
     /** One more, of this key. @param words asked for only if it is explained */
     void add(Phenomenon kind, int key, Function<Story, String> words) {
         byValues.add(kind);
-        if (counts.merge(kind, 1L, Long::sum) > EXPLAINED_MAX) return;
+        if (counts.merge(kind, 1L, Long::sum) > explainedMax) return;
         Story story = new Story(txns);
         String summary = words.apply(story);
         explained.add(new TxnAnomaly(kind, kind == Phenomenon.REVISION_ORDER, txns.names().key(key), story.ids(), List.of(), summary, story.cast()));
@@ -38,7 +41,7 @@ final class Findings {
     }
 
     boolean full(Phenomenon kind) {
-        return counts.getOrDefault(kind, 0L) >= EXPLAINED_MAX;
+        return counts.getOrDefault(kind, 0L) >= explainedMax;
     }
 
     Map<Phenomenon, Long> counts() {

@@ -23,9 +23,9 @@ public final class TxnAnalysis {
     private BitSet external = new BitSet();
     private String stage = "who wrote what";
 
-    private TxnAnalysis(Txns txns, Budget budget) {
+    private TxnAnalysis(Txns txns, Budget budget, int explainedMax) {
         this.txns = txns;
-        this.findings = new Findings(txns);
+        this.findings = new Findings(txns, explainedMax);
         this.pace = new Pace(budget);
         this.edges = new Edges(txns.size(), pace);
     }
@@ -37,7 +37,12 @@ public final class TxnAnalysis {
 
     /** Ends with the budget's time, of which it takes no notice of memory: what was found by then is as certain as ever. */
     public static TxnReport of(Txns txns, Options options, Budget budget) {
-        TxnAnalysis analysis = new TxnAnalysis(txns, budget);
+        return of(txns, options, budget, Findings.EXPLAINED_MAX);
+    }
+
+    /** As {@link #of(Txns, Options, Budget)}, but explains up to this many anomalies of each kind. */
+    public static TxnReport of(Txns txns, Options options, Budget budget, int explainedMax) {
+        TxnAnalysis analysis = new TxnAnalysis(txns, budget, explainedMax);
         boolean finished = true;
         try {
             analysis.judge(options);

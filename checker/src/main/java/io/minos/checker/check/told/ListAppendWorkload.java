@@ -42,8 +42,13 @@ final class ListAppendWorkload extends WorkloadCheck {
         List<String> nodes = txns.stream().map(Recorded::node).filter(Objects::nonNull).distinct().toList();
         CheckResult isolation = new TxnsCheck(name(), WorkloadOperations.recording(txns, nodes),
                 Transactions.Kind.LISTS, List.of(guarantees.isolation())).check(history, budget);
-        if (isolation.verdict() == Verdict.INVALID) return isolation;
+        if (isolation.verdict() == Verdict.INVALID && !guarantees.allowsExcuses()) return isolation;
         compareFinalReads(performed, ruling);
+        if (isolation.verdict() == Verdict.INVALID) {
+            if (!ruling.hasAnomalies()) return isolation;
+            ruling.include(isolation);
+            return ruling.result("");
+        }
         requireWrites(performed, ObjectAction.ListTxn.class, "appending transaction", ruling);
         requireReads(operations, performed, ruling);
         if (!operations.planned() && !guarantees.isStrictlySerializable() && !allHaveFinalReads(performed)) {

@@ -1,0 +1,146 @@
+package io.minos.checker.registry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.check.Guarantees;
+import io.minos.checker.check.Guarantees.Coverage;
+import io.minos.checker.check.Guarantees.Reads;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
+import io.minos.checker.history.History;
+import io.minos.checker.history.Notation;
+import io.minos.checker.history.ObjectAction;
+import io.minos.checker.judge.Judge;
+import io.minos.checker.txn.ConsistencyModel;
+import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Verdict;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Violations that stand although a power cut, which the guarantees exclude, excuses others. */
+final class UnexcusedViolationsTest {
+    private static final long SECOND = 1_000_000_000L;
+
+    private final List<Event> events = new ArrayList<>();
+    private long nanos;
+
+    private void afterPowerCut(ConsistencyModel isolation, String line) {
+        events.addAll(Notation.events("nodes n1 n2 | fault f1 power-cut n1 | healed f1 true" + line));
+        ObjectNode run = events.get(0).value().deepCopy();
+        new Guarantees(Reads.LINEARIZABLE, isolation, true, new Coverage(List.of("power-cut"), true), Duration.ofSeconds(1), true)
+                .writeTo(run);
+        events.set(0, new Event(0, 0, Event.RUNNER, null, Event.Type.INFO, F.RUN, run, null, null));
+        nanos = events.get(events.size() - 1).timeNanos();
+    }
+
+    private void txn(ObjectAction.ListOp op, List<ObjectAction.Elements> lists) {
+        events.add(new Event(events.size(), ++nanos, "0", "n1", Event.Type.INVOKE, F.LIST_TXN,
+                new ObjectAction.ListTxn(List.of(op), null), null, null));
+        events.add(new Event(events.size(), ++nanos, "0", "n1", Event.Type.OK, F.LIST_TXN,
+                new ObjectAction.ListTxn(List.of(op), lists), null, null));
+    }
+
+    private void append(String key, String element) {
+        txn(new ObjectAction.ListOp(key, element), List.of());
+    }
+
+    private void read(String key, String... elements) {
+        txn(new ObjectAction.ListOp(key, null), List.of(new ObjectAction.Elements(List.of(elements))));
+    }
+
+    private void duplicate(String key) {
+        append(key, "a");
+        read(key, "a", "a");
+    }
+
+    private void staleRead(String key) {
+        append(key, "a");
+        read(key);
+        read(key, "a");
+    }
+
+    /** Returns nothing if the check was skipped, as it is when all its violations are excused. */
+    private Optional<CheckResult> result(String check) {
+        return new Judge(Runnable::run, Duration.ofMinutes(5)).judgeRun(History.of(events), CheckContext.NONE).checks().stream()
+                .filter(result -> result.check().equals(check)).findFirst();
+    }
+
+    private List<String> kinds(String check) {
+        return result(check).orElseThrow().anomalies().stream().map(Anomaly::kind).toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "0 w x 1 @2 | 0 r x 7~2.2.1 @2",
+        "0 w x 1 @2 | 0 txn r,x,7~2 @2",
+        "0 add s/1 @2 | 0 members s/ s/1~2 s/7~2 @2",
+        "w1 watch x from 2 | w1 created @1 | 0 w x 1 @2 | w1 > x=7~2.2.1",
+        "w1 watch x from 0 | w1 created @0 | 0 w x 1 | w1 > x=7"})
+    void a_value_that_was_never_written_is_not_excused(String line) {
+        afterPowerCut(ConsistencyModel.STRICT_SERIALIZABLE, " | " + line);
+
+        assertThat(kinds("responses")).contains("unwritten");
+    }
+
+    @Test
+    void an_element_that_was_never_appended_is_not_excused() {
+        afterPowerCut(ConsistencyModel.STRICT_SERIALIZABLE, "");
+        append("l", "a");
+        read("l", "a");
+        assertThat(kinds("responses")).isEmpty();
+
+        read("l", "a", "b");
+        assertThat(kinds("responses")).containsExactly("unwritten");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void an_anomaly_of_lists_stands_after_many_excused_ones_of_its_kind(boolean cycle) {
+        afterPowerCut(ConsistencyModel.STRICT_SERIALIZABLE, "");
+        for (int key = 0; key <= 30; key++) {
+            if (key == 30) {
+                assertThat(result("list-append")).isEmpty();
+                nanos += 5 * SECOND;
+            }
+            if (cycle) {
+                staleRead("l" + key);
+            } else {
+                duplicate("l" + key);
+            }
+        }
+
+        assertThat(result("list-append").orElseThrow().anomalies()).singleElement().extracting(Anomaly::summary).asString().contains("l30");
+    }
+
+    @Test
+    void a_lost_append_stands_after_an_excused_violation_of_the_isolation() {
+        afterPowerCut(ConsistencyModel.SERIALIZABLE, "");
+        duplicate("old");
+        nanos += 5 * SECOND;
+        append("new", "a");
+        nanos += 5 * SECOND;
+        read("new");
+
+        assertThat(kinds("list-append")).containsExactly("lost");
+    }
+
+    @Test
+    void more_anomalies_than_can_be_compared_with_the_faults_are_unknown() {
+        afterPowerCut(ConsistencyModel.SERIALIZABLE, "");
+        for (int key = 0; key <= 10_000; key++) {
+            duplicate("l" + key);
+        }
+
+        assertThat(result("list-append")).hasValueSatisfying(result -> {
+            assertThat(result.verdict()).isEqualTo(Verdict.UNKNOWN);
+            assertThat(result.reason()).contains("only the first 10000 anomalies");
+        });
+    }
+}
