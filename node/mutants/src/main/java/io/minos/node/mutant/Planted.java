@@ -6,18 +6,12 @@ import java.lang.instrument.ClassDefinition;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import net.bytebuddy.ByteBuddy;
 import net.bytebuddy.agent.ByteBuddyAgent;
 import net.bytebuddy.dynamic.ClassFileLocator;
-import net.bytebuddy.dynamic.DynamicType;
-import net.bytebuddy.implementation.Implementation;
-import net.bytebuddy.implementation.MethodCall;
-import net.bytebuddy.matcher.ElementMatchers;
 
 /** A bug that is in this JVM's node, for all of its threads, until it is closed. One at a time. */
 public final class Planted implements AutoCloseable {
@@ -40,8 +34,9 @@ public final class Planted implements AutoCloseable {
         List<ClassDefinition> healthy = new ArrayList<>();
         List<ClassDefinition> broken = new ArrayList<>();
         bodies.forEach((type, its) -> {
-            healthy.add(new ClassDefinition(type, bytes(type)));
-            broken.add(new ClassDefinition(type, broken(type, its)));
+            byte[] original = bytes(type);
+            healthy.add(new ClassDefinition(type, original));
+            broken.add(new ClassDefinition(type, BodyReplacement.in(original, its)));
         });
         redefine(jvm, broken);
         return new Planted(jvm, healthy);
@@ -62,23 +57,9 @@ public final class Planted implements AutoCloseable {
 
     private static byte[] bytes(Class<?> type) {
         try {
-            return files(type).locate(type.getName()).resolve();
+            return ClassFileLocator.ForClassLoader.of(type.getClassLoader()).locate(type.getName()).resolve();
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
-    }
-
-    private static ClassFileLocator files(Class<?> type) {
-        return ClassFileLocator.ForClassLoader.of(type.getClassLoader());
-    }
-
-    private static byte[] broken(Class<?> type, List<Method> bodies) {
-        DynamicType.Builder<?> builder = new ByteBuddy().with(Implementation.Context.Disabled.Factory.INSTANCE).redefine(type, files(type));
-        for (Method body : bodies) {
-            Method target = Mutant.target(body);
-            MethodCall call = MethodCall.invoke(body);
-            builder = builder.method(ElementMatchers.is(target)).intercept((Modifier.isStatic(target.getModifiers()) ? call : call.withThis()).withAllArguments());
-        }
-        return builder.make().getBytes();
     }
 }
