@@ -210,6 +210,11 @@ class ScenarioDrawTest {
     }
 
     @Test
+    void a_single_node_among_larger_clusters_has_writes_under_way_when_it_first_crashes() {
+        assertThat(drawn("")).filteredOn(one -> one.cluster().nodes() == 1).isNotEmpty().allMatch(one -> one.rate() >= 50);
+    }
+
+    @Test
     void a_light_sweep_waits_only_for_the_first_call_of_its_load() {
         assertThat(drawn("")).filteredOn(scenario -> scenario.rate() < 50).flatMap(Scenario::faults).map(FaultSpec::parameters)
                 .filteredOn(parameters -> "load".equals(parameters.get("during")))
@@ -290,7 +295,7 @@ class ScenarioDrawTest {
     @Test
     void a_light_load_has_no_workload_whose_check_needs_many_operations() {
         assertThat(drawn("")).filteredOn(scenario -> scenario.rate() < 50)
-                .hasSizeGreaterThan(SEEDS / 20).flatMap(Scenario::workloads).map(workload -> workload.kind())
+                .hasSizeGreaterThan(SEEDS / 40).flatMap(Scenario::workloads).map(workload -> workload.kind())
                 .contains("register", "watch").doesNotContain("lease", "lock", "lock-service", "election", "auth");
     }
 

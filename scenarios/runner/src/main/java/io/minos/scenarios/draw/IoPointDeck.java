@@ -14,8 +14,8 @@ import java.util.List;
  */
 final class IoPointDeck {
     /**
-     * A rename is how a store commits a file, so a crash before it, a crash after it and its failure are three cases
-     * that its recovery has to handle. It comes this often in a pass.
+     * A rename is how a store commits a file, so its recovery has to handle a crash before it, a crash after it and its
+     * failure. It therefore comes this often in a pass, each time with a newly drawn action.
      */
     private static final int RENAME_COPIES = 3;
 

@@ -128,7 +128,9 @@ public final class ScenarioDraw {
                 : isSeries ? settings.withLongLog(forSettings) : settings.any(forSettings);
         Subject configured = subject.with(flags);
         IoPointDraw covered = ioPointsByPromises.computeIfAbsent(configured.promises(), any -> new IoPointDraw(configured, learned));
-        boolean light = points.chance(LIGHT_SWEEPS) && sweeps;
+        // A single node first crashes while its disk is slow, which shows nothing unless writes are under way.
+        boolean mayBeLight = nodes > 1 || subject.sizes().size() == 1;
+        boolean light = points.chance(LIGHT_SWEEPS) && sweeps && mayBeLight;
         List<Workload> load = load(diceFor.apply("workloads"), light,
                 churns ? LeaderChurn.WORKLOADS : isSeries ? ExclusiveSeries.WORKLOADS : Set.of());
         Duration election = subject.program().flatMap(program -> program.electionTimeout(flags))
