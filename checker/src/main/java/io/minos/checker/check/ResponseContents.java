@@ -297,7 +297,10 @@ final class ResponseContents {
         written(operation, line, kv);
     }
 
-    /** A value with a mod revision is left to {@link KeyVersions}, which demands more of it, or in a key space of calls to the model. */
+    /**
+     * A value with a mod revision is left to {@link KeyVersions}, which demands more of it, unless a fault could excuse
+     * that check. The values in a key space of calls are known only to the model.
+     */
     private void written(Operation operation, long line, Kv kv) {
         boolean ofCalls = operation.action() instanceof Action.Watch watch && watch.binary();
         if (kv.mod() > 0 && hasRevisions && (!allowsExcuses || ofCalls)) return;

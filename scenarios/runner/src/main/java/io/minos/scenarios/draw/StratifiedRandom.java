@@ -1,7 +1,5 @@
 package io.minos.scenarios.draw;
 
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
@@ -41,10 +39,7 @@ final class StratifiedRandom implements RandomGenerator {
 
     @Override
     public long nextLong() {
-        List<Long> strata = new ArrayList<>(LongStream.range(0, places).boxed().toList());
-        for (int left = places; left > 1; left--) {
-            Collections.swap(strata, left - 1, shared.nextInt(left));
-        }
+        List<Long> strata = new Dice(shared).shuffled(LongStream.range(0, places).boxed().toList());
         return strata.get(place) * Long.divideUnsigned(-1L, places) + Long.divideUnsigned(own.nextLong(), places);
     }
 
