@@ -136,6 +136,25 @@ class RealEtcdTest {
         assertThat(run.resolve("nodes")).isDirectoryContaining("glob:**/n1.data");
     }
 
+    /** Minos asks n1 first, and before 3.5.28 a follower cannot forward a promotion while authentication is on. */
+    @Test
+    void a_learner_is_promoted_although_a_follower_cannot_forward_the_request() throws Exception {
+        Path scenario = Files.writeString(directory.resolve("learner.yaml"), """
+                name: learner
+                workloads: [{kind: auth}]
+                rate: 20
+                duration: 2s
+                faults:
+                  - {kind: transfer-leader, target: n3, at: 200ms, for: 100ms}
+                  - {kind: member-add-learner, at: 1s, for: 100ms}
+                """);
+
+        execute("run", scenario.toString(), "--target", "etcd", "--seed", "1", "--out", directory.resolve("run").toString());
+
+        assertThat(JudgementFile.read(directory.resolve("run/result.json")).faults()).as(out.toString())
+                .hasSize(2).allMatch(Judgement.FaultRecord::effective);
+    }
+
     @Test
     void a_node_that_restarts_behind_a_partition_does_not_hold_up_the_heal() throws Exception {
         Path scenario = Files.writeString(directory.resolve("behind.yaml"), """

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Changes who is a member, as etcd's operators do. An answer may be lost, so what counts is what a member lists that has just served. etcd refuses a change that a majority
@@ -70,8 +71,8 @@ final class MemberChanges implements Membership {
     private List<Action.Member> reach(String node, Predicate<List<Action.Member>> goal, Operation change) throws IOException {
         long startNanos = System.nanoTime();
         String problem = "no other member serves";
-        while (System.nanoTime() - startNanos < timeout.current().toNanos()) {
-            Optional<Member> asked = nodes.running().filter(member -> !member.name().equals(node) && nodes.serves(member.name())).findFirst();
+        for (boolean retry = false; System.nanoTime() - startNanos < timeout.current().toNanos(); retry = true) {
+            Optional<Member> asked = recipient(node, retry);
             if (asked.isPresent()) {
                 timeout.memberServed();
                 Outcome<Answer> list = ask(asked.get(), Operation.of(new Action.Administration.MemberList()));
@@ -84,6 +85,17 @@ final class MemberChanges implements Membership {
             Pause.millis(REST_MILLIS);
         }
         throw new IOException(change.asked().says() + " did not complete within " + timeout.expired().toSeconds() + " s: " + problem);
+    }
+
+    /**
+     * Returns a member other than this node that serves. A retry goes to the leader, because a follower may be unable
+     * to forward the change: with authentication on, it cannot forward a promotion (etcd issue 20757).
+     */
+    private Optional<Member> recipient(String node, boolean retry) {
+        Optional<Member> leader = retry ? nodes.leader().flatMap(elected ->
+                nodes.running().filter(member -> member.name().equals(elected.node())).findFirst()) : Optional.empty();
+        return Stream.concat(leader.stream(), nodes.running())
+                .filter(member -> !member.name().equals(node) && nodes.serves(member.name())).findFirst();
     }
 
     private Outcome<Answer> ask(Member member, Operation operation) {
