@@ -7,7 +7,9 @@ import io.minos.checker.logs.LogClock;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Prelude;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -31,6 +33,9 @@ public final class NodeLogs implements Check {
     /** The reference node logs this for an exception that ends it, such as a broken invariant. */
     static final String REFERENCE_PANIC = " cannot go on, it stops at once: ";
     private static final String GO_PANIC = "panic: ";
+    /** Such a panic says nothing about its cause, so its anomaly quotes the entries before it. */
+    private static final String GO_RUNTIME_ERROR = GO_PANIC + "runtime error: ";
+    private static final int ENTRIES_QUOTED = 5;
 
     /** @param word a part of every line that matches, which is much quicker to look for */
     record Sign(String kind, String word, Pattern pattern) {
@@ -136,6 +141,7 @@ public final class NodeLogs implements Check {
         private final List<String> excused;
         private final Ruling ruling;
         private OptionalLong previous = OptionalLong.empty();
+        private final Deque<String> lastEntries = new ArrayDeque<>();
         private final Set<String> panickedPids = new HashSet<>();
         /** The lines that were reported, without their numbers. */
         private final Set<String> reported = new HashSet<>();
@@ -162,6 +168,23 @@ public final class NodeLogs implements Check {
             if (sign != null && !reportsEarlierPanic(line) && !belongsToLastCrash(line, sign)) judge(line, sign, stamp);
             if (line.startsWith(GO_PANIC)) lastWords = Optional.empty();
             if (stamp.isPresent()) previous = stamp;
+            if (ENTRY.matcher(line).lookingAt()) {
+                lastEntries.addLast(line);
+                if (lastEntries.size() > ENTRIES_QUOTED) lastEntries.removeFirst();
+            }
+        }
+
+        private static String shortened(String line) {
+            return line.length() > LINE_SHOWN_MAX ? line.substring(0, LINE_SHOWN_MAX) + "…" : line;
+        }
+
+        private List<String> steps(String line, CrashExcuses.Decision decision) {
+            List<String> steps = new ArrayList<>(List.of(shortened(line)));
+            if (line.startsWith(GO_RUNTIME_ERROR)) {
+                lastEntries.forEach(entry -> steps.add("Logged before it: " + shortened(entry)));
+            }
+            if (!decision.why().isEmpty()) steps.add("This is not excused: " + decision.why() + ".");
+            return steps;
         }
 
         private static @Nullable Sign sign(String line) {
@@ -200,13 +223,13 @@ public final class NodeLogs implements Check {
 
         private void judge(String line, Sign sign, OptionalLong stamp) {
             CrashExcuses.Decision decision = excuses.decide(line, stamp, previous);
-            String shown = line.length() > LINE_SHOWN_MAX ? line.substring(0, LINE_SHOWN_MAX) + "…" : line;
+            String shown = shortened(line);
             if (decision.outcome() == CrashExcuses.Outcome.NOT_EXCUSED) {
                 crash = null;
                 foundCrash = true;
                 if (isRepetition(line, sign)) return;
                 Anomaly anomaly = new Anomaly(sign.kind(), node + " logged: " + shown.strip(), null, List.of(),
-                        decision.why().isEmpty() ? List.of(shown) : List.of(shown, "This is not excused: " + decision.why() + "."));
+                        steps(line, decision));
                 ruling.anomaly(decision.nanos().isEmpty() ? anomaly : anomaly.after(new Prelude(decision.nanos().getAsLong(), List.of())));
                 return;
             }

@@ -244,7 +244,7 @@ final class StreamJudge {
         leftOut(summary, deletion.key(), deletion.after(), deletion.by(), true, null, List.of(proof));
     }
 
-    /** Gives a change of unknown revision the shapes of {@link #missing(Known)}, by which known bugs are recognised. */
+    /** Gives a change of unknown revision the shapes of {@link #missing(Known, long)}, by which known bugs are recognised. */
     private void leftOut(String summary, String key, long after, long by, boolean deletion, @Nullable Response at, List<Known> knowns) {
         boolean below = after < timeline.compactRevisionMax();
         String shape = deletion && timeline.compactedWithin(after, by) ? Shapes.DELETION_AT_COMPACTION : below ? Shapes.GAP_BELOW_COMPACTION : null;
@@ -280,11 +280,15 @@ final class StreamJudge {
         if (start == 0) return 0;
         List<Place> due = timeline.between(watch.prefix(), start, covered()).stream().filter(this::wants).toList();
         int passing = 0;
+        long gapStart = start;
         for (Place place : due) {
-            if (delivered.get(place.number())) continue;
+            if (delivered.get(place.number())) {
+                gapStart = place.revision() + 1;
+                continue;
+            }
             while (!passes(stream.responses().get(passing), place.revision())) passing++;
             if (replaced.mayBeGone(place.known(), stream.responses().get(passing).index())) skipped++;
-            else missing(place.known());
+            else missing(place.known(), gapStart);
         }
         return due.size() - skipped;
     }
@@ -298,12 +302,15 @@ final class StreamJudge {
         return skipped;
     }
 
-    private void missing(Known known) {
+    /** @param gapStart the first revision after the last event that the stream delivered before this one */
+    private void missing(Known known, long gapStart) {
         boolean below = known.revision() < timeline.compactRevisionMax();
         boolean beforeFirst = firstDelivered == 0 || known.revision() < firstDelivered;
         String kind = below ? "compacted" : beforeFirst && watch.startRevision() > 0 ? "resumable" : "reliable";
         String summary = "Never delivered: " + known + (below ? ", compacted since, without the watch being cancelled" : "") + "; the stream went on to revision " + Math.max(lastRevision, bookmark) + ".";
-        String shape = known.delete() && timeline.compactedAt(known.revision()) ? Shapes.DELETION_AT_COMPACTION : below ? Shapes.GAP_BELOW_COMPACTION : null;
+        // A watch that skips ahead instead of being cancelled also loses the events above the compaction.
+        boolean beginsBelow = below || gapStart < timeline.compactRevisionMax() && known.revision() < lastRevision;
+        String shape = known.delete() && timeline.compactedAt(known.revision()) ? Shapes.DELETION_AT_COMPACTION : beginsBelow ? Shapes.GAP_BELOW_COMPACTION : null;
         anomaly(kind, gapUpTo(known.revision(), shape), summary, known.key(), null, List.of(known));
     }
 

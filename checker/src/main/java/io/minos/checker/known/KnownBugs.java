@@ -136,6 +136,9 @@ public final class KnownBugs {
             etcd(14110, "a member panics if a read-only transaction is cancelled while it reads",
                     Set.of(NODE_LOGS), Set.of("panic"), "3.5 until 3.5.5")
                     .saying("\"unexpected error during txn\",\"error\":\"context "),
+            etcd(18810, "a member panics after a defragmentation has failed",
+                    Set.of(NODE_LOGS), Set.of("panic"), "3.4 until 3.4.35", "3.5 until 3.5.17")
+                    .saying("nil pointer dereference(?s:.*)failed to defragment"),
             etcd(13119, "a member panics at every start when it replays the removal of a member that its database already lacks",
                     Set.of(NODE_LOGS), Set.of("panic"), "3.5 until 3.5.1")
                     .saying("unexpected removal of unknown remote peer"),

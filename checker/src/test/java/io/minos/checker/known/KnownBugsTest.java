@@ -17,6 +17,8 @@ import io.minos.checker.verdict.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -51,6 +53,9 @@ class KnownBugsTest {
             3.5.18; -;            0 w x 1 @2 | 0 del x 1 @3 | 0 w x 3 @4 | 0 compact 3 | w1 watch x from 3 | w1 > x=3~4 | w1.
             3.4.23; -;            0 w x 1 @2 | 0 del x 1 @3 | 0 w x 3 @4 | w1 watch x from 3 | w1 > x=3~4 | w1.
             3.4.23; 17529;        0 w x 1 @2 | 0 w x 2 @3 | 0 w x 3 @4 | 0 compact 4 | w1 watch x from 2 | w1 > x=3~4 | w1.
+            3.4.23; 17529;        0 w x 1 @4 | 0 w x 2 @5 | 0 compact 3 | w1 watch x from 2 | w1 > x=2~5 | w1.
+            3.4.23; -;            0 w x 1 @4 | 0 w x 2 @5 | 0 compact 3 | w1 watch x from 3 | w1 > x=2~5 | w1.
+            3.4.23; -;            w1 watch x from 2 | 0 w x 1 @3 | w1 > x=1~3 | 0 compact 3 | 0 w x 2 @4 | 0 w x 3 @5 | w1 > x=3~5 | w1.
             3.4.31; -;            0 w x 1 @2 | 0 w x 2 @3 | 0 w x 3 @4 | 0 compact 4 | w1 watch x from 2 | w1 > x=3~4 | w1.
             """)
     void an_anomaly_of_a_watch_names_the_bug_that_the_version_has(String version, String issues, String line) {
@@ -113,6 +118,22 @@ class KnownBugsTest {
         assertThat(KnownBugs.of("etcd", version).namedIn(List.of(found), new Circumstances(() -> history, Map.of())).get(0).anomalies())
                 .map(anomaly -> anomaly.looksLike() == null ? "-" : anomaly.looksLike().name().replaceAll("\\D", ""))
                 .containsExactly(issues.split(" "));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.4.23, failed to defragment, 0, true", "3.4.23, failed to defragment, 4, true",
+        "3.4.23, failed to defragment, 5, false", "3.4.23, finished defragmenting, 0, false",
+        "3.4.35, failed to defragment, 0, false"})
+    void a_nil_pointer_is_named_by_the_entries_just_before_it(String version, String entry, int between, boolean named) {
+        List<String> log = new ArrayList<>(List.of("2026-01-01 10:00:01.000000 E | " + entry + " the storage backend"));
+        log.addAll(Collections.nCopies(between, "2026-01-01 10:00:01.100000 I | etcdserver: saved snapshot"));
+        log.add("panic: runtime error: invalid memory address or nil pointer dereference");
+        CheckResult found = new NodeLogs(Map.of("n1", log::stream)).check(Notation.history("0 w x 1"), budget());
+
+        Anomaly panic = KnownBugs.of("etcd", version).namedIn(found).anomalies().get(0);
+
+        assertThat(panic.looksLike() == null ? "-" : panic.looksLike().name()).isEqualTo(named ? "etcd issue 18810" : "-");
+        assertThat(panic.steps()).contains("Logged before it: " + log.get(between));
     }
 
     @Test
