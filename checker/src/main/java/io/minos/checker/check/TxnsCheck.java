@@ -15,6 +15,7 @@ import io.minos.checker.txn.Txns;
 import io.minos.checker.verdict.CheckResult;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +73,7 @@ public final class TxnsCheck implements Check {
         SerializableTxn.tell(report, ruling);
         List<TxnAnomaly> breaches = report.anomalies().stream().filter(anomaly -> forbidden(anomaly.kind())).toList();
         breaches.forEach(breach -> SerializableTxn.tell(breach, ruling));
+        if (breaches.isEmpty()) doubtUndecided(report, this::forbidden, ruling);
         if (breaches.isEmpty() && !byOrder(ruling, budget) && recording != null) {
             new ImpossibleReads(recording, forbidden(Phenomenon.G1A), ruling).judge();
             // Elle's table, which the report follows, lets weak levels pass such reads.
@@ -93,6 +95,12 @@ public final class TxnsCheck implements Check {
         return report;
     }
 
+    /** Cycles that the model allows were found, and a forbidden one may be hidden among them. */
+    private static void doubtUndecided(TxnReport report, Predicate<Phenomenon> forbidden, Ruling ruling) {
+        report.undecided().stream().filter(forbidden).findFirst().ifPresent(kind ->
+                ruling.doubt("the search for cycles of the kind " + kind + " reached its limit of steps"));
+    }
+
     private boolean forbidden(Phenomenon phenomenon) {
         return promised.stream().anyMatch(model -> model.forbids(phenomenon));
     }
@@ -107,9 +115,14 @@ public final class TxnsCheck implements Check {
         List<Map.Entry<ConsistencyModel, ConsistencyModel>> guaranteed = WITH_ORDER.stream().flatMap(models -> models.stream()
                 .filter(model -> promised.stream().anyMatch(one -> one.contains(model.getKey()))).limit(1)).toList();
         for (Map.Entry<ConsistencyModel, ConsistencyModel> model : guaranteed) {
-            List<TxnAnomaly> found = breaches(TxnAnalysis.of(txns, model.getKey().grants(), budget), model.getKey());
+            TxnReport report = TxnAnalysis.of(txns, model.getKey().grants(), budget);
+            List<TxnAnomaly> found = breaches(report, model.getKey());
             found.forEach(breach -> SerializableTxn.tell(breach, ruling));
-            if (found.isEmpty()) continue;
+            if (found.isEmpty()) {
+                if (!report.finished()) ruling.unfinished(report.doubts().get(report.doubts().size() - 1));
+                doubtUndecided(report, model.getKey()::forbids, ruling);
+                continue;
+            }
             ruling.fact("models", "The store violated " + model.getKey() + "; this does not rule out " + model.getValue() + ".");
             return true;
         }

@@ -52,10 +52,12 @@ final class CycleSearch {
     /** The shortest that could be found before the work ran out. */
     Optional<Walk> shortest(Wanted wanted) {
         numbers = Components.numbers(graph, wanted.mask());
+        NonadjacentCycles possible = wanted.excludesAdjacentRw() ? new NonadjacentCycles(graph) : null;
         Walk best = null;
         for (int node = 0; node < graph.nodes(); node++) {
             for (int edge = graph.first(node); edge < graph.first(node + 1); edge++) {
                 if (graph.kind(edge) != wanted.begins()) continue;
+                if (possible != null && !possible.contain(node, graph.to(edge))) continue;
                 int shorter = best == null ? Integer.MAX_VALUE : best.hops().size() - 1;
                 if (shorter < 2 || work.exhausted()) return Optional.ofNullable(best);
                 Optional<Walk> found = through(node, edge, wanted, shorter);

@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
  * transactions of a cycle that was found are left out of the search for what that cycle implies. Where there is a cycle at
  * all one is found, of whatever kind, and it is told even if time does not suffice to look for each kind. That each kind is found is
  * not certain: components may be huge, time short, and a cycle may share its transactions with graver ones that are found.
+ * A kind whose search reached its limit of steps is recorded as undecided.
  */
 final class Cycles {
     private static final int ALL = -1;
@@ -78,11 +79,13 @@ final class Cycles {
             Work share = work.share(STEPS_A_COMPONENT_MAX);
             Optional<Walk> cycle = new CycleSearch(graph.part(component, wanted.members(), numbers), component, txns, share).shortest(wanted);
             work.spend(share.spent());
+            if (cycle.isEmpty() && share.exhausted()) findings.giveUp(wanted.kind());
             if (cycle.isEmpty()) continue;
             tell(wanted.kind(), cycle.get());
             BitSet members = spokenFor.get(wanted.kind());
             if (component.length <= NODES_SEARCHED_AGAIN_MAX) open.addAll(components(IntStream.of(component).filter(node -> !members.get(node)).toArray(), wanted.members()));
         }
+        if (!open.isEmpty() && work.exhausted()) findings.giveUp(wanted.kind());
     }
 
     private List<int[]> components(int[] nodes, int mask) {

@@ -16,6 +16,7 @@ final class Findings {
     private final int explainedMax;
     private final Map<Phenomenon, Long> counts = new EnumMap<>(Phenomenon.class);
     private final Set<Phenomenon> byValues = EnumSet.noneOf(Phenomenon.class);
+    private final Set<Phenomenon> undecided = EnumSet.noneOf(Phenomenon.class);
     private final List<TxnAnomaly> explained = new ArrayList<>();
 
     /** @param explainedMax of each kind */
@@ -38,6 +39,15 @@ final class Findings {
         counts.merge(cycle.kind(), 1L, Long::sum);
         if (!cycle.byRevisions()) byValues.add(cycle.kind());
         explained.add(cycle);
+    }
+
+    /** Notes that the search for this kind of cycle has reached its limit of steps. */
+    void giveUp(Phenomenon kind) {
+        undecided.add(kind);
+    }
+
+    Set<Phenomenon> undecided() {
+        return undecided;
     }
 
     boolean full(Phenomenon kind) {

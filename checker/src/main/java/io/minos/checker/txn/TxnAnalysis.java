@@ -82,6 +82,7 @@ public final class TxnAnalysis {
     private TxnReport report(boolean finished) {
         Map<String, Long> dependencies = new LinkedHashMap<>();
         for (Dependency kind : new Dependency[] {Dependency.WW, Dependency.WR, Dependency.RW}) dependencies.put(kind.toString(), edges.count(kind));
-        return new TxnReport(findings.explained(), findings.counts(), findings.byValues(), doubts, finished, happened.cardinality(), external.cardinality(), dependencies);
+        return new TxnReport(findings.explained(), findings.counts(), findings.byValues(), doubts, finished, happened.cardinality(), external.cardinality(), dependencies,
+                findings.undecided());
     }
 }

@@ -18,14 +18,23 @@ import java.util.stream.Collectors;
  * @param transactions that took effect for certain
  * @param externalReads answers that say what others did; without any there is nothing to judge
  * @param dependencies how many of each kind there are between transactions
+ * @param undecided the kinds of cycle whose search reached its limit of steps, so that more of them may exist
  */
-public record TxnReport(List<TxnAnomaly> anomalies, Map<Phenomenon, Long> counts, Set<Phenomenon> byValues, List<String> doubts, boolean finished, long transactions, long externalReads, Map<String, Long> dependencies) {
+public record TxnReport(List<TxnAnomaly> anomalies, Map<Phenomenon, Long> counts, Set<Phenomenon> byValues, List<String> doubts, boolean finished, long transactions, long externalReads, Map<String, Long> dependencies,
+        Set<Phenomenon> undecided) {
     public TxnReport {
         anomalies = List.copyOf(anomalies);
         doubts = List.copyOf(doubts);
         counts = Collections.unmodifiableMap(counts);
         byValues = Collections.unmodifiableSet(byValues);
         dependencies = Collections.unmodifiableMap(dependencies);
+        undecided = Collections.unmodifiableSet(undecided);
+    }
+
+    /** Creates a report in which no kind of cycle is undecided. */
+    public TxnReport(List<TxnAnomaly> anomalies, Map<Phenomenon, Long> counts, Set<Phenomenon> byValues,
+            List<String> doubts, boolean finished, long transactions, long externalReads, Map<String, Long> dependencies) {
+        this(anomalies, counts, byValues, doubts, finished, transactions, externalReads, dependencies, Set.of());
     }
 
     /** Whether nothing contradicts strict serializability. */

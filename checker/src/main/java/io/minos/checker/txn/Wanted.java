@@ -20,6 +20,11 @@ import io.minos.checker.txn.Phenomenon.Order;
  * @param apart no two rw next to each other
  */
 record Wanted(Phenomenon kind, Dependency begins, int mask, int members, boolean ordered, boolean again, boolean apart) {
+    /** Returns whether such a cycle has a rw, and no two that are adjacent. */
+    boolean excludesAdjacentRw() {
+        return begins == RW && (apart || (mask & RW.bit()) == 0);
+    }
+
     static Wanted of(Phenomenon base, Order order) {
         int time = order == Order.NONE ? 0 : order == Order.PROCESS ? PROCESS.bit() : REALTIME.bit();
         int writes = WW.bit() | time;
