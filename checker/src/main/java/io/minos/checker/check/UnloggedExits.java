@@ -8,6 +8,7 @@ import io.minos.checker.history.History;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Prelude;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,38 +19,88 @@ import java.util.regex.Pattern;
 
 /** Checks the exits of nodes that Minos did not ask for, since a process can die without a word in its log. */
 final class UnloggedExits {
-    private static final Pattern UNEXPECTED = Pattern.compile("unexpected, exit status (\\d+)");
+    private static final Pattern EXIT = Pattern.compile("(unexpected|wanted), exit status (\\d+)");
     /** By exit status, the signals that only a bug of the process itself raises. */
     private static final Map<Integer, String> CRASHES = Map.of(132, "SIGILL", 134, "SIGABRT", 135, "SIGBUS", 136, "SIGFPE", 139, "SIGSEGV");
-    /** The faults that may end a process, take away its files, or remove it from the cluster. */
-    private static final Pattern ENDING = Pattern.compile("kill|power-cut|command|failpoint|disk-full|disk-error|read-only-disk|wipe|bit-flip|torn-end"
-            + "|roll-back|member-.*|rolling-restart|upgrade");
+    /** A failed write to a mapped file raises SIGBUS, and many stores stop by SIGABRT. */
+    private static final Set<String> FAIL_STOPS = Set.of("SIGABRT", "SIGBUS");
+    /** The faults that run foreign code or damage files, after which a process may end in any way. */
+    private static final Pattern DAMAGING = Pattern.compile("command|failpoint|wipe|bit-flip|torn-end|roll-back");
+    /** The faults to which a node may respond by stopping. */
+    private static final Pattern STOPPING = Pattern.compile("disk-full|disk-error|read-only-disk|member-.*");
+    /** The faults that end a process and start another, which has to recover. */
+    private static final Pattern RESTARTING = Pattern.compile("kill|power-cut|rolling-restart|upgrade");
 
-    private UnloggedExits() {}
+    /**
+     * @param signal empty unless it is one of {@link #CRASHES}
+     * @param startNanos when the process was started
+     */
+    private record Exit(String node, String signal, long startNanos, long nanos) {}
+
+    private final List<FaultRecord> faults;
+    private final List<String> backends;
+
+    private UnloggedExits(History history) {
+        faults = Faults.of(history);
+        backends = BackendNodes.of(history);
+    }
 
     /** @param reported the nodes whose logs already show a crash that no fault excuses */
     static void check(History history, Set<String> reported, Ruling ruling) {
-        List<FaultRecord> faults = Faults.of(history);
+        UnloggedExits exits = new UnloggedExits(history);
+        Map<String, Long> startsNanos = new HashMap<>();
         for (Event note : history.notes(F.NODE_STATE)) {
             JsonNode value = Objects.requireNonNull(note.value());
             String node = value.path("node").asText();
-            Matcher exit = UNEXPECTED.matcher(value.path("detail").asText());
-            if (!exit.matches() || reported.contains(node) || faults.stream().anyMatch(fault -> mayEnd(fault, node, note.timeNanos()))) continue;
-            String signal = CRASHES.get(Integer.valueOf(exit.group(1)));
-            String when = String.format(Locale.ROOT, " at %.1f s, under no fault that can end it", note.timeNanos() / 1e9);
-            if (signal == null) {
-                ruling.doubt(node + " exited with status " + exit.group(1) + when + ", and its log does not say why");
-            } else {
-                ruling.anomaly(new Anomaly("crash", node + " died of " + signal + when + ".", null, List.of(), List.of())
-                        .after(new Prelude(note.timeNanos(), List.of())));
-            }
+            if (value.path("state").asText().equals("started")) startsNanos.put(node, note.timeNanos());
+            Matcher detail = EXIT.matcher(value.path("detail").asText());
+            if (!detail.matches() || reported.contains(node)) continue;
+            String signal = CRASHES.getOrDefault(Integer.valueOf(detail.group(2)), "");
+            Exit exit = new Exit(node, signal, startsNanos.getOrDefault(node, Long.MIN_VALUE), note.timeNanos());
+            if ((detail.group(1).equals("wanted") && signal.isEmpty()) || exits.isExcused(exit)) continue;
+            report(exit, detail.group(2), value.path(CrashLoop.LOGGED).asText(), ruling);
         }
     }
 
+    private static void report(Exit exit, String status, String logged, Ruling ruling) {
+        String when = String.format(Locale.ROOT, " at %.1f s, under no fault that can end it", exit.nanos() / 1e9);
+        if (exit.signal().isEmpty()) {
+            ruling.doubt(exit.node() + " exited with status " + status + when
+                    + (logged.isEmpty() ? ", and its log does not say why" : ", after it logged: " + logged));
+        } else {
+            List<String> steps = logged.isEmpty() ? List.of() : List.of("Logged before it: " + logged);
+            ruling.anomaly(new Anomaly("crash", exit.node() + " died of " + exit.signal() + when + ".", null, List.of(), steps)
+                    .after(new Prelude(exit.nanos(), List.of())));
+        }
+    }
+
+    private boolean isExcused(Exit exit) {
+        return faults.stream().anyMatch(fault -> hits(fault, exit.node()) && isInForce(fault, exit) && mayCause(fault, exit));
+    }
+
     /** A change of members also ends the spare node, which is not the fault's target. */
-    private static boolean mayEnd(FaultRecord fault, String node, long nanos) {
+    private static boolean hits(FaultRecord fault, String node) {
+        return fault.target().contains(node) || fault.target().isEmpty() || fault.kind().equals("member-add-learner");
+    }
+
+    private static boolean isInForce(FaultRecord fault, Exit exit) {
         Long healed = fault.healedNanos();
-        return ENDING.matcher(FaultEffects.excusingKind(fault, node)).matches() && (fault.target().contains(node) || fault.target().isEmpty() || fault.kind().equals("member-add-learner"))
-                && fault.injectedNanos() <= nanos && (healed == null || CrashExcuses.leavesDamage(fault) || nanos <= healed + CrashExcuses.GRACE_NANOS);
+        return fault.injectedNanos() <= exit.nanos()
+                && (healed == null || CrashExcuses.leavesDamage(fault) || exit.nanos() <= healed + CrashExcuses.GRACE_NANOS);
+    }
+
+    private boolean mayCause(FaultRecord fault, Exit exit) {
+        String kind = FaultEffects.excusingKind(fault, exit.node());
+        if (DAMAGING.matcher(kind).matches()) return true;
+        if (!exit.signal().isEmpty() && !FAIL_STOPS.contains(exit.signal())) return false;
+        return STOPPING.matcher(kind).matches() || (RESTARTING.matcher(kind).matches()
+                && (exit.startNanos() < fault.injectedNanos() || mayLackBackend(exit)));
+    }
+
+    /** A node that cannot reach its backend when it starts may give up, and leave it to a supervisor to try again. */
+    private boolean mayLackBackend(Exit exit) {
+        return exit.signal().isEmpty() && !backends.isEmpty() && !backends.contains(exit.node())
+                && faults.stream().anyMatch(fault -> isInForce(fault, exit)
+                        && (!RESTARTING.matcher(fault.kind()).matches() || fault.target().stream().anyMatch(backends::contains)));
     }
 }

@@ -1,0 +1,89 @@
+package io.minos.checker.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
+import io.minos.checker.history.History;
+import io.minos.checker.linear.Budget;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Verdict;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The events of a run are ten seconds apart. Only n1 starts and exits, and its log shows no crash. */
+class UnloggedExitsTest {
+    private final List<Event> events = new ArrayList<>();
+    private final ObjectNode run = note(F.RUN);
+
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(delimiter = ';', textBlock = """
+            VALID;   kill n1, wanted 137, started
+            VALID;   kill n1, unexpected 137, started
+            INVALID; kill n1, wanted 137, started, unexpected 139
+            INVALID; kill n1, wanted 137, started, unexpected 134
+            UNKNOWN; kill n1, wanted 137, started, unexpected 3
+            VALID;   power-cut n1, unexpected 135, started
+            INVALID; power-cut n1, wanted 137, started, unexpected 135
+            UNKNOWN; upgrade n1, wanted 0, started, unexpected 1
+            INVALID; rolling-restart n1, wanted 139, started
+            VALID;   wanted 143
+            INVALID; wanted 139
+            VALID;   disk-full n1, unexpected 1, started, unexpected 134, started, unexpected 135
+            INVALID; disk-full n1, unexpected 139
+            UNKNOWN; disk-full n2, unexpected 1
+            VALID;   disk-full n1, kill n1, wanted 137, started, unexpected 1
+            VALID;   member-remove n1, unexpected 0
+            VALID;   bit-flip n1, wanted 137, started, unexpected 139
+            """)
+    void a_fault_excuses_only_the_exits_that_it_can_cause(Verdict expected, String happened) {
+        assertThat(check(happened).verdict()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(delimiter = ';', textBlock = """
+            VALID;   kill b1, kill n1, wanted 137, started, unexpected 1
+            VALID;   partition b1, kill n1, wanted 137, started, unexpected 1
+            UNKNOWN; kill n1, wanted 137, started, unexpected 1
+            INVALID; kill b1, kill n1, wanted 137, started, unexpected 134
+            """)
+    void a_node_may_give_up_a_start_without_its_backend(Verdict expected, String happened) {
+        run.put(BackendNodes.FACT, "b1");
+
+        assertThat(check(happened).verdict()).isEqualTo(expected);
+    }
+
+    @Test
+    void the_reason_quotes_the_last_error() {
+        assertThat(check("kill n1, wanted 137, started, unexpected 3").reason()).isEqualTo(
+                "n1 exited with status 3 at 50.0 s, under no fault that can end it, after it logged: cannot recover");
+    }
+
+    private CheckResult check(String happened) {
+        for (String event : ("started, " + happened).split(", ", -1)) {
+            String[] words = event.split(" ", -1);
+            switch (words[0]) {
+                case "started" -> note(F.NODE_STATE).put("node", "n1").put("state", "started");
+                case "wanted", "unexpected" -> note(F.NODE_STATE).put("node", "n1").put("state", "exited")
+                        .put("detail", words[0] + ", exit status " + words[1]).put(CrashLoop.LOGGED, "cannot recover");
+                default -> note(F.FAULT_INJECT).put("id", "f" + events.size()).put("kind", words[0])
+                        .putArray("target").add(words[1]);
+            }
+        }
+        return new NodeLogs(Map.of("n1", () -> Stream.of("cannot recover"))).check(History.of(events), Budget.unlimited());
+    }
+
+    private ObjectNode note(String f) {
+        ObjectNode value = JsonNodeFactory.instance.objectNode();
+        long nanos = events.size() * 10_000_000_000L;
+        events.add(new Event(events.size(), nanos, Event.RUNNER, null, Event.Type.INFO, f, value, null, null));
+        return value;
+    }
+}
