@@ -17,6 +17,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -185,6 +187,15 @@ class ShrinkingTest {
         assertThat(new EventSequence(failing).markdown()).containsSubsequence("are traced.", "`write s/0/1=e`",
                 "**0.040 s** n1 crashes: `n1: killed before ftruncate on log`", "n1 is started again", "`range s/0/*`");
         assertThat(FaultWords.brief(failing.injected().get(0), "the leader")).isEqualTo("a crash of the leader at ftruncate");
+    }
+
+    @Test
+    void a_fault_of_the_learning_run_is_described_by_what_it_does_to_the_node() {
+        var fault = new Judgement.FaultRecord("f1", "io-point", List.of("n1"), Map.of("action", "record", "during", "start"),
+                0, 1L, false, List.of("system-call: n1: calls were only recorded"), null, false);
+
+        assertThat(FaultWords.injected(fault, "n1")).isEqualTo("From now on the system calls of n1 are traced.");
+        assertThat(FaultWords.brief(fault, "the only node")).isEqualTo("the only node is killed");
     }
 
     @Test

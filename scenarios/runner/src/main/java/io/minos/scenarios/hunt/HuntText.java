@@ -66,7 +66,7 @@ final class HuntText {
         lines.add(String.format(Locale.ROOT, "seed %d  %-7s %3d s  %-7s  %s  %s%s", run.seed(), run.ending(),
                 Math.round(run.features().millis() / 1e3), nodes(run),
                 column(RunFeatures.values(features, Feature.WORKLOAD), ""),
-                column(RunFeatures.values(features, Feature.FAULT), "no faults"), remark(run, after)).strip());
+                column(RunFeatures.values(features, Feature.FAULT), withoutFaults(run)), remark(run, after)).strip());
         for (HuntFinding finding : newFindings(run, after)) {
             lines.add(INDENT + "NEW FINDING " + String.join(", ", finding.fingerprints()));
             lines.add(INDENT + finding.summary());
@@ -79,6 +79,11 @@ final class HuntText {
             lines.add(INDENT + "Minos failed in " + directory.resolve(run.path()) + ": " + run.reason());
         }
         return lines;
+    }
+
+    /** The faults of the learning run only record calls, but one of them kills and starts the node. */
+    private static String withoutFaults(HuntedRun run) {
+        return run.seed() == Hunt.PREPARATION_SEED ? "learning run, with a restart" : "no faults";
     }
 
     private static String nodes(HuntedRun run) {

@@ -171,7 +171,7 @@ final class EventSequence {
                     && run.leaderAt(fault.injectedNanos()).filter(fault.target()::contains).isPresent()
                     ? " (the " + terms.leader() + ")" : "";
             steps.add(new Step(fault.injectedNanos(), -1, FaultWords.injected(fault, who + role)
-                    + (fault.effective() ? "" : " There is no evidence that this had an effect.")));
+                    + (fault.effective() || FaultWords.onlyRecords(fault) ? "" : " There is no evidence that this had an effect.")));
             if (FaultWords.crashedAtCall(fault)) {
                 fault.target().forEach(node -> addCrash(fault, node));
             }

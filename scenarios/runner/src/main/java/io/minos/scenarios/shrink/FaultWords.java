@@ -36,7 +36,7 @@ final class FaultWords {
         Optional<String> hit = hit(fault);
         if (hit.isPresent()) {
             return "From now on the system calls of " + who + " are traced"
-                    + (crashedAtCall(fault) ? "." : ", until this happens: " + DraftText.code(hit.get()) + ".");
+                    + (crashedAtCall(fault) || onlyRecords(fault) ? "." : ", until this happens: " + DraftText.code(hit.get()) + ".");
         }
         String parameters = fault.parameters().entrySet().stream()
                 .map(parameter -> DraftText.code(parameter.getKey() + "=" + parameter.getValue()))
@@ -45,6 +45,11 @@ final class FaultWords {
                 + " begins" + (byLinks || who.isEmpty() ? "" : ", with " + who + " as its target") + "."
                 + Stream.of(FaultKind.values()).filter(kind -> kind.text().equals(fault.kind()))
                         .map(kind -> " " + DraftText.prose(kind.deed())).findFirst().orElse("");
+    }
+
+    /** Returns whether this is an {@code io-point} that leaves every call as it is. */
+    static boolean onlyRecords(FaultRecord fault) {
+        return fault.kind().equals(FaultKind.IO_POINT.text()) && "record".equals(fault.parameters().get("action"));
     }
 
     /** Returns what an {@code io-point} did to which call; empty for other faults, and if it hit none. */
@@ -103,6 +108,9 @@ final class FaultWords {
             return "a crash of " + role + " at " + (call == null ? "a system call" : call);
         }
         String is = fault.target().size() > 1 ? " are " : " is ";
+        if (onlyRecords(fault)) {
+            return role + is + ("start".equals(fault.parameters().get("during")) ? "killed" : "traced");
+        }
         return switch (fault.kind()) {
             case "kill" -> role + is + "killed";
             case "pause" -> role + is + "paused";
