@@ -267,7 +267,9 @@ class HuntTest extends HuntFixture {
             assertThat(result.get()).isEmpty();
         }
         assertThat(run(2)).doesNotExist();
-        assertThat(json().path("ending").asText()).isEqualTo("valid");
+        assertThat(json().path("ending").asText()).isEqualTo("missing");
+        assertThat(json().path("sentence").asText()).contains("lacks the result of 1 of its 2 runs");
+        assertThat(out.resolve("junit.xml")).content().contains("<error");
 
         runner.behaviours.clear();
         assertThat(hunt(runs(3))).isZero();

@@ -296,8 +296,8 @@ public final class Hunt implements AutoCloseable {
     }
 
     /**
-     * Ends the hunt from another thread, and removes the step that was under way. A run that has its judgement already
-     * stays, and is recorded when the hunt goes on.
+     * Ends the hunt from another thread, and removes the files of the step that was under way. A run that has its
+     * judgement already stays, and is recorded when the hunt goes on.
      */
     public void stop() throws IOException, InterruptedException {
         stopped = true;
@@ -308,7 +308,7 @@ public final class Hunt implements AutoCloseable {
                 step.stop(timing.grace());
             }
             if (seedUnderWay != null && !judged) {
-                directory.withdraw(seedUnderWay);
+                directory.discard(seedUnderWay);
             }
             if (findingUnderWay != null) {
                 FileTrees.delete(directory.place(findingUnderWay));

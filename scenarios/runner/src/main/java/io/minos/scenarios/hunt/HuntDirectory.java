@@ -175,10 +175,14 @@ final class HuntDirectory implements AutoCloseable {
         return run;
     }
 
-    /** Forgets a run that was interrupted. A verdict that it reached after its nodes were stopped would be false. */
-    void withdraw(long seed) throws IOException {
+    /**
+     * Leaves a run that was interrupted as missing, so that the hunt's files do not show a pass. A verdict that the run
+     * reached after its nodes were stopped would be false.
+     */
+    void discard(long seed) throws IOException {
         Files.deleteIfExists(place(seed).resolve(Reports.RESULT));
-        campaign.withdraw(CampaignRun.drawnName(seed));
+        campaign.campaign().runs().stream().filter(run -> run.seed() == seed)
+                .forEach(run -> runs.put(run.name(), read(run)));
         write();
         FileTrees.delete(place(seed));
     }

@@ -195,12 +195,6 @@ public final class CampaignDirectory implements AutoCloseable {
         return begin(drawn.name());
     }
 
-    /** Takes a run that was interrupted off a hunt's list. */
-    public void withdraw(String run) {
-        campaign = campaign.withRuns(without(run).toList());
-        write();
-    }
-
     private Stream<CampaignRun> without(String name) {
         return campaign.runs().stream().filter(run -> !run.name().equals(name));
     }
