@@ -1,5 +1,6 @@
 package io.minos.nemesis.testkit;
 
+import io.minos.nemesis.network.Ports;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,8 +25,9 @@ public final class ChildNode implements AutoCloseable {
         port = Integer.parseInt(nextLine());
     }
 
+    /** An outgoing connection could take a port that the system chose while the node is down, and prevent its restart. */
     public static ChildNode start() throws Exception {
-        return start(0);
+        return start(Ports.free());
     }
 
     /** @param port 0 for a free one */
