@@ -51,9 +51,13 @@ class GrpcStreamTest {
 
     @Test
     void a_stream_with_unread_responses_ends_if_it_is_closed_after_its_server_died() throws Exception {
+        var responded = new CompletableFuture<Void>();
         try (var transport = GrpcTransport.start("test");
                 var entrance = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                var server = new ScriptedGrpcServer(0, REQUEST, (request, call) -> call.sendMessage(WatchResponse.getDefaultInstance()))) {
+                var server = new ScriptedGrpcServer(0, REQUEST, (request, call) -> {
+                    call.sendMessage(WatchResponse.getDefaultInstance());
+                    responded.complete(null);
+                })) {
             entrance.setSoTimeout((int) PATIENT.toMillis());
             var endpoint = new GrpcEndpoint(transport, "http://127.0.0.1:" + entrance.getLocalPort(), PATIENT);
             var unread = new Ending();
@@ -62,6 +66,7 @@ class GrpcStreamTest {
             // This stream shares the connection. It shows that the first response has arrived, and then that the server is gone.
             var read = new Ending();
             try (Socket connection = relay(entrance, URI.create(server.url()).getPort())) {
+                assertThat(responded).succeedsWithin(PATIENT); // The server may answer two open streams in either order.
                 Streams.Sender<WatchRequest> witness = endpoint.open(Rpc.WATCH, new Streams.Options(false, 0), read);
                 witness.send(REQUEST);
                 witness.request(2);
