@@ -1,6 +1,8 @@
 package io.minos.checker.availability;
 
 import io.minos.checker.history.Action;
+import io.minos.checker.history.ApiCall;
+import io.minos.checker.history.ElectionAction;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
@@ -117,7 +119,8 @@ public final class AvailabilityReckoning {
     private static boolean writes(Operation operation) {
         Action action = operation.action();
         return action instanceof Action.OfKey && !(action instanceof Action.Read) || action instanceof Action.Txn txn && txn.writes()
-                || action instanceof ObjectAction object && object.writes() || action instanceof LeaseAction.Put || action instanceof LockAction.GuardedWrite;
+                || action instanceof ObjectAction object && object.writes() || action instanceof LeaseAction.Put || action instanceof LockAction.GuardedWrite
+                || action instanceof ElectionAction service && service.writes() || action instanceof ApiCall call && call.mayMakeRevision();
     }
 
     private Optional<Absence> felt(FaultRecord fault, Predicate<Operation> such) {

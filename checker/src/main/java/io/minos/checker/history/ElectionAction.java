@@ -28,6 +28,11 @@ public sealed interface ElectionAction extends Action {
         return name();
     }
 
+    /** Returns whether a success of this call needs a write, and so a leader and a majority. */
+    default boolean writes() {
+        return !(this instanceof Leader || this instanceof Observe);
+    }
+
     /** Returns the key that the services make for a lease. */
     static String keyOf(String name, long lease) {
         return name + "/" + Long.toHexString(lease);

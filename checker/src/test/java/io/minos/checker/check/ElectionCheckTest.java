@@ -2,6 +2,7 @@ package io.minos.checker.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.availability.AvailabilityReckoning;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.ElectionAction;
 import io.minos.checker.history.ElectionAction.Campaign;
@@ -45,6 +46,14 @@ class ElectionCheckTest {
 
     private static Script read(Script script, long lease, String value, long create, long mod, long version, long revision) {
         return script.ok(new Leader("e", new Seen(new Kv("e/" + lease, value, create, mod, version, lease))), revision);
+    }
+
+    @Test
+    void a_resignation_ends_an_outage_of_writes_and_a_read_of_the_leader_does_not() {
+        Script run = read(elected().fault("kill"), 1, "v1", 2, 2, 1, 2).pass(3).ok(RESIGN, 3);
+
+        assertThat(AvailabilityReckoning.of(run.history()).availability().recoveries()).singleElement()
+                .satisfies(recovery -> assertThat(recovery.writesMillis()).isBetween(3_000L, 3_100L));
     }
 
     @Test

@@ -91,6 +91,16 @@ final class Script {
         return this;
     }
 
+    Script fault(String kind) {
+        var json = JsonNodeFactory.instance.objectNode().put("id", "f" + events.size()).put("kind", kind);
+        json.putArray("target").add("n2");
+        return add(Event.NEMESIS, null, Event.Type.INFO, F.FAULT_INJECT, new Value.Json(json), null, null);
+    }
+
+    History history() {
+        return History.of(events);
+    }
+
     CheckResult result(Check check) {
         return check.check(History.of(events), Budget.unlimited());
     }

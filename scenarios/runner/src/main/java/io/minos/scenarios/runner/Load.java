@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.ApiCall;
+import io.minos.checker.history.ElectionAction;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
 import io.minos.checker.history.ObjectAction;
@@ -127,7 +128,7 @@ final class Load implements AutoCloseable {
     private static boolean isWrite(Action response) {
         return response instanceof Action.Write || response instanceof LeaseAction.Put || response instanceof LockAction.Try attempt && attempt.entered()
                 || response instanceof Action.Txn txn && txn.writes() || response instanceof ObjectAction object && object.writes()
-                || response instanceof ApiCall call && call.madeRevision();
+                || response instanceof ApiCall call && call.madeRevision() || response instanceof ElectionAction service && service.writes();
     }
 
     void finish() throws InterruptedException {
