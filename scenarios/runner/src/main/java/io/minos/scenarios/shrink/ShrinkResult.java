@@ -42,8 +42,8 @@ public record ShrinkResult(Fingerprint fingerprint, ScenarioSize before, Scenari
         String ended = failure.map(reason -> " Shrinking ended early: " + reason).orElse("");
         if (repeated) {
             String rate = repeatRate.runs() == 0 ? "; its repeat rate was not measured."
-                    : ", which fails in " + repeatRate.text() + ".";
-            return (after.equals(before) ? "It recurs with " : "Shrunk to ") + after.line() + rate + ended;
+                    : ", which then failed in " + repeatRate.text() + ".";
+            return (after.equals(before) ? "It recurred with " : "Shrunk to ") + after.line() + rate + ended;
         } else if (runs > 0) {
             return "It did not recur in " + Quantity.of(runs, "run") + "." + ended;
         }
