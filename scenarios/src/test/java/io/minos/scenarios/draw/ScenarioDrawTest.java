@@ -65,6 +65,14 @@ class ScenarioDrawTest {
     }
 
     @Test
+    void a_run_that_fills_a_disk_does_not_compact_one_revision_at_a_time() {
+        List<Scenario> slow = drawn("cluster: {target: etcd}").stream()
+                .filter(run -> "1".equals(run.cluster().flags().get("experimental-compaction-batch-limit"))).toList();
+
+        assertThat(slow).isNotEmpty().flatMap(Scenario::faults).noneMatch(fault -> fault.kind() == FaultKind.DISK_FULL);
+    }
+
+    @Test
     void a_seed_draws_the_same_again_and_its_neighbour_something_else() {
         ScenarioDraw draw = ScenarioDraw.of(subject(""), List.of());
         assertThat(ScenarioDraw.of(subject(""), List.of()).draw(7)).isEqualTo(draw.draw(7));

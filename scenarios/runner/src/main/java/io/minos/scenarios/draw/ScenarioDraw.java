@@ -164,7 +164,9 @@ public final class ScenarioDraw {
         }
 
         boolean ownPace = base.cluster().isMaelstrom();
-        var cluster = new Scenario.Cluster(base.cluster().target(), nodes, flags, diskBytes(faults),
+        boolean fills = faults.stream().anyMatch(fault -> fault.kind() == FaultKind.DISK_FULL);
+        var cluster = new Scenario.Cluster(base.cluster().target(), nodes,
+                fills ? settings.withoutSlowReclaim(flags) : flags, diskBytes(fills),
                 base.cluster().hosts(), connections(Dice.of(seed, "connections"), setup, !(isSeries && startsSlowly)));
         var scenario = new Scenario(NAME, "drawn from seed " + seed, cluster, load, faults, duration,
                 ownPace ? base.rate() : light ? LIGHT_RATE : churns ? dice.pick(LeaderChurn.RATES)
@@ -244,9 +246,8 @@ public final class ScenarioDraw {
         return Duration.ofMillis(Math.max(millis, connectsSlowly ? HANDSHAKE_MILLIS : 0));
     }
 
-    private long diskBytes(List<FaultSpec> faults) {
+    private long diskBytes(boolean fills) {
         long given = subject.scenario().cluster().diskBytes();
-        boolean fills = faults.stream().anyMatch(fault -> fault.kind() == FaultKind.DISK_FULL);
         return fills && subject.program().filter(StoreProgram::hasQuota).isPresent()
                 ? Math.min(given, SMALL_DISK_BYTES) : given;
     }

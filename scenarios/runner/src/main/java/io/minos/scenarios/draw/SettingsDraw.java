@@ -50,6 +50,14 @@ record SettingsDraw(Subject subject, List<SettingRange> ranges) {
         });
     }
 
+    /** Healing a full disk waits until the space is free. What the subject's file sets stays. */
+    Map<String, String> withoutSlowReclaim(Map<String, String> drawn) {
+        Map<String, String> flags = new TreeMap<>(drawn);
+        subject.program().map(StoreProgram::slowReclaimSettings).orElse(Map.of()).forEach(flags::remove);
+        flags.putAll(subject.scenario().cluster().flags());
+        return flags;
+    }
+
     private Optional<Duration> election(Map<String, String> choice) {
         return subject.program().flatMap(program -> program.electionTimeout(choice));
     }

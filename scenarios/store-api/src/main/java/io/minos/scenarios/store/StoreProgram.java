@@ -96,6 +96,14 @@ public interface StoreProgram {
         return Map.of();
     }
 
+    /**
+     * Returns flags from {@link #settingRanges} with which the store takes minutes to free its space. A hunt leaves
+     * each of them unset when it fills a disk or a quota.
+     */
+    default Map<String, String> slowReclaimSettings() {
+        return Map.of();
+    }
+
     /** Returns how long nodes with these flags wait for a silent leader. A hunt times its faults by it. */
     default Optional<Duration> electionTimeout(Map<String, String> flags) {
         return Optional.empty();

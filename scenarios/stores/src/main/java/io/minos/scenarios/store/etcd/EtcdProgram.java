@@ -91,6 +91,11 @@ public interface EtcdProgram extends StoreProgram {
     }
 
     @Override
+    default Map<String, String> slowReclaimSettings() {
+        return EtcdSettings.SLOW_RECLAIM;
+    }
+
+    @Override
     default Optional<Duration> electionTimeout(Map<String, String> flags) {
         return Optional.ofNullable(flags.get(EtcdSettings.ELECTION_TIMEOUT)).filter(millis -> millis.matches("[1-9]\\d{0,4}"))
                 .map(millis -> Duration.ofMillis(Long.parseLong(millis)));

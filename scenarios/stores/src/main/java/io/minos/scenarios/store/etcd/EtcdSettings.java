@@ -14,6 +14,9 @@ public final class EtcdSettings {
     static final String ELECTION_TIMEOUT = "election-timeout";
     private static final String SNAPSHOT_COUNT = "snapshot-count";
     static final Map<String, String> LONG_LOG = Map.of(SNAPSHOT_COUNT, "1000");
+    private static final String COMPACTION_BATCH = "experimental-compaction-batch-limit";
+    /** etcd sleeps 10 ms after each batch, so it then compacts fewer revisions in a second than a load makes. */
+    static final Map<String, String> SLOW_RECLAIM = Map.of(COMPACTION_BATCH, "1");
 
     /** Those of Raft, which the reference node has too. */
     public static final List<SettingRange> OF_RAFT = List.of(
@@ -30,7 +33,7 @@ public final class EtcdSettings {
     private static final List<SettingRange> OF_BACKEND = List.of(
             SettingRange.of("backend-batch-interval", DEFAULT, DEFAULT, "5ms", "1s"),
             SettingRange.of("backend-batch-limit", DEFAULT, DEFAULT, "1", "20"),
-            SettingRange.of("experimental-compaction-batch-limit", DEFAULT, "1", "10", "100"),
+            SettingRange.of(COMPACTION_BATCH, DEFAULT, "1", "10", "100"),
             SettingRange.of("max-snapshots", DEFAULT, "1"),
             SettingRange.of("max-wals", DEFAULT, "1"));
 
