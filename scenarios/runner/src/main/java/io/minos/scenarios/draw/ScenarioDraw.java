@@ -164,10 +164,8 @@ public final class ScenarioDraw {
         }
 
         boolean ownPace = base.cluster().isMaelstrom();
-        boolean fills = faults.stream().anyMatch(fault -> fault.kind() == FaultKind.DISK_FULL);
-        var cluster = new Scenario.Cluster(base.cluster().target(), nodes,
-                fills ? settings.withoutSlowReclaim(flags) : flags, diskBytes(fills),
-                base.cluster().hosts(), connections(Dice.of(seed, "connections"), setup, !(isSeries && startsSlowly)));
+        Scenario.Cluster cluster = cluster(nodes, flags, faults,
+                connections(Dice.of(seed, "connections"), setup, !(isSeries && startsSlowly)));
         var scenario = new Scenario(NAME, "drawn from seed " + seed, cluster, load, faults, duration,
                 ownPace ? base.rate() : light ? LIGHT_RATE : churns ? dice.pick(LeaderChurn.RATES)
                         : sweeps && startsSlowly ? SWEEP_RATE_OF_SLOW_NODES : rate(dice, setup, startsSlowly || electsSlowly),
@@ -244,6 +242,13 @@ public final class ScenarioDraw {
         long election = setup.electionMillis() > SLOW_ELECTION.toMillis() ? ELECTION_WITHOUT_SETTING.toMillis() : setup.electionMillis();
         long millis = Math.max(TIMEOUT_MIN_MILLIS, election) * (churns ? 2 : dice.oneOf(2, 2, 2, 3, 3, 8)) / 2;
         return Duration.ofMillis(Math.max(millis, connectsSlowly ? HANDSHAKE_MILLIS : 0));
+    }
+
+    private Scenario.Cluster cluster(int nodes, Map<String, String> flags, List<FaultSpec> faults, Connections connections) {
+        Scenario.Cluster given = subject.scenario().cluster();
+        boolean fills = faults.stream().anyMatch(fault -> fault.kind() == FaultKind.DISK_FULL);
+        return new Scenario.Cluster(given.target(), nodes, fills ? settings.withoutSlowReclaim(flags) : flags,
+                diskBytes(fills), given.hosts(), connections);
     }
 
     private long diskBytes(boolean fills) {
