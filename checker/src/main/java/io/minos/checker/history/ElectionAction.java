@@ -28,9 +28,9 @@ public sealed interface ElectionAction extends Action {
         return name();
     }
 
-    /** Returns whether a success of this call needs a write, and so a leader and a majority. */
+    /** Returns whether this call writes without waiting for other clients, so that it shows that writes work. */
     default boolean writes() {
-        return !(this instanceof Leader || this instanceof Observe);
+        return !readOnly() && !(this instanceof Acquire);
     }
 
     /** Returns the key that the services make for a lease. */

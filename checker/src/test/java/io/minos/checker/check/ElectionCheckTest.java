@@ -57,6 +57,12 @@ class ElectionCheckTest {
     }
 
     @Test
+    void a_campaign_does_not_show_that_writes_work_because_the_evidence_does_not_count_it() {
+        assertThat(new Campaign("e", 1, "v", "e/1", 2).writes()).isFalse();
+        assertThat(new Proclaim("e", "e/1", 2, 1, "new").writes()).isTrue();
+    }
+
+    @Test
     void a_candidate_takes_over_only_after_a_release_or_an_expiry() {
         assertThat(campaign(elected().ok(RESIGN, 3), 2, 4).result(ELECTION).verdict()).isEqualTo(Verdict.VALID);
         assertThat(campaign(elected().pass(10), 2, 4).anomalies(ELECTION)).isEmpty();

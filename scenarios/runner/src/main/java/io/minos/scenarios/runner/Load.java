@@ -19,6 +19,7 @@ import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -45,6 +46,8 @@ final class Load implements AutoCloseable {
     private final LoadPlan<ClientProcess> plan;
     /** Those that the scenario's rate is for. */
     private final Set<ClientProcess> working;
+    /** The clients that have sent a request since the load resumed. A write from before the heal shows nothing. */
+    private final Set<ClientProcess> resumed = new HashSet<>();
     private final DriverGauge gauge;
     private final long startNanos;
     private long worked;
@@ -85,6 +88,7 @@ final class Load implements AutoCloseable {
     void resume() throws InterruptedException {
         long start = System.nanoTime();
         wrote = false;
+        resumed.clear();
         workUntil(start + RESUMED_MAX.toNanos(), () -> wrote && System.nanoTime() - start >= RESUMED_MIN.toNanos());
         finish();
     }
@@ -95,6 +99,7 @@ final class Load implements AutoCloseable {
             if (order.isPresent()) {
                 progress.invoked(1);
                 worked += working.contains(order.get().client()) ? 1 : 0;
+                resumed.add(order.get().client());
                 order.get().client().perform(order.get().operation());
             } else {
                 take(Math.min(Math.min(end, plan.nextDueNanos()) - now, ASK_NANOS));
@@ -118,7 +123,7 @@ final class Load implements AutoCloseable {
             return;
         }
         progress.completed(outcome);
-        wrote |= outcome.success().map(Answer::told).filter(Load::isWrite).isPresent();
+        wrote |= resumed.contains(completion.by()) && outcome.success().map(Answer::told).filter(Load::isWrite).isPresent();
         if (working.contains(completion.by())) {
             gauge.ended(completion.nanos(), outcome);
         }
