@@ -115,13 +115,14 @@ class RealEtcdTest {
         Path scenario = Files.writeString(directory.resolve("brief.yaml"), """
                 name: brief
                 workloads: [{kind: register}, {kind: set}, {kind: txn}]
-                duration: 9s
+                duration: 11s
                 faults:
-                  - {kind: kill, target: leader, at: 500ms, for: 1500ms}
-                  - {kind: partition, target: leader, at: 4500ms, for: 3s}
-                  - {kind: transfer-leader, target: leader, at: 8s, for: 100ms}
-                  - {kind: defragment, target: leader, at: 8200ms, for: 100ms}
-                  - {kind: snapshot, target: leader, at: 8400ms, for: 100ms}
+                  - {kind: kill, target: follower, at: 200ms, for: 1500ms}
+                  - {kind: kill, target: leader, at: 2500ms, for: 1500ms}
+                  - {kind: partition, target: leader, at: 6500ms, for: 3s}
+                  - {kind: transfer-leader, target: leader, at: 10s, for: 100ms}
+                  - {kind: defragment, target: leader, at: 10200ms, for: 100ms}
+                  - {kind: snapshot, target: leader, at: 10400ms, for: 100ms}
                 """);
         int exit = execute("run", scenario.toString(), "--target", "etcd", "--seed", "4", "--keep", "--out", directory.resolve("run").toString());
 
@@ -129,9 +130,10 @@ class RealEtcdTest {
         Path run = directory.resolve("run");
         Judgement judgement = JudgementFile.read(run.resolve("result.json"));
         assertThat(judgement.verdict()).isEqualTo(Verdict.VALID);
-        assertThat(judgement.faults()).hasSize(5).allMatch(Judgement.FaultRecord::effective);
+        assertThat(judgement.faults()).hasSize(6).allMatch(Judgement.FaultRecord::effective);
         assertThat(judgement.availability().leaderChanges()).hasSizeGreaterThan(1);
-        assertThat(judgement.coverage().row("Range").sentUnder()).containsKeys("kill", "partition");
+        // Only the follower's kill is sure to see reads. When the leader is lost, every client may hang in a write.
+        assertThat(judgement.coverage().row("Range").answeredUnder()).containsKey("kill");
         assertThat(judgement.coverage().row("Defragment").answeredUnder()).containsKey("defragment");
         assertThat(run.resolve("nodes")).isDirectoryContaining("glob:**/n1.data");
     }
