@@ -288,6 +288,7 @@ class HuntTest extends HuntFixture {
         runner.behaviours.clear();
         runner.performed.clear();
         out = killed;
+        assertThat(json().path("ending").asText()).isEqualTo("missing");
 
         assertThat(hunt(runs(2))).isEqualTo(1);
 

@@ -148,10 +148,14 @@ final class HuntDirectory implements AutoCloseable {
         return Files.exists(place(seed).resolve(Reports.RESULT));
     }
 
-    /** Returns the new, empty directory of the run. */
-    Path begin(long seed) {
+    /** Returns the new, empty directory of the run. The files show it as missing until it ends, in case Minos is killed. */
+    Path begin(long seed) throws IOException {
         runs.remove(CampaignRun.drawnName(seed));
-        return campaign.beginDrawn(subject.target(), seed);
+        Path place = campaign.beginDrawn(subject.target(), seed);
+        campaign.campaign().runs().stream().filter(run -> run.seed() == seed)
+                .forEach(run -> runs.put(run.name(), read(run)));
+        write();
+        return place;
     }
 
     void writeScenario(long seed, DrawnScenario drawn) throws IOException {
@@ -181,9 +185,6 @@ final class HuntDirectory implements AutoCloseable {
      */
     void discard(long seed) throws IOException {
         Files.deleteIfExists(place(seed).resolve(Reports.RESULT));
-        campaign.campaign().runs().stream().filter(run -> run.seed() == seed)
-                .forEach(run -> runs.put(run.name(), read(run)));
-        write();
         FileTrees.delete(place(seed));
     }
 
