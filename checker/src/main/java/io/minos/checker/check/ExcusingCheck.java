@@ -21,6 +21,8 @@ public record ExcusingCheck(Check check, Scope scope, boolean violatedByLoss) im
     public static final String EXCUSED = "excused";
     /** The fact of a result that has judged nothing besides, and counts as skipped. */
     public static final String WHOLLY_EXCUSED = "whollyExcused";
+    /** The kind of anomaly for a counter that is higher than all additions together. */
+    public static final String NEVER_ADDED = "never-added";
 
     /** What the check can judge if it cannot have the whole history. */
     public enum Scope {
@@ -67,7 +69,7 @@ public record ExcusingCheck(Check check, Scope scope, boolean violatedByLoss) im
         var periods = new ExcusePeriods(history, kind -> isExcusedBy(kind, guarantees));
         if (periods.isEmpty()) return whole;
         var uncovered = new ExcusePeriods(history, kind -> !guarantees.covers(kind));
-        List<Anomaly> standing = whole.anomalies().stream().filter(anomaly -> isStaleRead(anomaly)
+        List<Anomaly> standing = whole.anomalies().stream().filter(anomaly -> isBeyondLoss(anomaly)
                 ? uncovered.excuse(anomaly).isEmpty()
                 : scope == Scope.WHOLE_HISTORY && periods.excuse(anomaly).isEmpty()).toList();
         Ruling ruling = new Ruling(whole.check(), whole.promise(), history);
@@ -95,9 +97,12 @@ public record ExcusingCheck(Check check, Scope scope, boolean violatedByLoss) im
         return ruling.result(excused);
     }
 
-    /** A lost write does not come back, so it does not explain a read that missed what a later one observed. */
-    static boolean isStaleRead(Anomaly anomaly) {
-        return anomaly.kind().equals("stale");
+    /**
+     * Returns whether no lost write can explain the anomaly. A lost write does not come back, so it does not explain a
+     * read that missed what a later one observed. Nor does it add to a counter.
+     */
+    static boolean isBeyondLoss(Anomaly anomaly) {
+        return anomaly.kind().equals("stale") || anomaly.kind().equals(NEVER_ADDED);
     }
 
     /** A waiver of the violations that stand must clear neither the check's doubts nor the violations that were left out. */

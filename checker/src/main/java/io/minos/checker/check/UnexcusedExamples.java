@@ -22,7 +22,7 @@ final class UnexcusedExamples {
         }
         var uncovered = new ExcusePeriods(history, kind -> !guarantees.covers(kind));
         wanted.add(anomaly -> uncovered.excuse(anomaly).isEmpty());
-        wanted.add(anomaly -> ExcusingCheck.isStaleRead(anomaly) && uncovered.excuse(anomaly).isEmpty());
+        wanted.add(anomaly -> ExcusingCheck.isBeyondLoss(anomaly) && uncovered.excuse(anomaly).isEmpty());
         if (!guarantees.durable()) {
             var all = new ExcusePeriods(history, kind -> true);
             wanted.add(anomaly -> all.excuse(anomaly).isEmpty());

@@ -86,7 +86,7 @@ public final class Demand {
                     : "A response must be exactly what etcd's rules give for the keys at its revision.";
             case "bank", "counter" -> switch (anomaly.kind()) {
                 case "nonlinearizable" -> "Every operation must take effect atomically between its invocation and its response.";
-                case "out-of-bounds", "impossible-sum" -> "A read must show a value that the writes before it can have left.";
+                case "out-of-bounds", "impossible-sum", "never-added" -> "A read must show a value that the writes before it can have left.";
                 case "wrong-refusal" -> "A transfer may be refused only if its account lacks the amount.";
                 case "wrong-balance" -> "The final balances must show every acknowledged transfer once.";
                 default -> check.promise();

@@ -1,5 +1,6 @@
 package io.minos.checker.check.told;
 
+import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.check.told.WorkloadOperations.Performed;
@@ -44,6 +45,7 @@ final class CounterWorkload extends WorkloadCheck {
         Guarantees.Reads level = ofStore ? guarantees.reads() : Guarantees.Reads.EVENTUAL;
         for (Recording counter : counters) {
             (current ? new Counter(counter) : new EventualCounter(counter, finalReads(counter), level)).judge(ruling);
+            if (!guarantees.durable()) reportNeverAdded(counter, ruling);
         }
         LedgerSearch search = new LedgerSearch(ruling, budget);
         if (current && ofStore) {
@@ -59,6 +61,18 @@ final class CounterWorkload extends WorkloadCheck {
                 + Quantity.of(additions, "addition")
                 + (current ? ", each within its bounds" + search.summary()
                         : "; none is too high, and the final reads show the sum"));
+    }
+
+    /** Faults excuse the other anomalies of a store that may lose writes, but no loss makes a counter too high. */
+    private static void reportNeverAdded(Recording counter, Ruling ruling) {
+        Counter.Sums requested = Counter.Sums.of(Addition.of(counter), Addition::invoked, 1);
+        for (Reading read : Reading.of(counter)) {
+            long most = requested.before(read.returned());
+            if (read.value() <= most) continue;
+            String key = counter.operations().get(0).key();
+            ruling.anomaly(ExcusingCheck.NEVER_ADDED, "#" + read.operation() + " read " + read.value() + " in " + key
+                    + ", but at most " + most + " had been added.", key, List.of(read.operation()), List.of());
+        }
     }
 
     /** The last read of a process is not final for being the last, because the store may still be catching up. */

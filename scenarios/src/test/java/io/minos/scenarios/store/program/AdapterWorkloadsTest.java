@@ -150,6 +150,15 @@ class AdapterWorkloadsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"ADDS_TWICE, LINEARIZABLE, INVALID", "ADDS_TWICE, EVENTUAL, INVALID",
+        "LOSES_ADDITIONS, LINEARIZABLE, VALID", "LOSES_ADDITIONS, EVENTUAL, VALID"})
+    void a_fault_excuses_lost_additions_and_not_repeated_ones(Bug bug, Guarantees.Reads reads, Verdict verdict) {
+        var lossy = new Guarantees(reads, reads.defaultIsolation(), false, Guarantees.Coverage.ALL, Duration.ofSeconds(1), true);
+
+        assertThat(selected("counter", run("counter", "4s", bug, 1).withFault("kill").play(lossy))).containsExactly(verdict);
+    }
+
+    @ParameterizedTest
     @CsvSource({"NONE, 20s, VALID", "KEEPS_EXPIRED_LOCKS, 20s, INVALID", "KEEPS_EXPIRED_LOCKS, 7s, UNKNOWN"})
     void expiry_must_free_a_lock(Bug bug, String duration, Verdict verdict) {
         var run = new InMemoryRun("duration: " + duration + "\nworkloads: [{kind: lock, dozePercent: 20}]", bug, 1);

@@ -83,6 +83,14 @@ public final class InMemoryRun implements Recorder {
         return this;
     }
 
+    /** Records a fault of n1 that lasts for the whole run, and does nothing but excuse. */
+    InMemoryRun withFault(String kind) {
+        ObjectNode fault = JsonNodeFactory.instance.objectNode().put("id", "f1").put("kind", kind);
+        fault.putArray("target").add("n1");
+        after(0, () -> record(Event.RUNNER, null, Event.Type.INFO, F.FAULT_INJECT, fault, null, null));
+        return this;
+    }
+
     History play(Guarantees guarantees) {
         ObjectNode run = JsonNodeFactory.instance.objectNode().put("target", "test").put("concurrency", 4);
         NODES.forEach(run.putArray("nodes")::add);
