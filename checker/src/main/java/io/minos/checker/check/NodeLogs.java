@@ -30,6 +30,8 @@ public final class NodeLogs implements Check {
     public static final String EXCUSED = "excused";
     /** The kind of anomaly for a line of a stack trace. */
     public static final String STACK_TRACE = "stack-trace";
+    /** The field of the run event that is true if the store logs the stack traces of exceptions that it handles. */
+    public static final String ROUTINE_TRACES = "routineStackTraces";
     /** The reference node logs this for an exception that ends it, such as a broken invariant. */
     static final String REFERENCE_PANIC = " cannot go on, it stops at once: ";
     private static final String GO_PANIC = "panic: ";
@@ -109,7 +111,9 @@ public final class NodeLogs implements Check {
 
     @Override
     public CheckResult check(History history, Budget budget) {
-        Ruling ruling = new Ruling(name(), "No node panics, dies of a fatal error or prints a stack trace.", history);
+        boolean routine = hasRoutineTraces(history);
+        Ruling ruling = new Ruling(name(), routine ? "No node panics or dies of a fatal error."
+                : "No node panics, dies of a fatal error or prints a stack trace.", history);
         long lines = 0;
         List<String> excused = new ArrayList<>();
         Set<String> crashed = new HashSet<>();
@@ -126,11 +130,16 @@ public final class NodeLogs implements Check {
         ruling.fact("lines", lines);
         if (!excused.isEmpty()) ruling.fact(EXCUSED, excused);
         if (lines == 0) ruling.doubt("no node's log was given, or all are empty");
-        String read = Quantity.of(lines, "line") + " of " + Quantity.of(logs.size(), "node");
-        if (excused.isEmpty()) return ruling.result(read + " without a panic, fatal error or stack trace");
+        String read = Quantity.of(lines, "line") + " of " + Quantity.of(logs.size(), "node")
+                + (routine ? " without a panic or fatal error" : " without a panic, fatal error or stack trace");
+        if (excused.isEmpty()) return ruling.result(read);
         String more = excused.size() > EXCUSED_SHOWN_MAX ? "; and " + (excused.size() - EXCUSED_SHOWN_MAX) + " more" : "";
-        return ruling.result(read + " without a panic, fatal error or stack trace, except for what is excused: "
+        return ruling.result(read + ", except for what is excused: "
                 + String.join("; ", excused.stream().limit(EXCUSED_SHOWN_MAX).toList()) + more);
+    }
+
+    private static boolean hasRoutineTraces(History history) {
+        return history.run().path(ROUTINE_TRACES).asBoolean();
     }
 
     /** Of one node's log, in order. */
@@ -140,6 +149,7 @@ public final class NodeLogs implements Check {
         private final CrashExcuses excuses;
         private final List<String> excused;
         private final Ruling ruling;
+        private final boolean routineTraces;
         private OptionalLong previous = OptionalLong.empty();
         private final Deque<String> lastEntries = new ArrayDeque<>();
         private final Set<String> panickedPids = new HashSet<>();
@@ -159,6 +169,7 @@ public final class NodeLogs implements Check {
             this.excuses = new CrashExcuses(history, node);
             this.excused = excused;
             this.ruling = ruling;
+            this.routineTraces = hasRoutineTraces(history);
         }
 
         void judge(String line) {
@@ -187,8 +198,10 @@ public final class NodeLogs implements Check {
             return steps;
         }
 
-        private static @Nullable Sign sign(String line) {
-            for (Sign sign : SIGNS) if (sign.isIn(line)) return sign;
+        private @Nullable Sign sign(String line) {
+            for (Sign sign : SIGNS) {
+                if (sign.isIn(line) && !(routineTraces && sign.kind().equals(STACK_TRACE))) return sign;
+            }
             return null;
         }
 

@@ -24,10 +24,15 @@ final class UnloggedExits {
     private static final Map<Integer, String> CRASHES = Map.of(132, "SIGILL", 134, "SIGABRT", 135, "SIGBUS", 136, "SIGFPE", 139, "SIGSEGV");
     /** A failed write to a mapped file raises SIGBUS, and many stores stop by SIGABRT. */
     private static final Set<String> FAIL_STOPS = Set.of("SIGABRT", "SIGBUS");
-    /** The faults that run foreign code or damage files, after which a process may end in any way. */
-    private static final Pattern DAMAGING = Pattern.compile("command|failpoint|wipe|bit-flip|torn-end|roll-back");
+    /** The fault that runs foreign code, which may end a process in any way. */
+    private static final String COMMAND = "command";
+    /** The faults that damage files. A store that does not guarantee to survive them may crash on what it reads. */
+    private static final Pattern DAMAGING = Pattern.compile("wipe|bit-flip|torn-end|roll-back");
     /** The faults to which a node may respond by stopping. */
-    private static final Pattern STOPPING = Pattern.compile("disk-full|disk-error|read-only-disk|member-.*");
+    private static final Pattern STOPPING = Pattern.compile("disk-full|disk-error|read-only-disk|member-.*|failpoint|" + DAMAGING);
+    /** The faults that can keep a node from a backend that is not their target. */
+    private static final Pattern DISCONNECTING = Pattern.compile(
+            "partition|partition-one-way|latency|slow-link|reset|flapping|clog|loss|dns-failure|" + COMMAND);
     /** The faults that end a process and start another, which has to recover. */
     private static final Pattern RESTARTING = Pattern.compile("kill|power-cut|rolling-restart|upgrade");
 
@@ -39,10 +44,12 @@ final class UnloggedExits {
 
     private final List<FaultRecord> faults;
     private final List<String> backends;
+    private final Guarantees guarantees;
 
     private UnloggedExits(History history) {
         faults = Faults.of(history);
         backends = BackendNodes.of(history);
+        guarantees = Guarantees.of(history);
     }
 
     /** @param reported the nodes whose logs already show a crash that no fault excuses */
@@ -91,7 +98,7 @@ final class UnloggedExits {
 
     private boolean mayCause(FaultRecord fault, Exit exit) {
         String kind = FaultEffects.excusingKind(fault, exit.node());
-        if (DAMAGING.matcher(kind).matches()) return true;
+        if (kind.equals(COMMAND) || (DAMAGING.matcher(kind).matches() && !guarantees.covers(kind))) return true;
         if (!exit.signal().isEmpty() && !FAIL_STOPS.contains(exit.signal())) return false;
         return STOPPING.matcher(kind).matches() || (RESTARTING.matcher(kind).matches()
                 && (exit.startNanos() < fault.injectedNanos() || mayLackBackend(exit)));
@@ -101,6 +108,6 @@ final class UnloggedExits {
     private boolean mayLackBackend(Exit exit) {
         return exit.signal().isEmpty() && !backends.isEmpty() && !backends.contains(exit.node())
                 && faults.stream().anyMatch(fault -> isInForce(fault, exit)
-                        && (!RESTARTING.matcher(fault.kind()).matches() || fault.target().stream().anyMatch(backends::contains)));
+                        && (DISCONNECTING.matcher(fault.kind()).matches() || fault.target().stream().anyMatch(backends::contains)));
     }
 }

@@ -13,7 +13,6 @@ import io.minos.checker.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,7 +40,11 @@ class UnloggedExitsTest {
             UNKNOWN; disk-full n2, unexpected 1
             VALID;   disk-full n1, kill n1, wanted 137, started, unexpected 1
             VALID;   member-remove n1, unexpected 0
-            VALID;   bit-flip n1, wanted 137, started, unexpected 139
+            VALID;   bit-flip n1, wanted 137, started, unexpected 134
+            INVALID; bit-flip n1, wanted 137, started, unexpected 139
+            VALID;   failpoint n1, unexpected 2
+            INVALID; failpoint n1, unexpected 139
+            VALID;   command n1, unexpected 139
             """)
     void a_fault_excuses_only_the_exits_that_it_can_cause(Verdict expected, String happened) {
         assertThat(check(happened).verdict()).isEqualTo(expected);
@@ -51,6 +54,10 @@ class UnloggedExitsTest {
     @CsvSource(delimiter = ';', textBlock = """
             VALID;   kill b1, kill n1, wanted 137, started, unexpected 1
             VALID;   partition b1, kill n1, wanted 137, started, unexpected 1
+            VALID;   partition n1, kill n1, wanted 137, started, unexpected 1
+            VALID;   pause b1, kill n1, wanted 137, started, unexpected 1
+            UNKNOWN; pause n2, kill n1, wanted 137, started, unexpected 1
+            UNKNOWN; client-partition n1, kill n1, wanted 137, started, unexpected 1
             UNKNOWN; kill n1, wanted 137, started, unexpected 1
             INVALID; kill b1, kill n1, wanted 137, started, unexpected 134
             """)
@@ -61,12 +68,37 @@ class UnloggedExitsTest {
     }
 
     @Test
+    void damage_outside_the_guarantees_excuses_any_exit() {
+        Guarantees.UNSTATED.without("bit-flip").writeTo(run);
+
+        assertThat(check("bit-flip n1, wanted 137, started, unexpected 139").verdict()).isEqualTo(Verdict.VALID);
+    }
+
+    @ParameterizedTest(name = "{0}: {1}, {2}")
+    @CsvSource(delimiter = ';', textBlock = """
+            VALID;   wanted 143;     java.io.IOException: Broken pipe
+            UNKNOWN; unexpected 1;   java.io.IOException: Broken pipe
+            INVALID; unexpected 139; java.io.IOException: Broken pipe
+            INVALID; wanted 143;     Exception in thread "main" java.lang.NullPointerException
+            INVALID; wanted 143;     java.lang.OutOfMemoryError: Java heap space
+            """)
+    void routine_stack_traces_hide_neither_an_exit_nor_a_crash(Verdict expected, String happened, String logged) {
+        run.put(NodeLogs.ROUTINE_TRACES, "true");
+
+        assertThat(check(happened, logged + "\n\tat org.example.Peer.run(Peer.java:12)").verdict()).isEqualTo(expected);
+    }
+
+    @Test
     void the_reason_quotes_the_last_error() {
         assertThat(check("kill n1, wanted 137, started, unexpected 3").reason()).isEqualTo(
                 "n1 exited with status 3 at 50.0 s, under no fault that can end it, after it logged: cannot recover");
     }
 
     private CheckResult check(String happened) {
+        return check(happened, "cannot recover");
+    }
+
+    private CheckResult check(String happened, String log) {
         for (String event : ("started, " + happened).split(", ", -1)) {
             String[] words = event.split(" ", -1);
             switch (words[0]) {
@@ -77,7 +109,7 @@ class UnloggedExitsTest {
                         .putArray("target").add(words[1]);
             }
         }
-        return new NodeLogs(Map.of("n1", () -> Stream.of("cannot recover"))).check(History.of(events), Budget.unlimited());
+        return new NodeLogs(Map.of("n1", log::lines)).check(History.of(events), Budget.unlimited());
     }
 
     private ObjectNode note(String f) {

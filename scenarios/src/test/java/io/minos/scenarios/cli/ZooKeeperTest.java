@@ -47,7 +47,7 @@ class ZooKeeperTest {
         assertThat(exit).as(out.toString()).isEqualTo(Verdict.VALID.exitCode());
         Judgement judgement = JudgementFile.read(directory.resolve("run/result.json"));
         assertThat(judgement.checks()).extracting(CheckResult::check)
-                .contains("linearizable-register", "linearizable-txn", "set", "serializable-reads", "durability", "convergence", "revision", "versions").doesNotContain("node-logs");
+                .contains("linearizable-register", "linearizable-txn", "set", "serializable-reads", "durability", "convergence", "revision", "versions", "node-logs");
         assertThat(judgement.availability().leaderChanges()).hasSizeGreaterThan(1);
         assertThat(out.toString()).contains("tickTime=200").doesNotContain("forceSnapshotSync");
     }

@@ -2,6 +2,7 @@ package io.minos.scenarios.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.BackendNodes;
+import io.minos.checker.check.NodeLogs;
 import io.minos.checker.check.OmittedFields;
 import io.minos.checker.check.RevisionMonotonic;
 import io.minos.checker.history.Action;
@@ -255,6 +256,9 @@ public class ManagedCluster implements SystemUnderTest {
         facts.putAll(digest.join());
         if (spec.program().hasSparseRevisions()) {
             facts.put(RevisionMonotonic.SPARSE, "true");
+        }
+        if (spec.program().logsRoutineStackTraces()) {
+            facts.put(NodeLogs.ROUTINE_TRACES, "true");
         }
         if (!spec.program().support().omittedFields().isEmpty()) {
             facts.put(OmittedFields.FACT, String.join(", ", spec.program().support().omittedFields()));

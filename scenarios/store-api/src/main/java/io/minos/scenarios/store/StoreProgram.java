@@ -222,6 +222,11 @@ public interface StoreProgram {
         return false;
     }
 
+    /** Returns whether the store logs the stack traces of exceptions that it handles, so that they show no crash. */
+    default boolean logsRoutineStackTraces() {
+        return false;
+    }
+
     /** Returns whether its nodes use the certificates of {@link NodePlace#tls}, for clients and for peers. */
     default boolean supportsTls() {
         return false;

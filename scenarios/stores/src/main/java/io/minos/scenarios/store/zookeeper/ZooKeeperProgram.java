@@ -139,8 +139,8 @@ record ZooKeeperProgram(Installation installation) implements StoreProgram {
 
     /** ZooKeeper logs a stack trace for every connection that breaks. */
     @Override
-    public List<String> notJudged() {
-        return List.of("node-logs");
+    public boolean logsRoutineStackTraces() {
+        return true;
     }
 
     @Override
