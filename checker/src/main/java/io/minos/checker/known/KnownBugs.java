@@ -313,7 +313,7 @@ public final class KnownBugs {
         return row("zookeeper", "ZOOKEEPER-" + issue, "https://issues.apache.org/jira/browse/ZOOKEEPER-" + issue, what,
                 Set.of(), Set.of(), affected)
                 .corrupting(Circumstance.LEADER_AFTER_DIFF, Set.of("durability/lost", "set/lost", "convergence/diverged",
-                        "linearizable-register/lost-write", "linearizable-txn/lost-write"));
+                        "linearizable-register/lost-write", "linearizable-txn/lost-write", "lease/unrevoked"));
     }
 
     private static Row row(String store, String name, String link, String what, Set<String> checks, Set<String> looks, String... affected) {

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.check.Check;
 import io.minos.checker.check.Convergence;
 import io.minos.checker.check.Durability;
+import io.minos.checker.check.LeaseCheck;
 import io.minos.checker.check.LinearizableRegister;
 import io.minos.checker.history.AuthCall;
 import io.minos.checker.history.Event;
@@ -167,6 +169,15 @@ class CorruptionTest {
         assertThat(issues(results.subList(0, 1))).as("the stale read").isEqualTo(issues);
     }
 
+    @ParameterizedTest
+    @CsvSource({"diff@2000 elected@3000, 4785", "elected@2000 diff@3000, -"})
+    void the_lost_transaction_may_be_the_end_of_a_session(String log, String issues) {
+        Run run = new Run("zookeeper", "3.8.0", "nodes n1 n2 n3 | 0 grant 7 60 | 0 put 7 l/a 1 @5 | 0 revoke 7 @6 | +5000"
+                + " | 0:n2 range l/ l/a=1~5^7 @9", 0, log);
+
+        assertThat(issues(run.judged(List.of(new LeaseCheck())))).isEqualTo(issues);
+    }
+
     @Test
     void a_symptom_is_recognised_in_a_fixed_release_if_its_bug_is_suspected() {
         Run run = new Run("3.5.36", N2_CRASHES + DIVERGED, 137, "defrag@4990");
@@ -212,8 +223,11 @@ class CorruptionTest {
         }
 
         List<CheckResult> judged() {
-            return new Judge(Runnable::run, Duration.ofMinutes(1)).judge(history(),
-                    List.of(new LinearizableRegister(), new Durability(), new Convergence()), logs(), List.of()).checks();
+            return judged(List.of(new LinearizableRegister(), new Durability(), new Convergence()));
+        }
+
+        List<CheckResult> judged(List<Check> checks) {
+            return new Judge(Runnable::run, Duration.ofMinutes(1)).judge(history(), checks, logs(), List.of()).checks();
         }
     }
 
