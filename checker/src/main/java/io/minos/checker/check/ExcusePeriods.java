@@ -90,6 +90,13 @@ final class ExcusePeriods {
         return periods.isEmpty();
     }
 
+    /** Returns the history as a run would have left it that was interrupted just before the first period. */
+    History beforeFirst() {
+        long first = periods.stream().mapToLong(Period::fromNanos).min().orElse(Long.MAX_VALUE);
+        List<Event> events = history.events().stream().takeWhile(event -> event.timeNanos() < first).toList();
+        return history.isWhole() ? History.of(events) : History.part(events);
+    }
+
     /** Returns, for each span between the periods, what happened in it to the keys that were first used in it. */
     List<History> unexcusedParts() {
         List<History> parts = new ArrayList<>();

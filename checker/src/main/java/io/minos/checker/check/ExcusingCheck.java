@@ -26,7 +26,7 @@ public record ExcusingCheck(Check check, Scope scope, boolean violatedByLoss) im
 
     /** What the check can judge if it cannot have the whole history. */
     public enum Scope {
-        /** Nothing; only the anomalies that it found can be sorted. */
+        /** Only all that came before the first such fault. Later anomalies can only be sorted. */
         WHOLE_HISTORY,
         /** Any set of keys up to their final reads. */
         ANY_KEYS,
@@ -76,6 +76,13 @@ public record ExcusingCheck(Check check, Scope scope, boolean violatedByLoss) im
         standing.forEach(ruling::anomaly);
         if (!standing.isEmpty()) return partOf(whole, ruling.result(""));
 
+        // An early violation can look late, because its watch or its witness ended after the fault, or a later one can hide it.
+        History early = periods.beforeFirst();
+        if (check.concerns(early) && check.skipReason(early).isEmpty()) {
+            CheckResult result = check.check(early, budget.share(2));
+            if (result.verdict() == Verdict.INVALID) return partOf(whole, result);
+            if (result.facts().get(Ruling.UNFINISHED) instanceof String reason) ruling.unfinished(reason);
+        }
         int passed = 0;
         for (History part : scope == Scope.WHOLE_HISTORY ? List.<History>of() : periods.unexcusedParts()) {
             if (!check.concerns(part)) continue;

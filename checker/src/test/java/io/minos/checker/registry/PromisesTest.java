@@ -203,6 +203,24 @@ class PromisesTest {
         assertThat(outcome(linearizable(true, "power-cut"), "linearizable-register", cut)).isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            unique;    0 w x 1 @2 | w1 > x=1~2 | w1 > x=1~2 | CUT
+            resumable; 0 w x 1 @2 | 0 w x 2 @3 | w1 > x=2~3 | CUT
+            excused;   0 w x 1 @2 | w1 > x=1~2 | CUT | w1 > x=1~2
+            excused;   0 w x 1 @2 | 0 w x 2 @3 | CUT | w1 > x=2~3
+            """)
+    void a_fault_does_not_excuse_what_a_watch_received_before_it(String expected, String history) {
+        Judgement judgement = judged(linearizable(true, "power-cut"),
+                "w1 watch x from 1 | " + history.replace("CUT", "fault f1 power-cut n1 | healed f1 true") + " | w1.");
+
+        if (expected.equals("excused")) {
+            assertThat(judgement.run().get(Judge.EXCUSED_VIOLATIONS).toString()).contains("watch: 1 violation excused");
+        } else {
+            assertThat(result(judgement, "watch").anomalies()).extracting(Anomaly::kind).containsExactly(expected);
+        }
+    }
+
     @Test
     void an_excused_violation_is_reported_and_a_garbage_value_is_never_excused() {
         String cut = "0 w x 1 | 0 r x 1 | fault f1 power-cut n1 | healed f1 true | +2000 | ";
@@ -281,7 +299,8 @@ class PromisesTest {
             public CheckResult check(History history, Budget budget) {
                 Ruling ruling = new Ruling(name(), "", history);
                 for (long operation : operations) {
-                    ruling.anomaly("out-of-bounds", "It read 7.", null, List.of(operation), List.of());
+                    history.operation(operation).ifPresent(read ->
+                            ruling.anomaly("out-of-bounds", "It read 7.", null, List.of(operation), List.of()));
                 }
                 return ruling.result("");
             }

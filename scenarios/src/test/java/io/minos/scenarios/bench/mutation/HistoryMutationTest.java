@@ -209,6 +209,17 @@ class HistoryMutationTest {
         }
     }
 
+    /** A check that faults can excuse also judges what came before the first of them, with many requests still open. */
+    @Test
+    void no_beginning_of_a_true_history_is_invalid() {
+        for (TrueHistory history : List.of(CALM, WITH_TIMEOUTS, OF_CALLS, OF_WATCHES, OF_USERS, OF_SERVICES, OF_OBJECTS.get(1))) {
+            for (int percent = 10; percent < 100; percent += 10) {
+                assertThat(history.judgementOfBeginning(percent).checks()).as("%d%% of %s", percent, history.name())
+                        .noneMatch(check -> check.verdict() == Verdict.INVALID);
+            }
+        }
+    }
+
     @Test
     void a_copy_that_is_not_invalid_survives_and_fails_the_score() {
         HistoryMutation some = CALM.mutations(1, 1).get(0);

@@ -70,6 +70,11 @@ public final class TrueHistory {
         return judge.apply(history.events());
     }
 
+    /** Returns the judgement on the first events, as an interrupted run would have left them. */
+    Judgement judgementOfBeginning(int percent) {
+        return judge.apply(history.events().subList(0, history.events().size() * percent / 100));
+    }
+
     /** @param each how many mutations of each field and edit are drawn from each half of the history */
     public List<HistoryMutation> mutations(int each, long seed) {
         return Mutator.draw(history, rules, each, new SplittableRandom(seed));
