@@ -125,6 +125,7 @@ class HuntTest extends HuntFixture {
         hunt(runs(1));
 
         assertThat(printed()).containsOnlyOnce("NEW FINDING").contains("and n1 logged: panic: index out of range");
+        assertThat(printed()).as("the closing lines tell crashes apart").contains("  logged: panic: lease # is missing");
         assertThat(json().at("/findings/0/otherCrashes")).hasSize(1);
         assertThat(out.resolve("hunt.html")).content().contains("lease 1 is missing", "index out of range");
     }

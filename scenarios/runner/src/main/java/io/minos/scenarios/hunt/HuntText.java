@@ -33,7 +33,8 @@ final class HuntText {
         return "Hunting on " + hunt.subject().title() + " from seed " + hunt.firstSeed()
                 + (shard.equals(Shard.WHOLE) ? "" : ", shard " + shard) + ", in " + directory
                 + (hunt.runs().stream().allMatch(run -> run.seed() == Hunt.PREPARATION_SEED) ? ""
-                        : "; resuming after " + Units.count(hunt.runs().size(), "run") + " and " + time(hunt.spent()));
+                        : "; resuming after " + Units.count(hunt.runs().size() - hunt.runs(Ending.MISSING).size(), "run")
+                                + " and " + time(hunt.spent()));
     }
 
     /** It fits into 80 columns, since a terminal cannot rewrite a line that wraps. */
@@ -127,6 +128,9 @@ final class HuntText {
                     + Units.count(finding.runs().size(), "run") + ": "
                     + directory.resolve(hunt.shrunk(finding).isPresent()
                             ? HuntDirectory.FINDINGS + "/" + finding.name() : finding.firstRun().path()));
+            if (!finding.symptom().message().isEmpty()) {
+                lines.add("             logged: " + finding.symptom().message());
+            }
         }
         hunt.knownBugs().forEach((bug, runs) ->
                 lines.add("  known bug  " + bug.name() + ", in " + Units.count(runs.size(), "run")));
