@@ -21,7 +21,7 @@ public record ExcusingCheck(Check check, Scope scope, boolean violatedByLoss) im
     public static final String EXCUSED = "excused";
     /** The fact of a result that has judged nothing besides, and counts as skipped. */
     public static final String WHOLLY_EXCUSED = "whollyExcused";
-    /** The kind of anomaly for a counter that is higher than all additions together. */
+    /** The kind of anomaly for a counter that is outside the sums of the additions that were sent. */
     public static final String NEVER_ADDED = "never-added";
 
     /** What the check can judge if it cannot have the whole history. */

@@ -63,15 +63,19 @@ final class CounterWorkload extends WorkloadCheck {
                         : "; none is too high, and the final reads show the sum"));
     }
 
-    /** Faults excuse the other anomalies of a store that may lose writes, but no loss makes a counter too high. */
+    /** Faults excuse the other anomalies of a store that may lose writes, but no loss adds to a counter what nobody sent. */
     private static void reportNeverAdded(Recording counter, Ruling ruling) {
-        Counter.Sums requested = Counter.Sums.of(Addition.of(counter), Addition::invoked, 1);
+        List<Addition> additions = Addition.of(counter);
+        Counter.Sums up = Counter.Sums.of(additions, Addition::invoked, 1);
+        Counter.Sums down = Counter.Sums.of(additions, Addition::invoked, -1);
         for (Reading read : Reading.of(counter)) {
-            long most = requested.before(read.returned());
-            if (read.value() <= most) continue;
+            long least = down.before(read.returned());
+            long most = up.before(read.returned());
+            if (least <= read.value() && read.value() <= most) continue;
             String key = counter.operations().get(0).key();
             ruling.anomaly(ExcusingCheck.NEVER_ADDED, "#" + read.operation() + " read " + read.value() + " in " + key
-                    + ", but at most " + most + " had been added.", key, List.of(read.operation()), List.of());
+                    + ", where only " + least + " to " + most + " were possible, even with lost additions.", key,
+                    List.of(read.operation()), List.of());
         }
     }
 
