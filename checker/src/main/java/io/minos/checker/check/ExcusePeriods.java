@@ -16,12 +16,12 @@ import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -35,7 +35,7 @@ final class ExcusePeriods {
     private final History history;
     private final List<Period> periods = new ArrayList<>();
     /** When a request first named each key; {@link Long#MIN_VALUE} for those of leases and locks. */
-    private final Map<String, Long> firstUseNanos = new HashMap<>();
+    private final NavigableMap<String, Long> firstUseNanos = new TreeMap<>();
 
     /** @param excusing whether a fault of this kind excuses */
     ExcusePeriods(History history, Predicate<String> excusing) {
@@ -78,22 +78,32 @@ final class ExcusePeriods {
                 anomaly.operations().stream().map(history::operation).flatMap(Optional::stream).toList();
         long observed = operations.stream().mapToLong(Operation::completedNanos).max().orElse(Long.MAX_VALUE);
         List<String> keys = new ArrayList<>();
-        if (firstUseNanos.containsKey(anomaly.key())) keys.add(anomaly.key());
-        else operations.forEach(operation -> keys(operation, keys::add));
+        if (anomaly.key() != null && firstUseNanos.containsKey(anomaly.key())) keys.add(anomaly.key());
+        else operations.forEach(operation -> observedKeys(operation, keys::add));
         long firstUse = keys.stream().mapToLong(key -> firstUseNanos.getOrDefault(key, Long.MIN_VALUE)).min()
                 .orElse(Long.MIN_VALUE);
         return periods.stream().filter(period -> period.fromNanos() <= observed && firstUse <= period.toNanos())
                 .reduce((earlier, later) -> later).map(Period::fault);
     }
 
+    /** A range also observes the keys that it does not return, and a fault may have taken just those. */
+    private void observedKeys(Operation operation, Consumer<String> consumer) {
+        keys(operation, consumer);
+        if (operation.action() instanceof Action.Range range) {
+            firstUseNanos.tailMap(range.prefix()).keySet().stream().takeWhile(key -> key.startsWith(range.prefix())).forEach(consumer);
+        }
+    }
+
     boolean isEmpty() {
         return periods.isEmpty();
     }
 
-    /** Returns the history as a run would have left it that was interrupted just before the first period. */
+    /** Returns the history as a run would have left it that was interrupted as it began the first period's fault. */
     History beforeFirst() {
         long first = periods.stream().mapToLong(Period::fromNanos).min().orElse(Long.MAX_VALUE);
-        List<Event> events = history.events().stream().takeWhile(event -> event.timeNanos() < first).toList();
+        long last = history.notes(F.FAULT_INJECT).stream().filter(note -> note.timeNanos() == first)
+                .mapToLong(Event::index).findFirst().orElse(-1);
+        List<Event> events = history.events().stream().takeWhile(event -> event.index() <= last).toList();
         return history.isWhole() ? History.of(events) : History.part(events);
     }
 

@@ -314,15 +314,16 @@ final class StreamJudge {
         anomaly(kind, gapUpTo(known.revision(), shape), summary, known.key(), null, List.of(known));
     }
 
-    /** A stream that we ended must have been told, by then, of what happened long enough before. */
-    void late(long healedNanos, long boundNanos) {
+    /** A stream must have received what happened long enough before Minos closed it, or before a fault was injected. */
+    void late(long healedNanos, long boundNanos, WatchQuietPeriods quiet) {
         Operation request = stream.request();
         boolean cancelled = stream.responses().stream().anyMatch(response -> response.canceled() && !stream.wasCanceledByClientBefore(response));
-        if (!request.ok() || cancelled || first == 0 || healedNanos == Long.MAX_VALUE) return;
+        boolean closed = request.ok() && !cancelled && healedNanos != Long.MAX_VALUE;
+        if (first == 0 || (!closed && quiet.isEmpty())) return;
         for (Place place : timeline.between(watch.prefix(), Math.max(first, Math.max(lastRevision, bookmark) + 1), Long.MAX_VALUE)) {
             Known known = place.known();
             long since = Math.max(known.provenAt(), Math.max(healedNanos, request.invokedNanos()));
-            long waited = request.completedNanos() - since;
+            long waited = Math.max(closed ? request.completedNanos() - since : 0, quiet.waitedNanos(known.provenAt()));
             if (waited < boundNanos + watch.readPauseMillis() * 1_000_000 || !wants(place) || replaced.mayHaveExpired(known)) continue;
             anomaly("live", gap(null), "Not delivered within " + waited / 1_000_000 + " ms: " + known + ".", known.key(), null, List.of(known));
         }

@@ -110,13 +110,14 @@ final class UnversionedWatches {
         Optional<WatchStream.Response> created =
                 stream.responses().stream().filter(WatchStream.Response::created).findFirst();
         if (created.isEmpty() || !haveOneOrder(history)) return;
+        WatchQuietPeriods quiet = new WatchQuietPeriods(history, stream, liveBoundNanos);
         changes.subMap(prefix, prefix + Character.MAX_VALUE).forEach((key, ofKey) -> {
             List<Delivery> deliveries = byKey.getOrDefault(key, List.of());
             inOrder(stream, key, deliveries);
             explainDeletions(stream, key, ofKey, deliveries);
             ofKey.stream()
                     .filter(change -> change.operation().ok() && change.operation().index() > created.get().index())
-                    .forEach(change -> delivered(stream, change, deliveries));
+                    .forEach(change -> delivered(stream, change, deliveries, quiet));
         });
     }
 
@@ -214,7 +215,7 @@ final class UnversionedWatches {
     }
 
     /** A deletion that found nothing makes no event, so it is due only after an event that shows the key to exist. */
-    private void delivered(WatchStream stream, Change change, List<Delivery> deliveries) {
+    private void delivered(WatchStream stream, Change change, List<Delivery> deliveries, WatchQuietPeriods quiet) {
         Operation operation = change.operation();
         List<Delivery> candidates = deliveries;
         if (change.value() == null) {
@@ -233,16 +234,22 @@ final class UnversionedWatches {
         }
         Optional<Delivery> later = candidates.stream()
                 .filter(one -> isOf(one, write -> precedes(operation, write))).findFirst();
-        long dueSince = Math.max(operation.completedNanos(), healedNanos);
+        long waited = waitedNanos(stream.request(), operation, quiet);
         if (later.isPresent()) {
             anomaly("reliable", stream, change.key(), later.get().response(), "delivered " + words(later.get().event())
                     + " without the earlier change #" + operation.index(), operation);
-        } else if (stream.request().ok() && stream.request().completedNanos() - liveBoundNanos > dueSince
-                && stream.request().completedNanos() >= settledNanos) {
+        } else if (waited > liveBoundNanos) {
             anomaly("live", stream, change.key(), null,
                     "had not delivered the change #" + operation.index() + " of " + change.key() + " after "
-                    + (stream.request().completedNanos() - dueSince) / 1_000_000 + " ms without a fault", operation);
+                    + waited / 1_000_000 + " ms without a fault", operation);
         }
+    }
+
+    /** Returns for how long a watch could have delivered a change. A store with stale reads may lag until it has settled. */
+    private long waitedNanos(Operation watch, Operation change, WatchQuietPeriods quiet) {
+        long atEnd = watch.ok() && watch.completedNanos() >= settledNanos
+                ? watch.completedNanos() - Math.max(change.completedNanos(), healedNanos) : 0;
+        return Math.max(atEnd, isRealTime() ? quiet.waitedNanos(change.completedNanos()) : 0);
     }
 
     private static boolean isOf(Delivery delivery, Predicate<Operation> such) {

@@ -86,7 +86,7 @@ public final class WatchCheck implements Check {
             undated.forEach(judge::missing);
             excused += judge.prevsExcused();
             skipped += judge.skipped();
-            judge.late(healed, liveBoundNanos);
+            judge.late(healed, liveBoundNanos, new WatchQuietPeriods(history, stream, liveBoundNanos));
             events += stream.responses().stream().mapToLong(response -> response.events().size()).sum();
             progress += stream.responses().stream().filter(WatchStream.Response::progress).count();
         }

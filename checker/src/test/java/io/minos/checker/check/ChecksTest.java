@@ -182,6 +182,13 @@ class ChecksTest {
             live;           w1 watch x from 1 | 0 w x 1 @2 | w1 > x=1~2 | 0 w x 2 @3 | +4999 | w1.
             valid;          w1 watch x from 1 | 0 w x 1 @2 | w1 > x=1~2 | 0 w x 2 @3 | +4998 | w1.
             valid;          w1 watch y from 1 | 0 w y 1 @2 | w1 > y=1~2 | 0 w x 1 @3 | 1 r x 7~3 @3 | w1.
+            live;           w1 watch x from 1 | 0 w x 1 @2 | w1 > x=1~2 | 0 w x 2 @3 | +6000 | fault f1 kill n1 | w1? | healed f1 true
+            live;           w1 watch x from 1 | 0 w x 1 @2 | w1 > x=1~2 | 0 w x 2 @3 | +6000 | fault f1 kill n2 | healed f1 true | w1.
+            valid;          w1 watch x from 1 | 0 w x 1 @2 | w1 > x=1~2 | +6000 | 0 w x 2 @3 | +4000 | fault f1 kill n1 | w1?
+            valid;          w1 watch x from 1 | 0 w x 1 @2 | w1 > x=1~2 | 0 w x 2 @3 | +3000 | leader n2 3 | +3000 | fault f1 kill n1 | w1?
+            valid;          w1 watch x from 1 | 0 w x 1 @2 | w1 > x=1~2 | 0 w x 2 @3 | w1? | +6000 | fault f1 kill n1
+            live;           w1 watch x from 1 | fault f1 pause n1 | healed f1 true | 0 w x 1 @2 | w1 > x=1~2 | 0 w x 2 @3 | +6000 | fault f2 kill n1 | w1?
+            valid;          w1 watch x from 1 | 0 w x 1 @2 | w1 > x=1~2 | fault f1 pause n1 | healed f1 true | 0 w x 2 @3 | +6000 | fault f2 kill n1 | w1?
             unknown;        w1 watch x from 1 | 0 w x 1 @2 | w1?
             """)
     void watchers_are_told_everything_once_and_in_order(String expected, String line) {

@@ -207,6 +207,7 @@ class PromisesTest {
     @CsvSource(delimiter = ';', textBlock = """
             unique;    0 w x 1 @2 | w1 > x=1~2 | w1 > x=1~2 | CUT
             resumable; 0 w x 1 @2 | 0 w x 2 @3 | w1 > x=2~3 | CUT
+            live;      0 w x 1 @2 | w1 > x=1~2 | 0 w x 2 @3 | +6000 | CUT
             excused;   0 w x 1 @2 | w1 > x=1~2 | CUT | w1 > x=1~2
             excused;   0 w x 1 @2 | 0 w x 2 @3 | CUT | w1 > x=2~3
             """)
@@ -270,6 +271,18 @@ class PromisesTest {
         assertThat(excusing(promises, 3).check(History.of(events), Budget.unlimited()).facts())
                 .containsKey(ExcusingCheck.WHOLLY_EXCUSED);
         assertThat(excusing(promises, 5).check(History.of(events), Budget.unlimited()).verdict())
+                .isEqualTo(Verdict.INVALID);
+    }
+
+    @Test
+    void a_range_that_lacks_the_old_keys_is_not_blamed_on_the_new_ones() {
+        var promises = linearizable(true, "power-cut");
+        History history = History.of(events(promises,
+                "0 w b/old 1 | fault f1 power-cut n1 | healed f1 true | +5000 | 0 w b/new 1 | 0 w c/new 1 | 0 range b/ b/new=1 | 0 range c/ c/new=1"));
+
+        assertThat(excusing(promises, history.operations().get(3).index()).check(history, Budget.unlimited()).facts())
+                .containsKey(ExcusingCheck.WHOLLY_EXCUSED);
+        assertThat(excusing(promises, history.operations().get(4).index()).check(history, Budget.unlimited()).verdict())
                 .isEqualTo(Verdict.INVALID);
     }
 

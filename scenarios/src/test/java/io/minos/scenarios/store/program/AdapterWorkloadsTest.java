@@ -155,7 +155,15 @@ class AdapterWorkloadsTest {
     void a_fault_excuses_lost_additions_and_not_repeated_ones(Bug bug, Guarantees.Reads reads, Verdict verdict) {
         var lossy = new Guarantees(reads, reads.defaultIsolation(), false, Guarantees.Coverage.ALL, Duration.ofSeconds(1), true);
 
-        assertThat(selected("counter", run("counter", "4s", bug, 1).withFault("kill").play(lossy))).containsExactly(verdict);
+        assertThat(selected("counter", run("counter", "4s", bug, 1).withFault("kill", 0).play(lossy))).containsExactly(verdict);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"STOPS_WATCHING, 7000, INVALID", "STOPS_WATCHING, 5000, VALID", "NONE, 7000, VALID"})
+    void a_fault_does_not_hide_that_a_watch_fell_silent_long_before_it(Bug bug, long faultMillis, Verdict verdict) {
+        History history = run("register watch", "8s", bug, 1).withFault("kill", faultMillis).play(Guarantees.UNSTATED);
+
+        assertThat(result("watch", history).verdict()).isEqualTo(verdict);
     }
 
     @ParameterizedTest

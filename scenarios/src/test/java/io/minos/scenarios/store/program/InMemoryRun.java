@@ -83,11 +83,11 @@ public final class InMemoryRun implements Recorder {
         return this;
     }
 
-    /** Records a fault of n1 that lasts for the whole run, and does nothing but excuse. */
-    InMemoryRun withFault(String kind) {
+    /** Records a fault of n1 that is never healed, and does nothing to the store. */
+    InMemoryRun withFault(String kind, long atMillis) {
         ObjectNode fault = JsonNodeFactory.instance.objectNode().put("id", "f1").put("kind", kind);
         fault.putArray("target").add("n1");
-        after(0, () -> record(Event.RUNNER, null, Event.Type.INFO, F.FAULT_INJECT, fault, null, null));
+        after(atMillis, () -> record(Event.RUNNER, null, Event.Type.INFO, F.FAULT_INJECT, fault, null, null));
         return this;
     }
 
