@@ -164,6 +164,10 @@ public final class KnownBugs {
                     "a server that crashes after it has saved a leader's snapshot, and before it has saved the new epoch, exits at every start",
                     Set.of(RECOVERY), Set.of("node-down", "no-writes"), "3.6 to 3.10.99")
                     .saying("The current epoch, \\w+, is older than the last zxid"),
+            row("redis", "Redis issue 5177", "https://github.com/redis/redis/issues/5177",
+                    "after a power cut, the append-only file ends in zeros, and the server exits at every start",
+                    Set.of(RECOVERY), Set.of("node-down", "no-writes"), "4.0 to 8.4.99")
+                    .saying("Bad file format reading the append only file"),
             zookeeper(4785, "a follower takes a new epoch before the transactions of its DIFF sync are on disk, and committed transactions are lost if it is then elected",
                     "3.6 until 3.8.5", "3.9 until 3.9.2"),
             zookeeper(4925, "a follower that caught up by a DIFF sync has a hole in its committed log, and passes the hole on when it leads", "3.9.3 until 3.9.4"));

@@ -190,6 +190,8 @@ class KnownBugsTest {
     @CsvSource(delimiter = ';', textBlock = """
             zookeeper; 3.10.0; true;  The current epoch, a, is older than the last zxid, 47244640300
             zookeeper; 3.10.0; false; No snapshot found, but there are log entries.
+            redis;     7.0.15; true;  358:S 30 Dec 2026 10:28:32.837 # Bad file format reading the append only file appendonly.aof.9.incr.aof
+            redis;     7.0.15; false; 358:S 30 Dec 2026 10:28:32.837 # Invalid AOF manifest file format
             etcd;      3.6.17; true;  panic: consistent_index(466) isn't equal to snapshot index (464) [recovered]
             etcd;      3.6.17; false; panic: runtime error: invalid memory address
             """)
@@ -203,7 +205,8 @@ class KnownBugsTest {
     @Test
     void the_page_about_its_store_has_a_row_for_each() throws IOException {
         for (KnownBug bug : KnownBugs.all()) {
-            List<String> lines = Files.readAllLines(Path.of("..", "docs", bug.link().contains("/etcd/") ? "etcd.md" : "zookeeper.md"));
+            List<String> lines = Files.readAllLines(Path.of("..", "docs",
+                    bug.link().contains("/etcd/") ? "etcd.md" : bug.link().contains("/redis/") ? "redis.md" : "zookeeper.md"));
             assertThat(lines).as(bug.name()).anyMatch(line -> line.startsWith("| [") && line.contains("(" + bug.link() + ") | " + bug.what() + " | " + String.join(", ", bug.mendedIn())));
         }
     }
