@@ -28,6 +28,14 @@ class HuntFindingTest {
     }
 
     @Test
+    void the_month_and_the_role_at_the_start_of_a_line_make_no_second_finding() {
+        List<HuntFinding> findings = HuntFinding.in(List.of(crashLoop(1, "358:S 31 Dec 2026 23:59:32.837 # Bad file format"),
+                crashLoop(2, "25802:M 01 Jan 2027 00:01:10.412 # Bad file format")));
+
+        assertThat(findings).singleElement().extracting(finding -> finding.symptom().message()).isEqualTo("Bad file format");
+    }
+
+    @Test
     void panics_are_one_finding_only_if_their_messages_differ_in_nothing_but_numbers() {
         List<HuntFinding> findings = HuntFinding.in(List.of(
                 panicked(1, "n1 logged: panic: tocommit(12) of 8e9e05c52164694d is out of range at 0xc000a1"),

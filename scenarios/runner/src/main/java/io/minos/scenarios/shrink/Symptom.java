@@ -19,12 +19,15 @@ import java.util.stream.Stream;
  * What a hunt groups violations by, and what shrinking preserves. All panics share a fingerprint, and so do all crash
  * loops, so a crash is also identified by what the node logged.
  *
- * @param message without numbers and directories, which differ between runs; empty if the violation quotes no log
+ * @param message without numbers, directories and the timestamp, which differ between runs; empty if the violation quotes no log
  */
 public record Symptom(Fingerprint fingerprint, String message) {
     private static final String LOGGED = " logged: ";
     private static final Pattern JSON_MESSAGE = Pattern.compile("\"msg\":\"([^\"]*)");
     private static final Pattern DIRECTORY = Pattern.compile("(?<![\\w.])\\.{0,2}/[^\\s\"']*/");
+    /** The timestamp and the process at the start of a line, once their numbers are gone. Redis has its role there. */
+    private static final Pattern LINE_START =
+            Pattern.compile("^(?:(?:[^\\s#]{0,2}#\\S*+|Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec) ++){2,8}(?=\\S)");
     /** A summary is cut at a fixed length, which keeps less of a message whose numbers are longer. */
     private static final int MESSAGE_LENGTH_MAX = 120;
 
@@ -36,6 +39,7 @@ public record Symptom(Fingerprint fingerprint, String message) {
         String line = summary.substring(logged + LOGGED.length());
         Matcher json = JSON_MESSAGE.matcher(line);
         String message = NodeLogs.withoutNumbers(DIRECTORY.matcher(json.find() ? json.group(1) : line).replaceAll(""));
+        message = LINE_START.matcher(message).replaceFirst("");
         return new Symptom(fingerprint, message.substring(0, Math.min(message.length(), MESSAGE_LENGTH_MAX)));
     }
 
