@@ -40,11 +40,18 @@ final class UnexcusedViolationsTest {
         nanos = events.get(events.size() - 1).timeNanos();
     }
 
+    private void withoutDurability() {
+        new Guarantees(Reads.LINEARIZABLE, ConsistencyModel.STRICT_SERIALIZABLE, false, Coverage.ALL, Duration.ofSeconds(1), true)
+                .writeTo((ObjectNode) events.get(0).value());
+    }
+
+    private void perform(String f, ObjectAction request, ObjectAction response) {
+        events.add(new Event(events.size(), ++nanos, "0", "n1", Event.Type.INVOKE, f, request, null, null));
+        events.add(new Event(events.size(), ++nanos, "0", "n1", Event.Type.OK, f, response, null, null));
+    }
+
     private void txn(ObjectAction.ListOp op, List<ObjectAction.Elements> lists) {
-        events.add(new Event(events.size(), ++nanos, "0", "n1", Event.Type.INVOKE, F.LIST_TXN,
-                new ObjectAction.ListTxn(List.of(op), null), null, null));
-        events.add(new Event(events.size(), ++nanos, "0", "n1", Event.Type.OK, F.LIST_TXN,
-                new ObjectAction.ListTxn(List.of(op), lists), null, null));
+        perform(F.LIST_TXN, new ObjectAction.ListTxn(List.of(op), null), new ObjectAction.ListTxn(List.of(op), lists));
     }
 
     private void append(String key, String element) {
@@ -87,6 +94,33 @@ final class UnexcusedViolationsTest {
         afterPowerCut(ConsistencyModel.STRICT_SERIALIZABLE, " | " + line);
 
         assertThat(kinds("responses")).contains("unwritten");
+    }
+
+    @Test
+    void no_lost_write_explains_a_repeated_element() {
+        afterPowerCut(ConsistencyModel.STRICT_SERIALIZABLE, "");
+        withoutDurability();
+        append("lost", "a");
+        read("lost");
+        assertThat(result("list-append")).isEmpty();
+
+        duplicate("l");
+        assertThat(kinds("list-append")).containsExactly("duplicate-elements");
+    }
+
+    @Test
+    void reads_of_a_lost_bank_do_not_make_its_accounts_unexpected_in_an_earlier_read() {
+        afterPowerCut(ConsistencyModel.STRICT_SERIALIZABLE, "");
+        List<String> accounts = List.of("a", "b");
+        nanos += 5 * SECOND;
+        perform(F.OPEN_ACCOUNTS, new ObjectAction.OpenAccounts(accounts, 5), new ObjectAction.OpenAccounts(accounts, 5));
+        perform(F.BALANCES, new ObjectAction.Balances(accounts, null), new ObjectAction.Balances(accounts,
+                List.of(new ObjectAction.Balance("a", 5), new ObjectAction.Balance("b", 5))));
+        for (int read = 0; read < 3; read++) {
+            perform(F.BALANCES, new ObjectAction.Balances(accounts, null), new ObjectAction.Balances(accounts, List.of()));
+        }
+
+        assertThat(kinds("bank")).contains("missing-account").doesNotContain("unexpected-account");
     }
 
     @Test

@@ -29,7 +29,7 @@ final class Bank implements Promise {
     /** So many transfers do not cancel out between all reads by chance. */
     private static final int UNSEEN_MIN = 10;
 
-    /** The accounts that transfers name. */
+    /** The accounts that were opened, or that transfers name. */
     private final Set<String> used = new HashSet<>();
     /** The acknowledged transfers that moved money. */
     private final List<Long> transfers = new ArrayList<>();
@@ -39,6 +39,12 @@ final class Bank implements Promise {
     Bank(Recording recording, NamedCheck.Terms terms) {
         this.reads = recording.each(this::read);
         this.terms = terms;
+    }
+
+    /** Returns this bank with accounts that are known to exist, however few reads have them. */
+    Bank opened(List<String> accounts) {
+        used.addAll(accounts);
+        return this;
     }
 
     private @Nullable Read read(Recorded operation) {
@@ -96,7 +102,7 @@ final class Bank implements Promise {
         }
     }
 
-    /** An account exists if a transfer names it, or at least half of the reads have it. */
+    /** An account exists if it was opened, a transfer names it, or at least half of the reads have it. */
     private void findUnknownAccounts(Ruling ruling) {
         Map<String, Integer> readsWith = new HashMap<>();
         for (Read read : reads) for (String account : read.balances().keySet()) readsWith.merge(account, 1, Integer::sum);

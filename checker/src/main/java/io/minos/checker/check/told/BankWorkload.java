@@ -148,7 +148,7 @@ final class BankWorkload extends WorkloadCheck {
             }
         }
         var terms = new NamedCheck.Terms(total, false);
-        if (guarantees.hasSnapshots()) new Bank(WorkloadOperations.recording(ofBank, List.of()), terms).judge(ruling);
+        if (guarantees.hasSnapshots()) new Bank(WorkloadOperations.recording(ofBank, List.of()), terms).opened(opened.keys()).judge(ruling);
         for (Recording account : WorkloadOperations.recording(ofAccounts, List.of()).objects()) {
             String name = account.operations().get(0).key();
             if (!strict) {
