@@ -39,6 +39,10 @@ final class StreamJudge {
     /** The last event of each key on this stream. */
     private final Map<String, WatchEvent> lastEvents = new HashMap<>();
 
+    private record FirstChange(Response response, Known known) {}
+
+    /** The first change of each response. */
+    private final List<FirstChange> firstChanges = new ArrayList<>();
     /** The numbers of the known events that were told. */
     private final BitSet delivered = new BitSet();
     /** The first revision the stream has to deliver; 0 until it is known. */
@@ -132,6 +136,7 @@ final class StreamJudge {
     private void contents(Response response, WatchEvent event, Place place) {
         order(response, event, delivered.get(place.number()));
         delivered.set(place.number());
+        if (event.equals(response.events().get(0))) firstChanges.add(new FirstChange(response, place.known()));
         if (space == null) explained(response, event, place);
         else replayed(response, space.comparable(event), space);
         if (watch.prevKv()) prev(response, event, place.before());
@@ -326,6 +331,18 @@ final class StreamJudge {
             long waited = Math.max(closed ? request.completedNanos() - since : 0, quiet.waitedNanos(known.provenAt()));
             if (waited < boundNanos + watch.readPauseMillis() * 1_000_000 || !wants(place) || replaced.mayHaveExpired(known)) continue;
             anomaly("live", gap(null), "Not delivered within " + waited / 1_000_000 + " ms: " + known + ".", known.key(), null, List.of(known));
+        }
+    }
+
+    /** An event is late if it comes after a silence in which it was due. */
+    void delayed(WatchSilences silences, long boundNanos) {
+        for (FirstChange change : firstChanges) {
+            Response response = change.response();
+            Known known = change.known();
+            long silent = silences.beforeNanos(response, known.provenAt());
+            if (silent < boundNanos + watch.readPauseMillis() * 1_000_000) continue;
+            anomaly("live", "Delivered only after " + silent / 1_000_000 + " ms of silence without a fault: " + known + ".",
+                    known.key(), response, List.of(known));
         }
     }
 

@@ -111,9 +111,11 @@ final class UnversionedWatches {
                 stream.responses().stream().filter(WatchStream.Response::created).findFirst();
         if (created.isEmpty() || !haveOneOrder(history)) return;
         WatchQuietPeriods quiet = new WatchQuietPeriods(history, stream, liveBoundNanos);
+        WatchSilences silences = new WatchSilences(history, stream, liveBoundNanos);
         changes.subMap(prefix, prefix + Character.MAX_VALUE).forEach((key, ofKey) -> {
             List<Delivery> deliveries = byKey.getOrDefault(key, List.of());
             inOrder(stream, key, deliveries);
+            if (isRealTime()) deliveries.forEach(delivery -> inTime(stream, delivery, silences));
             explainDeletions(stream, key, ofKey, deliveries);
             ofKey.stream()
                     .filter(change -> change.operation().ok() && change.operation().index() > created.get().index())
@@ -161,6 +163,14 @@ final class UnversionedWatches {
             }
             previous = write;
         }
+    }
+
+    private void inTime(WatchStream stream, Delivery delivery, WatchSilences silences) {
+        Operation write = delivery.write();
+        long silent = write == null || !write.ok() ? 0 : silences.beforeNanos(delivery.response(), write.completedNanos());
+        if (write == null || silent <= liveBoundNanos + stream.watch().readPauseMillis() * 1_000_000) return;
+        anomaly("live", stream, delivery.event().kv().key(), delivery.response(), "delivered " + words(delivery.event())
+                + " only after " + silent / 1_000_000 + " ms of silence without a fault", write);
     }
 
     private boolean isRealTime() {

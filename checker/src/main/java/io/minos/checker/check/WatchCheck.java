@@ -87,6 +87,7 @@ public final class WatchCheck implements Check {
             excused += judge.prevsExcused();
             skipped += judge.skipped();
             judge.late(healed, liveBoundNanos, new WatchQuietPeriods(history, stream, liveBoundNanos));
+            judge.delayed(new WatchSilences(history, stream, liveBoundNanos), liveBoundNanos);
             events += stream.responses().stream().mapToLong(response -> response.events().size()).sum();
             progress += stream.responses().stream().filter(WatchStream.Response::progress).count();
         }

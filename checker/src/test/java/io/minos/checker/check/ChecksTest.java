@@ -189,6 +189,13 @@ class ChecksTest {
             valid;          w1 watch x from 1 | 0 w x 1 @2 | w1 > x=1~2 | 0 w x 2 @3 | w1? | +6000 | fault f1 kill n1
             live;           w1 watch x from 1 | fault f1 pause n1 | healed f1 true | 0 w x 1 @2 | w1 > x=1~2 | 0 w x 2 @3 | +6000 | fault f2 kill n1 | w1?
             valid;          w1 watch x from 1 | 0 w x 1 @2 | w1 > x=1~2 | fault f1 pause n1 | healed f1 true | 0 w x 2 @3 | +6000 | fault f2 kill n1 | w1?
+            live;           w1 watch x from 1 | w1 created @1 | 0 w x 1 @2 | +6000 | 0 r y - @2 | +1000 | w1 > x=1~2 | w1.
+            live;           w1 watch x from 1 | w1 created @1 | 0 w x 1 @2 | +6000 | 0 r y - @2 | +1000 | fault f1 pause n1 | healed f1 true | w1 > x=1~2 | w1.
+            valid;          w1 watch x from 1 | w1 created @1 | 0 w x 1 @2 | +7000 | 0 r y - @2 | w1 > x=1~2 | w1.
+            valid;          w1 watch x from 1 | w1 created @1 | +3000 | 0 w x 1 @2 | +3000 | 0 r y - @2 | +1000 | w1 > x=1~2 | w1.
+            valid;          w1 watch x from 1 | w1 created @1 | 0 w x 1 @2 | fault f1 pause n1 | +6000 | 0 r y - @2 | +1000 | healed f1 true | w1 > x=1~2 | w1.
+            live;           w1 watch x from 0 | w1 created @0 | 0 w x 1 | +6000 | 0 r y - | +1000 | w1 > x=1 | w1.
+            valid;          w1 watch x from 0 | w1 created @0 | 0 w x 1 | +4000 | 0 r y - | +1000 | w1 > x=1 | w1.
             unknown;        w1 watch x from 1 | 0 w x 1 @2 | w1?
             """)
     void watchers_are_told_everything_once_and_in_order(String expected, String line) {
