@@ -98,7 +98,7 @@ final class ExcusePeriods {
         return periods.isEmpty();
     }
 
-    /** Returns the history as a run would have left it that was interrupted as it began the first period's fault. */
+    /** Returns the beginning of the history, up to and including the injection that starts the first period. */
     History beforeFirst() {
         long first = periods.stream().mapToLong(Period::fromNanos).min().orElse(Long.MAX_VALUE);
         long last = history.notes(F.FAULT_INJECT).stream().filter(note -> note.timeNanos() == first)

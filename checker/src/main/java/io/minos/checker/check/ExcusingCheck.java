@@ -27,7 +27,7 @@ public record ExcusingCheck(Check check, Scope scope, boolean violatedByLoss) im
 
     /** What the check can judge if it cannot have the whole history. */
     public enum Scope {
-        /** Only all that came before the first such fault. Later anomalies can only be sorted. */
+        /** The history before the first excusing fault. Later anomalies are compared with the faults one by one. */
         WHOLE_HISTORY,
         /** Any set of keys up to their final reads. */
         ANY_KEYS,

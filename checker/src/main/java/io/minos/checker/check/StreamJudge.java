@@ -320,26 +320,26 @@ final class StreamJudge {
     }
 
     /** A stream must have received what happened long enough before Minos closed it, or before a fault was injected. */
-    void late(long healedNanos, long boundNanos, WatchQuietPeriods quiet) {
+    void late(long healedNanos, long boundNanos, WatchDelays delays) {
         Operation request = stream.request();
         boolean cancelled = stream.responses().stream().anyMatch(response -> response.canceled() && !stream.wasCanceledByClientBefore(response));
         boolean closed = request.ok() && !cancelled && healedNanos != Long.MAX_VALUE;
-        if (first == 0 || (!closed && quiet.isEmpty())) return;
+        if (first == 0 || (!closed && !delays.wasOpenLongBeforeAFault())) return;
         for (Place place : timeline.between(watch.prefix(), Math.max(first, Math.max(lastRevision, bookmark) + 1), Long.MAX_VALUE)) {
             Known known = place.known();
             long since = Math.max(known.provenAt(), Math.max(healedNanos, request.invokedNanos()));
-            long waited = Math.max(closed ? request.completedNanos() - since : 0, quiet.waitedNanos(known.provenAt()));
+            long waited = Math.max(closed ? request.completedNanos() - since : 0, delays.beforeFaultNanos(known.provenAt()));
             if (waited < boundNanos + watch.readPauseMillis() * 1_000_000 || !wants(place) || replaced.mayHaveExpired(known)) continue;
             anomaly("live", gap(null), "Not delivered within " + waited / 1_000_000 + " ms: " + known + ".", known.key(), null, List.of(known));
         }
     }
 
     /** An event is late if it comes after a silence in which it was due. */
-    void delayed(WatchSilences silences, long boundNanos) {
+    void delayed(WatchDelays delays, long boundNanos) {
         for (FirstChange change : firstChanges) {
             Response response = change.response();
             Known known = change.known();
-            long silent = silences.beforeNanos(response, known.provenAt());
+            long silent = delays.silenceNanos(response, known.provenAt());
             if (silent < boundNanos + watch.readPauseMillis() * 1_000_000) continue;
             anomaly("live", "Delivered only after " + silent / 1_000_000 + " ms of silence without a fault: " + known + ".",
                     known.key(), response, List.of(known));

@@ -110,16 +110,15 @@ final class UnversionedWatches {
         Optional<WatchStream.Response> created =
                 stream.responses().stream().filter(WatchStream.Response::created).findFirst();
         if (created.isEmpty() || !haveOneOrder(history)) return;
-        WatchQuietPeriods quiet = new WatchQuietPeriods(history, stream, liveBoundNanos);
-        WatchSilences silences = new WatchSilences(history, stream, liveBoundNanos);
+        WatchDelays delays = new WatchDelays(history, stream, liveBoundNanos);
         changes.subMap(prefix, prefix + Character.MAX_VALUE).forEach((key, ofKey) -> {
             List<Delivery> deliveries = byKey.getOrDefault(key, List.of());
             inOrder(stream, key, deliveries);
-            if (isRealTime()) deliveries.forEach(delivery -> inTime(stream, delivery, silences));
+            if (isRealTime()) deliveries.forEach(delivery -> inTime(stream, delivery, delays));
             explainDeletions(stream, key, ofKey, deliveries);
             ofKey.stream()
                     .filter(change -> change.operation().ok() && change.operation().index() > created.get().index())
-                    .forEach(change -> delivered(stream, change, deliveries, quiet));
+                    .forEach(change -> delivered(stream, change, deliveries, delays));
         });
     }
 
@@ -165,10 +164,11 @@ final class UnversionedWatches {
         }
     }
 
-    private void inTime(WatchStream stream, Delivery delivery, WatchSilences silences) {
+    private void inTime(WatchStream stream, Delivery delivery, WatchDelays delays) {
         Operation write = delivery.write();
-        long silent = write == null || !write.ok() ? 0 : silences.beforeNanos(delivery.response(), write.completedNanos());
-        if (write == null || silent <= liveBoundNanos + stream.watch().readPauseMillis() * 1_000_000) return;
+        if (write == null || !write.ok()) return;
+        long silent = delays.silenceNanos(delivery.response(), write.completedNanos());
+        if (silent <= liveBoundNanos + stream.watch().readPauseMillis() * 1_000_000) return;
         anomaly("live", stream, delivery.event().kv().key(), delivery.response(), "delivered " + words(delivery.event())
                 + " only after " + silent / 1_000_000 + " ms of silence without a fault", write);
     }
@@ -225,7 +225,7 @@ final class UnversionedWatches {
     }
 
     /** A deletion that found nothing makes no event, so it is due only after an event that shows the key to exist. */
-    private void delivered(WatchStream stream, Change change, List<Delivery> deliveries, WatchQuietPeriods quiet) {
+    private void delivered(WatchStream stream, Change change, List<Delivery> deliveries, WatchDelays delays) {
         Operation operation = change.operation();
         List<Delivery> candidates = deliveries;
         if (change.value() == null) {
@@ -244,7 +244,7 @@ final class UnversionedWatches {
         }
         Optional<Delivery> later = candidates.stream()
                 .filter(one -> isOf(one, write -> precedes(operation, write))).findFirst();
-        long waited = waitedNanos(stream.request(), operation, quiet);
+        long waited = waitedNanos(stream.request(), operation, delays);
         if (later.isPresent()) {
             anomaly("reliable", stream, change.key(), later.get().response(), "delivered " + words(later.get().event())
                     + " without the earlier change #" + operation.index(), operation);
@@ -256,10 +256,10 @@ final class UnversionedWatches {
     }
 
     /** Returns for how long a watch could have delivered a change. A store with stale reads may lag until it has settled. */
-    private long waitedNanos(Operation watch, Operation change, WatchQuietPeriods quiet) {
+    private long waitedNanos(Operation watch, Operation change, WatchDelays delays) {
         long atEnd = watch.ok() && watch.completedNanos() >= settledNanos
                 ? watch.completedNanos() - Math.max(change.completedNanos(), healedNanos) : 0;
-        return Math.max(atEnd, isRealTime() ? quiet.waitedNanos(change.completedNanos()) : 0);
+        return Math.max(atEnd, isRealTime() ? delays.beforeFaultNanos(change.completedNanos()) : 0);
     }
 
     private static boolean isOf(Delivery delivery, Predicate<Operation> such) {

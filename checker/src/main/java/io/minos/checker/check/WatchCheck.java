@@ -86,8 +86,9 @@ public final class WatchCheck implements Check {
             undated.forEach(judge::missing);
             excused += judge.prevsExcused();
             skipped += judge.skipped();
-            judge.late(healed, liveBoundNanos, new WatchQuietPeriods(history, stream, liveBoundNanos));
-            judge.delayed(new WatchSilences(history, stream, liveBoundNanos), liveBoundNanos);
+            WatchDelays delays = new WatchDelays(history, stream, liveBoundNanos);
+            judge.late(healed, liveBoundNanos, delays);
+            judge.delayed(delays, liveBoundNanos);
             events += stream.responses().stream().mapToLong(response -> response.events().size()).sum();
             progress += stream.responses().stream().filter(WatchStream.Response::progress).count();
         }

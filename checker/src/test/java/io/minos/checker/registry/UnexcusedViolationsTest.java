@@ -108,6 +108,19 @@ final class UnexcusedViolationsTest {
         assertThat(kinds("list-append")).containsExactly("duplicate-elements");
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {-1, 4})
+    void no_lost_addition_takes_a_counter_outside_the_sums_of_its_additions(long impossible) {
+        afterPowerCut(ConsistencyModel.STRICT_SERIALIZABLE, "");
+        withoutDurability();
+        perform(F.COUNTER_ADD, new ObjectAction.CounterAdd("c", 3), new ObjectAction.CounterAdd("c", 3));
+        perform(F.COUNTER_READ, new ObjectAction.CounterRead("c", null), new ObjectAction.CounterRead("c", 0L));
+        assertThat(result("counter")).isEmpty();
+
+        perform(F.COUNTER_READ, new ObjectAction.CounterRead("c", null), new ObjectAction.CounterRead("c", impossible));
+        assertThat(kinds("counter")).containsExactly("never-added");
+    }
+
     @Test
     void reads_of_a_lost_bank_do_not_make_its_accounts_unexpected_in_an_earlier_read() {
         afterPowerCut(ConsistencyModel.STRICT_SERIALIZABLE, "");

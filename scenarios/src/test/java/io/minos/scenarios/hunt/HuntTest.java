@@ -278,6 +278,19 @@ class HuntTest extends HuntFixture {
     }
 
     @Test
+    void a_kill_after_valid_runs_leaves_no_pass() throws Exception {
+        Path killed = root.resolve("killed");
+        hunt(runs(1));
+        assertThat(json().path("ending").asText()).isEqualTo("valid");
+        runner.behaviours.put(2L, (directory, seed) -> FileTrees.copy(out, killed));
+
+        hunt(runs(2));
+        out = killed;
+
+        assertThat(json().path("ending").asText()).isEqualTo("missing");
+    }
+
+    @Test
     void after_a_kill_a_run_with_a_judgement_counts_and_one_without_is_done_again() throws Exception {
         Path killed = root.resolve("killed");
         runner.behaviours.put(1L, (directory, seed) -> FileTrees.copy(out, killed));
@@ -289,7 +302,6 @@ class HuntTest extends HuntFixture {
         runner.behaviours.clear();
         runner.performed.clear();
         out = killed;
-        assertThat(json().path("ending").asText()).isEqualTo("missing");
 
         assertThat(hunt(runs(2))).isEqualTo(1);
 

@@ -63,7 +63,7 @@ final class CounterWorkload extends WorkloadCheck {
                         : "; none is too high, and the final reads show the sum"));
     }
 
-    /** Faults excuse the other anomalies of a store that may lose writes, but no loss adds to a counter what nobody sent. */
+    /** Reports the reads that are impossible whichever additions were lost, so that no fault excuses them as a loss. */
     private static void reportNeverAdded(Recording counter, Ruling ruling) {
         List<Addition> additions = Addition.of(counter);
         Counter.Sums up = Counter.Sums.of(additions, Addition::invoked, 1);
