@@ -14,7 +14,7 @@ spec:
       containers:
         - name: minos
           # Build the image with the Dockerfile beside this file, push it to your own registry, and name it here.
-          image: registry.example.com/your-team/minos:0.2.0
+          image: registry.example.com/your-team/minos:0.3.0
           command: [sh, -c]
           # A verdict (0, 1 or 2) ends the shard, whatever it is. If Minos itself failed, the shard is tried again.
           args: ["minos campaign /campaign/suite.yaml --shard auto --time-limit 2h --out /campaign/out || [ $? -le 2 ]"]

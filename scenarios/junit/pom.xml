@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.minos</groupId><artifactId>minos</artifactId><version>0.2.0</version><relativePath>../../pom.xml</relativePath></parent>
+  <parent><groupId>io.minos</groupId><artifactId>minos</artifactId><version>0.3.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>minos-junit</artifactId>
   <name>Minos for JUnit</name>
   <description>Tests that judge a key-value store.</description>
