@@ -129,7 +129,7 @@ public final class AvailabilityReckoning {
 
     /** The spans without success of such operations that began while a slow injection took hold. Each counts by itself: the time before it was not the store's. */
     private List<Absence> feltLate(FaultRecord fault, Predicate<Operation> such) {
-        long end = Math.min(end(such).orElse(0), nextInjection(fault.injectedNanos()));
+        long end = Math.min(end(such).orElse(0), nextInjection(fault.effectNanos()));
         long[] times = successes.stream().filter(such).mapToLong(Operation::completedNanos).filter(at -> at > hold(fault)).takeWhile(at -> at <= end).toArray();
         List<Absence> spans = new ArrayList<>();
         for (int i = 0; i < times.length && times[i] <= lateHold(fault); i++) {
@@ -144,7 +144,7 @@ public final class AvailabilityReckoning {
      * be felt: what was under way succeeds for a moment after the injection, and says nothing. Else to the first success.
      */
     private Optional<Absence> feltAtOnce(FaultRecord fault, Predicate<Operation> such) {
-        long injected = fault.injectedNanos();
+        long injected = fault.effectNanos();
         Predicate<Operation> later = operation -> operation.invokedNanos() > injected && such.test(operation);
         OptionalLong tried = end(later);
         if (tried.isEmpty()) return Optional.empty();
@@ -188,18 +188,18 @@ public final class AvailabilityReckoning {
 
     /** Whether another fault held the node at the heal, and for so long that it is that one's heal that ended it. */
     private boolean held(String node, long healed, long firstNanos) {
-        return faults.stream().anyMatch(other -> other.target().contains(node) && other.injectedNanos() <= healed
+        return faults.stream().anyMatch(other -> other.target().contains(node) && other.effectNanos() <= healed
                 && (other.healedNanos() == null ? firstNanos == NEVER : other.healedNanos() > healed && other.healedNanos() < firstNanos));
     }
 
     /** When the fault has done what it does, or is over. */
     private static long hold(FaultRecord fault) {
-        return hold(fault, fault.injectedNanos());
+        return hold(fault, fault.effectNanos());
     }
 
     /** The same if it came only at the end of its injection. */
     private long lateHold(FaultRecord fault) {
-        return hold(fault, inForceNanos.getOrDefault(fault.id(), fault.injectedNanos()));
+        return hold(fault, inForceNanos.getOrDefault(fault.id(), fault.effectNanos()));
     }
 
     private static long hold(FaultRecord fault, long sinceNanos) {
@@ -209,7 +209,7 @@ public final class AvailabilityReckoning {
 
     /** From there on something may be away for other reasons as well. */
     private long nextInjection(long nanos) {
-        return faults.stream().mapToLong(FaultRecord::injectedNanos).filter(injected -> injected > nanos).min().orElse(NEVER);
+        return faults.stream().mapToLong(FaultRecord::effectNanos).filter(injected -> injected > nanos).min().orElse(NEVER);
     }
 
     /** When clients had the last answer to such an operation, or gave it up. One that the history leaves open says nothing after it was asked. */

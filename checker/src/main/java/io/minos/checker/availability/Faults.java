@@ -8,6 +8,7 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,11 +19,14 @@ import org.jspecify.annotations.Nullable;
 /** The nemesis's events, one record a fault. */
 public final class Faults {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Set<String> ENDING = Set.of("kill", "power-cut");
 
     private final Map<String, FaultRecord> records = new LinkedHashMap<>();
     private final Set<String> refuted = new HashSet<>();
     /** The optional faults whose mechanism has not been seen to fail. */
     private final Set<String> mayMiss = new HashSet<>();
+    /** By fault, when it took effect. */
+    private final Map<String, Long> hitNanos = new HashMap<>();
 
     private Faults(History history) {
         for (Event event : history.notes()) {
@@ -34,11 +38,22 @@ public final class Faults {
                     records.put(id, injected(id, event.timeNanos(), value));
                     if (value.path("optional").asBoolean()) mayMiss.add(id);
                 }
-                case F.FAULT_ACTIVE -> records.computeIfPresent(id, (key, record) -> with(record, null, record.effective(), value));
+                case F.FAULT_ACTIVE -> records.computeIfPresent(id, (key, record) -> 
+                        with(record, null, value.path("effective").asBoolean(record.effective()), value));
                 case F.FAULT_HEALED -> records.computeIfPresent(id, (key, record) -> with(record, event.timeNanos(), value.path("effective").asBoolean(), value));
+                case F.FAULT_HIT -> hitNanos.putIfAbsent(id, event.timeNanos() - value.path("agoNanos").asLong());
+                case F.NODE_STATE -> {
+                    if (value.path("state").asText().equals("exited")) exited(value.path("node").asText(), event.timeNanos());
+                }
                 default -> {}
             }
         }
+    }
+
+    /** A fault that ends a process has taken effect by that exit. Older histories have no other time for it. */
+    private void exited(String node, long nanos) {
+        records.values().stream().filter(fault -> fault.healedNanos() == null && fault.target().contains(node) && ENDING.contains(fault.kind()))
+                .forEach(fault -> hitNanos.putIfAbsent(fault.id(), nanos));
     }
 
     /** In order of their first injection. */
@@ -76,6 +91,7 @@ public final class Faults {
             if (!evidence.contains(text)) evidence.add(one.path("against").asBoolean() && refuted.add(record.id()) ? 0 : evidence.size(), text);
         }
         return new FaultRecord(record.id(), record.kind(), record.target(), record.parameters(), record.injectedNanos(), healed == null ? record.healedNanos() : healed, effective, evidence,
-                record.when(), healed != null && !effective && mayMiss.contains(record.id()));
+                record.when(), healed != null && !effective && mayMiss.contains(record.id()),
+                hitNanos.containsKey(record.id()) ? Long.valueOf(Math.max(record.injectedNanos(), hitNanos.get(record.id()))) : null);
     }
 }

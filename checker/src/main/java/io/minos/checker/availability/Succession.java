@@ -35,7 +35,7 @@ final class Succession {
      * @param endNanos up to when a new leader is looked for
      */
     Optional<Absence> absence(FaultRecord fault, long holdNanos, long lateHoldNanos, long endNanos) {
-        long injected = fault.injectedNanos();
+        long injected = fault.effectNanos();
         Optional<LeaderChange> led = changes.stream().filter(change -> change.timeNanos() <= injected).reduce((one, other) -> other);
         if (led.isEmpty() || !fault.target().contains(led.get().node())) return Optional.empty();
         Optional<LeaderChange> next = changes.stream().filter(change -> change.timeNanos() > injected && change.term() > led.get().term()).findFirst();

@@ -85,10 +85,19 @@ public final class ApiCheck implements Check {
         return anomalies;
     }
 
+    /** Returns whether one branch of a transaction has both a put and a delete of a bounded range with that key. */
+    private static boolean overlapsPlainly(Request request) {
+        return request instanceof Request.Txn txn && Stream.of(txn.success(), txn.failure()).anyMatch(branch -> branch.stream()
+                .anyMatch(one -> overlapsPlainly(one) || (one instanceof Request.DeleteRange delete && !delete.range().end().equals("\0")
+                        && branch.stream().anyMatch(other -> other instanceof Request.Put put && delete.range().contains(put.key())))));
+    }
+
     private static Anomaly wrongSuccess(ModelledCall call, String reason) {
         Operation operation = call.operation();
+        List<String> steps = new ArrayList<>(List.of(operation.describe() + "."));
+        if (KeySpace.putsAndDeletesOneKey(call.request()) && !overlapsPlainly(call.request())) steps.add("The delete is open-ended or nested.");
         return new Anomaly("wrong-success", "#" + operation.index() + " (" + call.call().rpc() + ") succeeded, but " + reason + ".",
-                null, List.of(operation.index()), List.of(operation.describe() + "."))
+                null, List.of(operation.index()), steps)
                 .shaped(KeySpace.putsAndDeletesOneKey(call.request()) ? Shapes.PUT_AND_DELETE_ACCEPTED : null);
     }
 

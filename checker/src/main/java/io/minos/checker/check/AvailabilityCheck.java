@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.availability.Absence;
 import io.minos.checker.availability.AvailabilityReckoning;
 import io.minos.checker.history.History;
+import io.minos.checker.internal.FaultStates;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement.FaultRecord;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,13 +43,16 @@ public final class AvailabilityCheck implements Check {
         Ruling ruling = new Ruling(NAME, "No outage lasts longer than the scenario allows.", history);
         AvailabilityReckoning reckoning = AvailabilityReckoning.of(history);
         List<String> within = new ArrayList<>();
+        OptionalLong overdueNanos = FaultStates.of(history).overdueNanos();
+        overdueNanos.ifPresent(nanos -> ruling.doubt("a heal failed at " + moment(nanos) + ", so later outages say nothing about the store"));
         for (Map.Entry<String, JsonNode> limit : history.run().path(LIMITS).properties()) {
             Measure measure = Measure.of(limit.getKey()).orElse(null);
             if (measure == null || !limit.getValue().canConvertToLong()) {
                 ruling.doubt("the limit " + limit.getKey() + ": " + limit.getValue() + " cannot be checked");
                 continue;
             }
-            judge(measure, limit.getValue().asLong(), cases(measure, reckoning), ruling);
+            judge(measure, limit.getValue().asLong(), cases(measure, reckoning).stream()
+                    .filter(each -> each.absence().toNanos() <= overdueNanos.orElse(Long.MAX_VALUE)).toList(), ruling);
             within.add(limit.getKey() + " within " + limit.getValue().asLong() + " ms");
         }
         if (!concerns(history)) ruling.doubt("the run has no limits");

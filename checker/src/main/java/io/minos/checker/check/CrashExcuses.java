@@ -4,6 +4,7 @@ import io.minos.checker.availability.Faults;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
+import io.minos.checker.internal.RunPlace;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +49,8 @@ final class CrashExcuses {
     private static final List<Excuse> EXCUSES = List.of(
             new Excuse("(?i)no space left on device", "disk-full", "it could not write to its full disk"),
             new Excuse("(?i)input/output error", "disk-error", "a node must stop when its disk fails"),
-            new Excuse("(?i)read-only file system", "read-only-disk", "a node must stop when its disk turns read-only"),
+            // Some kernels, such as Linux 6.12, answer a write to such a disk with EIO.
+            new Excuse("(?i)read-only file system|input/output error", "read-only-disk", "a node must stop when its disk turns read-only"),
             new Excuse("failpoint panic", "failpoint", "the failpoint was set to panic"),
             new Excuse("has already been bootstrapped", "wipe", "a member that lost its data must not start as a new one"),
             new Excuse("crc mismatch|\\bproto: |\\bwal(pb)?: ", "bit-flip", "a member must not start on a damaged log"),
@@ -92,19 +94,22 @@ final class CrashExcuses {
         this.node = node;
         Stream.of("bit-flip", "torn-end", "wipe").filter(kind -> !Guarantees.of(history).covers(kind)).forEach(kind ->
                 excuses.add(new Excuse("", kind, "the store does not guarantee to detect such damage", true)));
-        List<String> founders = new ArrayList<>();
-        history.run().path("nodes").forEach(name -> founders.add(name.asText()));
-        // The learner that this fault adds and removes is a node of its own, and not the fault's target.
-        this.faults = Faults.of(history).stream()
-                .filter(fault -> fault.kind().equals(ADDS_SPARE) ? !founders.contains(node) : fault.target().contains(node))
-                .toList();
-        this.clockIsOurs = !history.run().has("hosts") && faults.stream().noneMatch(fault -> fault.kind().startsWith("clock-"));
+        this.faults = faultsOf(node, history);
+        this.clockIsOurs = !RunPlace.isRemote(history.run().path("hosts").asText()) && faults.stream().noneMatch(fault -> fault.kind().startsWith("clock-"));
         for (Event note : history.notes(F.NODE_STATE)) {
             if (note.value().path("node").asText().equals(node) && note.value().path("state").asText().equals("exited")
                     && !note.value().path("detail").asText().startsWith("wanted")) {
                 exits.add(note.timeNanos());
             }
         }
+    }
+
+    /** Returns the faults that have hit the node. The learner that a fault adds is a node of its own, and not that fault's target. */
+    static List<FaultRecord> faultsOf(String node, History history) {
+        List<String> founders = new ArrayList<>(BackendNodes.of(history));
+        history.run().path("nodes").forEach(name -> founders.add(name.asText()));
+        return Faults.of(history).stream().filter(fault -> !fault.target().isEmpty()
+                && (fault.kind().equals(ADDS_SPARE) ? !founders.contains(node) : fault.target().contains(node))).toList();
     }
 
     static boolean asksToStay(FaultRecord fault) {
@@ -167,7 +172,7 @@ final class CrashExcuses {
                 + node + " was in force at " + seconds(nanos) + " or in the " + GRACE_NANOS / 1_000_000_000 + " s before", when);
     }
 
-    private static String seconds(long nanos) {
+    static String seconds(long nanos) {
         return String.format(Locale.ROOT, "%.1f s", nanos / 1e9);
     }
 }

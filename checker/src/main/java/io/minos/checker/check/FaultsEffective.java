@@ -17,6 +17,8 @@ import java.util.Map;
  * UNKNOWN. Optional faults may miss, unless all faults of the run do.
  */
 public final class FaultsEffective implements Check {
+    private static final String SKIPPED = "faultsLeftOut";
+
     @Override
     public String name() {
         return "faults";
@@ -24,7 +26,12 @@ public final class FaultsEffective implements Check {
 
     @Override
     public boolean concerns(History history) {
-        return !history.notes(F.FAULT_INJECT).isEmpty() || !history.notes(F.FAULT_MISSED).isEmpty();
+        return !history.notes(F.FAULT_INJECT).isEmpty() || !history.notes(F.FAULT_MISSED).isEmpty() || isPlanned(history);
+    }
+
+    /** Returns whether the run's scenario has faults, including those that its cluster cannot have. */
+    public static boolean isPlanned(History history) {
+        return !history.run().path("plannedFaults").isEmpty() || !history.run().path(SKIPPED).asText().isEmpty();
     }
 
     @Override
@@ -33,7 +40,7 @@ public final class FaultsEffective implements Check {
         List<FaultRecord> faults = Faults.of(history);
         Map<String, String> reasons = firstCounterEvidence(history);
         for (FaultRecord fault : faults) {
-            if (fault.healedNanos() == null) ruling.doubt("fault " + fault.describe() + " was never healed, so whether it took effect is not known");
+            if (fault.healedNanos() == null) ruling.doubt("fault " + fault.describe() + " was never healed" + (fault.effective() ? "" : ", so whether it took effect is not known"));
             else if (!fault.effective() && !fault.missed()) ruling.doubt("fault " + fault.describe() + " has no evidence that it took effect" + reasons.getOrDefault(fault.id(), ""));
         }
         ruling.fact("injected", faults.size());
@@ -41,7 +48,9 @@ public final class FaultsEffective implements Check {
         long met = faults.stream().filter(fault -> !fault.missed()).count();
         long missed = faults.size() - met + Faults.neverInjected(history).size();
         if (missed > 0) ruling.fact("missed", missed);
-        if (met == 0) ruling.doubt(missed == 0 ? "no fault was injected" : "every fault was optional and missed, so none affected the store");
+        String skipped = history.run().path(SKIPPED).asText();
+        if (met == 0 && missed > 0) ruling.doubt("every fault was optional and missed, so none affected the store");
+        else if (met == 0) ruling.doubt("no fault was injected" + (skipped.isEmpty() ? "" : ", because this cluster cannot have " + skipped));
         return ruling.result((met == 1 ? "1 fault, with evidence" : met + " faults, each with evidence")
                 + (missed == 0 ? "" : "; " + missed + " optional missed"));
     }

@@ -5,6 +5,7 @@ import io.minos.checker.check.ElectionLines.Kind;
 import io.minos.checker.check.ElectionLines.Line;
 import io.minos.checker.check.ElectionLines.Vote;
 import io.minos.checker.history.History;
+import io.minos.checker.internal.RunPlace;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Prelude;
@@ -37,7 +38,7 @@ final class LoggedVotes {
         this.lines = lines;
         this.ruling = ruling;
         durable = Guarantees.of(history).durable();
-        clockIsOurs = !history.run().has("hosts");
+        clockIsOurs = !RunPlace.isRemote(history.run().path("hosts").asText());
         // Lasting damage is either one that the store guarantees to detect, or it excuses the whole check.
         damage = Faults.of(history).stream()
                 .filter(fault -> DAMAGING.contains(fault.kind()) && !CrashExcuses.asksToStay(fault)).toList();

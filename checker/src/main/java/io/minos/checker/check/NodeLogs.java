@@ -10,6 +10,7 @@ import io.minos.checker.verdict.Prelude;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -23,14 +24,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** No node panics, dies of a fatal error or prints a stack trace, unless {@link CrashExcuses} finds a fault that made it. */
+/**
+ * No node panics or dies of a fatal error, unless {@link CrashExcuses} finds a fault that made it. A stack trace outside
+ * a crash is a note, unless the store declares that it logs none.
+ */
 public final class NodeLogs implements Check {
     public static final String NAME = "node-logs";
     /** The fact that lists the excused crashes, one clause each. */
     public static final String EXCUSED = "excused";
     /** The kind of anomaly for a line of a stack trace. */
     public static final String STACK_TRACE = "stack-trace";
-    /** The field of the run event that is true if the store logs the stack traces of exceptions that it handles. */
+    /** The fact that says how many stack traces belong to no crash, and quotes the first. */
+    public static final String HANDLED_TRACES = "handledStackTraces";
+    /** The field of the run event that is false if the store declares that every stack trace in its log is a bug. */
     public static final String ROUTINE_TRACES = "routineStackTraces";
     /** The reference node logs this for an exception that ends it, such as a broken invariant. */
     static final String REFERENCE_PANIC = " cannot go on, it stops at once: ";
@@ -38,6 +44,9 @@ public final class NodeLogs implements Check {
     /** Such a panic says nothing about its cause, so its anomaly quotes the entries before it. */
     private static final String GO_RUNTIME_ERROR = GO_PANIC + "runtime error: ";
     private static final int ENTRIES_QUOTED = 5;
+    private static final String JAVA_ERROR = "java.lang.";
+    /** The level of an entry below ERROR, near its beginning. */
+    private static final Pattern HARMLESS_LEVEL = Pattern.compile("^.{0,100}?\\b(TRACE|DEBUG|INFO|WARN|WARNING)\\b");
 
     /** @param word a part of every line that matches, which is much quicker to look for */
     record Sign(String kind, String word, Pattern pattern) {
@@ -53,6 +62,7 @@ public final class NodeLogs implements Check {
     static final List<Sign> SIGNS = List.of(
             // Go's runtime, and etcd's two loggers
             new Sign("panic", GO_PANIC, "^panic: "),
+            new Sign("panic", "panic serving", "http2?: panic serving "),
             new Sign("panic", "panic\"", "\"level\":\"(panic|dpanic)\""),
             new Sign("fatal", "fatal error: ", "^fatal error: "),
             new Sign("fatal", "SIG", "^SIG(SEGV|BUS|ABRT|ILL|FPE): "),
@@ -62,7 +72,7 @@ public final class NodeLogs implements Check {
             new Sign(STACK_TRACE, "goroutine ", "^goroutine \\d+ (\\[|gp=0x)"),
             // the JVM's
             new Sign("fatal", "# A fatal", "^# A fatal error has been detected by the Java Runtime Environment"),
-            new Sign("fatal", "java.lang.", "java\\.lang\\.(OutOfMemoryError|StackOverflowError|NoClassDefFoundError|NoSuchMethodError)"),
+            new Sign("fatal", JAVA_ERROR, "java\\.lang\\.(OutOfMemoryError|StackOverflowError|NoClassDefFoundError|NoSuchMethodError)"),
             new Sign("panic", "Exception in thread", "^Exception in thread \""),
             new Sign("panic", "variant ", "\\b[Ii]nvariant (violated|broken|failed)"),
             new Sign(STACK_TRACE, "at ", "^\\s*+at [\\w.$/]+\\.[\\w$<>]++\\((\\w+\\.java:\\d+|Native Method|Unknown Source)\\)"),
@@ -117,6 +127,9 @@ public final class NodeLogs implements Check {
         long lines = 0;
         List<String> excused = new ArrayList<>();
         Set<String> crashed = new HashSet<>();
+        Map<String, List<Long>> excusedNanos = new HashMap<>();
+        long handled = 0;
+        String firstHandled = "";
         for (Map.Entry<String, Supplier<Stream<String>>> log : logs.entrySet()) {
             Reader reader = new Reader(log.getKey(), history, excused, ruling);
             try (Stream<String> all = log.getValue().get()) {
@@ -125,8 +138,15 @@ public final class NodeLogs implements Check {
                 if (rest.hasNext()) ruling.doubt("the time for this check ran out before the end of " + log.getKey() + "'s log");
             }
             if (reader.foundCrash) crashed.add(log.getKey());
+            excusedNanos.put(log.getKey(), reader.excusedNanos);
+            if (handled == 0) firstHandled = reader.firstHandled;
+            handled += reader.handled;
         }
-        UnloggedExits.check(history, crashed, ruling);
+        excused.addAll(UnloggedExits.check(history, crashed, excusedNanos, ruling));
+        if (handled > 0) {
+            ruling.fact(HANDLED_TRACES, "The logs have " + Quantity.of(handled, "stack trace") + " without a crash, which is no violation. "
+                    + firstHandled);
+        }
         ruling.fact("lines", lines);
         if (!excused.isEmpty()) ruling.fact(EXCUSED, excused);
         if (lines == 0) ruling.doubt("no node's log was given, or all are empty");
@@ -139,7 +159,8 @@ public final class NodeLogs implements Check {
     }
 
     private static boolean hasRoutineTraces(History history) {
-        return history.run().path(ROUTINE_TRACES).asBoolean();
+        // A history that does not say is from before 0.3.0, when only the reference node logged none.
+        return history.run().path(ROUTINE_TRACES).asBoolean(!history.run().path("target").asText("reference").equals("reference"));
     }
 
     /** Of one node's log, in order. */
@@ -158,6 +179,15 @@ public final class NodeLogs implements Check {
         /** Whether a new crash was reported last, so that its stack trace is reported too. */
         private boolean awaitsTrace;
         private boolean foundCrash;
+        /** Whether the lines belong to a crash that is an anomaly. */
+        private boolean inAnomaly;
+        private final List<Long> excusedNanos = new ArrayList<>();
+        /** The last line that began an entry or had a timestamp. */
+        private String entry = "";
+        /** Whether that entry's stack trace has been counted. */
+        private boolean inHandledTrace;
+        private long handled;
+        private String firstHandled = "";
         /** The crash whose output goes on; null if there is none, or if it is an anomaly. */
         private @Nullable Crash crash;
         /** Of the last panic that was excused, until Go has printed it. */
@@ -176,7 +206,15 @@ public final class NodeLogs implements Check {
             OptionalLong stamp = clock.nanos(line);
             Sign sign = sign(line);
             if (crash != null && (stamp.isPresent() || !crash.goesOnWith(line, sign))) crash = null;
-            if (sign != null && !reportsEarlierPanic(line) && !belongsToLastCrash(line, sign)) judge(line, sign, stamp);
+            if (stamp.isPresent() || ENTRY.matcher(line).lookingAt() || HARMLESS_LEVEL.matcher(line).lookingAt()) {
+                entry = line;
+                inAnomaly = false;
+                inHandledTrace = false;
+            }
+            if (sign != null && !reportsEarlierPanic(line) && !belongsToLastCrash(line, sign)) {
+                if (isHandled(line, sign)) noteHandled(line);
+                else judge(line, sign, stamp);
+            }
             if (line.startsWith(GO_PANIC)) lastWords = Optional.empty();
             if (stamp.isPresent()) previous = stamp;
             if (ENTRY.matcher(line).lookingAt()) {
@@ -200,9 +238,23 @@ public final class NodeLogs implements Check {
 
         private @Nullable Sign sign(String line) {
             for (Sign sign : SIGNS) {
-                if (sign.isIn(line) && !(routineTraces && sign.kind().equals(STACK_TRACE))) return sign;
+                if (sign.isIn(line)) return sign;
             }
             return null;
+        }
+
+        /** A library that probes for an optional class logs a NoClassDefFoundError, below the level ERROR. */
+        private boolean isHandled(String line, Sign sign) {
+            return routineTraces && !inAnomaly && (sign.kind().equals(STACK_TRACE)
+                    || sign.word().equals(JAVA_ERROR) && line.contains("NoClassDefFoundError") && !line.startsWith("Exception in thread")
+                            && HARMLESS_LEVEL.matcher(entry).lookingAt());
+        }
+
+        private void noteHandled(String line) {
+            if (!inHandledTrace && handled++ == 0) {
+                firstHandled = "The first is in " + node + "'s, at: " + shortened(entry.isEmpty() ? line : entry).strip();
+            }
+            inHandledTrace = true;
         }
 
         /** The panic itself is excused or reported, so its abort is no second crash. */
@@ -240,6 +292,7 @@ public final class NodeLogs implements Check {
             if (decision.outcome() == CrashExcuses.Outcome.NOT_EXCUSED) {
                 crash = null;
                 foundCrash = true;
+                inAnomaly = true;
                 if (isRepetition(line, sign)) return;
                 Anomaly anomaly = new Anomaly(sign.kind(), node + " logged: " + shown.strip(), null, List.of(),
                         steps(line, decision));
@@ -248,6 +301,7 @@ public final class NodeLogs implements Check {
             }
             if (decision.outcome() == CrashExcuses.Outcome.EXCUSED) excused.add(decision.why());
             else ruling.doubt(node + " logged \"" + shown.strip() + "\", and " + decision.why());
+            decision.nanos().ifPresent(excusedNanos::add);
             crash = new Crash(line);
             lastWords = PANIC_MESSAGE.matcher(line).results().findFirst().map(found -> found.group(1));
         }

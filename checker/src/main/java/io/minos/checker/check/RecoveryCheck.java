@@ -2,23 +2,19 @@ package io.minos.checker.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.Action;
-import io.minos.checker.history.Event;
-import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
+import io.minos.checker.internal.FaultStates;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.StreamSupport;
 
 /**
  * Checks that the cluster comes back: once every fault is healed, every node accepts writes and answers reads again. Only an
@@ -75,7 +71,7 @@ public final class RecoveryCheck implements Check {
         Ruling ruling = new Ruling(NAME, "Within " + BOUND.toSeconds() + " s after the last fault is healed, every node accepts writes "
                 + "and answers reads.", history);
         long healed = WatchCheck.healedNanos(history);
-        Optional<String> unhealed = healed == Long.MAX_VALUE ? Optional.of("a fault was never healed") : failedHeal(history);
+        Optional<String> unhealed = failedHeal(history).or(() -> Optional.of("a fault was never healed").filter(any -> healed == Long.MAX_VALUE));
         List<Operation> since = history.operations().stream().filter(operation -> operation.invokedNanos() >= healed && needsQuorum(operation)).toList();
         String when = healed == 0 ? "although no fault was injected" : "after the last fault was healed";
         Map<String, List<Operation>> subjects = new LinkedHashMap<>();
@@ -162,22 +158,7 @@ public final class RecoveryCheck implements Check {
         return first == requests.size() ? Optional.empty() : Optional.of(new Outage(requests.get(first), requests.get(requests.size() - 1)));
     }
 
-    /** A heal that failed leaves the outage to Minos, unless it did start the node and the node then did not come up. */
     private static Optional<String> failedHeal(History history) {
-        Map<String, Event> injections = new HashMap<>();
-        Map<String, Long> lastStarts = new HashMap<>();
-        for (Event note : history.notes()) {
-            JsonNode value = note.value();
-            if (value == null) continue;
-            String id = value.path("id").asText();
-            if (note.f().equals(F.FAULT_INJECT)) injections.put(id, note);
-            if (note.f().equals(F.NODE_STATE) && value.path("state").asText().equals("started")) lastStarts.put(value.path("node").asText(), note.index());
-            Event injection = injections.get(id);
-            if (!note.f().equals(F.FAULT_HEALED) || injection == null || !value.path("evidence").findValuesAsText("what").contains("heal-failed")) continue;
-            JsonNode targets = Objects.requireNonNull(injection.value()).path("target");
-            boolean started = StreamSupport.stream(targets.spliterator(), false).anyMatch(node -> lastStarts.getOrDefault(node.asText(), -1L) > injection.index());
-            if (!started) return Optional.of("fault " + id + " could not be healed");
-        }
-        return Optional.empty();
+        return FaultStates.of(history).unhealed().stream().findFirst().map(fault -> "fault " + fault.id() + " could not be healed");
     }
 }

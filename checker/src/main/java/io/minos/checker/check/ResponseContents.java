@@ -9,6 +9,7 @@ import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.history.Seen;
 import io.minos.checker.history.WatchStream;
+import io.minos.checker.txn.Phenomenon;
 import io.minos.checker.verdict.Impossible;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -35,6 +36,8 @@ final class ResponseContents {
     private final boolean streamsHaveRevisions;
     /** If so, a value that was never written is not left to another check, whose violation a fault could excuse. */
     private final boolean allowsExcuses;
+    /** Whether the isolation level forbids that two reads of a key in one transaction differ. */
+    private final boolean readsRepeat;
 
     ResponseContents(History history, Ruling ruling) {
         this.history = history;
@@ -49,6 +52,7 @@ final class ResponseContents {
         streamsHaveRevisions = Told.hasRevisions(history);
         hasRevisions = new KeyVersions().concerns(history);
         allowsExcuses = Guarantees.of(history).allowsExcuses();
+        readsRepeat = Stream.of(Phenomenon.INTERNAL, Phenomenon.G_SINGLE).anyMatch(Guarantees.of(history).isolation()::forbids);
     }
 
     /** @param operation one that was answered */
@@ -108,7 +112,7 @@ final class ResponseContents {
         }
     }
 
-    /** Each part of a transaction sees the parts before it. */
+    /** Each read of a transaction sees its own earlier writes and, where the level says so, what it has read before. */
     private void txn(Operation operation, Action.Txn txn) {
         Map<String, Seen> own = new HashMap<>();
         for (Action.Micro micro : txn.micros()) {
@@ -118,7 +122,7 @@ final class ResponseContents {
                 own.put(micro.key(), Seen.MISSING);
             } else if (micro instanceof Action.Micro.Read read && read.seen() != null) {
                 Seen seen = read.seen();
-                Seen before = own.putIfAbsent(read.key(), seen);
+                Seen before = readsRepeat ? own.putIfAbsent(read.key(), seen) : own.get(read.key());
                 if (before == null) {
                     txnRead(operation, seen.kv());
                 } else if (!Objects.equals(before.value(), seen.value()) || seen.mod() != 0 && before.mod() != 0 && seen.mod() != before.mod()) {

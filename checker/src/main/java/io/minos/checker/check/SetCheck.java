@@ -12,6 +12,7 @@ import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Impossible;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -162,7 +163,9 @@ public final class SetCheck implements Check {
             BitSet there = (BitSet) due.clone();
             there.and(element.seenIn);
             int again = there.nextSetBit(first);
-            missed(key, proof.get(), reads.get(first), again < 0 ? null : reads.get(again), missing.cardinality() + " of " + due.cardinality(), ruling);
+            Operation last = element.seenIn.stream().mapToObj(reads::get).filter(read -> read.completed() > proof.get().completed())
+                    .max(Comparator.comparingLong(Operation::completed)).orElse(null);
+            missed(key, proof.get(), reads.get(first), again < 0 ? null : reads.get(again), last, missing.cardinality() + " of " + due.cardinality(), ruling);
         }
 
         private BitSet due(String key, Operation proof) {
@@ -176,15 +179,19 @@ public final class SetCheck implements Check {
         }
     }
 
-    private static void missed(String key, Operation proof, Operation first, @Nullable Operation again, String howMany, Ruling ruling) {
+    /** @param last the last read after the proof that contains the element */
+    private static void missed(String key, Operation proof, Operation first, @Nullable Operation again, @Nullable Operation last, String howMany, Ruling ruling) {
         List<String> steps = new ArrayList<>(List.of("Known by " + proof.describe() + ".", "Missing in " + howMany + " reads that began later, first in " + first.describe() + "."));
         List<Long> involved = new ArrayList<>(List.of(proof.index(), first.index()));
         if (again != null) {
             steps.add("There again in " + again.describe() + ".");
             involved.add(again.index());
+        } else if (last != null) {
+            steps.add("Last seen by " + last.describe() + ".");
         }
         String known = proof.action() instanceof Action.Write ? "acknowledged" : "read";
-        String summary = again != null ? "A read missed " + key + ", which was " + known + " before the read began." : key + " is lost: it was " + known + ", and no later read contains it.";
+        String summary = again != null ? "A read missed " + key + ", which was " + known + " before the read began."
+                : key + " is lost: it was " + known + (last == null ? ", and no later read contains it." : " and seen by a later read, and then it disappeared.");
         ruling.anomaly(again != null ? "stale" : "lost", summary, key, involved, steps, new Impossible(first.index(), null, "with " + key));
     }
 

@@ -8,11 +8,13 @@ import io.minos.checker.history.History;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Prelude;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -40,20 +42,33 @@ final class UnloggedExits {
      * @param signal empty unless it is one of {@link #CRASHES}
      * @param startNanos when the process was started
      */
-    private record Exit(String node, String signal, long startNanos, long nanos) {}
+    private record Exit(String node, String signal, long startNanos, long nanos) {
+        /** Returns whether a crash that was logged at this time was the one of the process that exited. */
+        boolean mayFollow(long loggedNanos) {
+            return loggedNanos + CrashExcuses.CLOCK_ERROR_NANOS >= startNanos && loggedNanos - CrashExcuses.CLOCK_ERROR_NANOS <= nanos;
+        }
+    }
 
+    private final History history;
     private final List<FaultRecord> faults;
     private final List<String> backends;
     private final Guarantees guarantees;
 
     private UnloggedExits(History history) {
+        this.history = history;
         faults = Faults.of(history);
         backends = BackendNodes.of(history);
         guarantees = Guarantees.of(history);
     }
 
-    /** @param reported the nodes whose logs already show a crash that no fault excuses */
-    static void check(History history, Set<String> reported, Ruling ruling) {
+    /**
+     * Returns a clause for each exit that a fault excuses.
+     *
+     * @param reported the nodes whose logs already show a crash that no fault excuses
+     * @param loggedNanos by node, when its log shows the crashes that are excused already
+     */
+    static List<String> check(History history, Set<String> reported, Map<String, List<Long>> loggedNanos, Ruling ruling) {
+        List<String> excused = new ArrayList<>();
         UnloggedExits exits = new UnloggedExits(history);
         Map<String, Long> startsNanos = new HashMap<>();
         for (Event note : history.notes(F.NODE_STATE)) {
@@ -64,9 +79,16 @@ final class UnloggedExits {
             if (!detail.matches() || reported.contains(node)) continue;
             String signal = CRASHES.getOrDefault(Integer.valueOf(detail.group(2)), "");
             Exit exit = new Exit(node, signal, startsNanos.getOrDefault(node, Long.MIN_VALUE), note.timeNanos());
-            if ((detail.group(1).equals("wanted") && signal.isEmpty()) || exits.isExcused(exit)) continue;
-            report(exit, detail.group(2), value.path(CrashLoop.LOGGED).asText(), ruling);
+            if (detail.group(1).equals("wanted") && signal.isEmpty()) continue;
+            Optional<FaultRecord> cause = exits.cause(exit);
+            if (cause.isEmpty()) {
+                report(exit, detail.group(2), value.path(CrashLoop.LOGGED).asText(), ruling);
+            } else if (loggedNanos.getOrDefault(node, List.of()).stream().noneMatch(exit::mayFollow)) {
+                excused.add(node + " at " + CrashExcuses.seconds(exit.nanos()) + " under " + cause.get().describe() + ", because that fault may end it ("
+                        + (signal.isEmpty() ? "exit status " + detail.group(2) : signal) + ")");
+            }
         }
+        return excused;
     }
 
     private static void report(Exit exit, String status, String logged, Ruling ruling) {
@@ -81,13 +103,9 @@ final class UnloggedExits {
         }
     }
 
-    private boolean isExcused(Exit exit) {
-        return faults.stream().anyMatch(fault -> hits(fault, exit.node()) && isInForce(fault, exit) && mayCause(fault, exit));
-    }
-
-    /** A change of members also ends the spare node, which is not the fault's target. */
-    private static boolean hits(FaultRecord fault, String node) {
-        return fault.target().contains(node) || fault.target().isEmpty() || fault.kind().equals("member-add-learner");
+    private Optional<FaultRecord> cause(Exit exit) {
+        return CrashExcuses.faultsOf(exit.node(), history).stream().filter(fault -> isInForce(fault, exit) && mayCause(fault, exit))
+                .reduce((earlier, later) -> later);
     }
 
     private static boolean isInForce(FaultRecord fault, Exit exit) {

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  * nemesis (process "nemesis"): type info, in pairs
  * fault-inject            {"id","kind","target":[nodes],"parameters":{…}}
  * fault-active            {"id","evidence":[{"what","detail"}]}      (as evidence is seen; may repeat)
+ * fault-hit               {"id","agoNanos"}                          (the fault took effect so long before this event)
  * fault-heal              {"id"}
  * fault-healed            {"id","evidence":[…],"effective":bool}
  * fault-missed            {"id","kind","parameters":{…},"reason"}: an optional fault that was never injected
@@ -88,6 +89,7 @@ public final class F {
     public static final String WATCH_RESPONSE = "watch-response";
     public static final String FAULT_INJECT = "fault-inject";
     public static final String FAULT_ACTIVE = "fault-active";
+    public static final String FAULT_HIT = "fault-hit";
     public static final String FAULT_HEAL = "fault-heal";
     public static final String FAULT_HEALED = "fault-healed";
     public static final String FAULT_MISSED = "fault-missed";

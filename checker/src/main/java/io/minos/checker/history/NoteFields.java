@@ -41,6 +41,7 @@ final class NoteFields {
                     optional("parameters", Type.OBJECT))),
             Map.entry(F.FAULT_MISSED, List.of(ID, required("kind", Type.STRING), optional("reason", Type.STRING))),
             Map.entry(F.FAULT_ACTIVE, List.of(ID, EVIDENCE)),
+            Map.entry(F.FAULT_HIT, List.of(ID, required("agoNanos", Type.INTEGER))),
             Map.entry(F.FAULT_HEAL, List.of(ID)),
             Map.entry(F.FAULT_HEALED, List.of(ID, EVIDENCE, optional("effective", Type.BOOLEAN))),
             Map.entry(F.BACKUP_CONTENTS, List.of(ID, NODE, required("restored", Type.BOOLEAN), required("revision", Type.INTEGER),

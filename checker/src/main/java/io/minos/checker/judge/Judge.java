@@ -13,6 +13,7 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.FaultStates;
 import io.minos.checker.known.Circumstances;
 import io.minos.checker.known.KnownBugs;
 import io.minos.checker.linear.Budget;
@@ -29,6 +30,7 @@ import io.minos.checker.verdict.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -121,7 +123,8 @@ public final class Judge {
      * @param logs each node's log, line by line, for the snapshots that came before an anomaly
      * @param notRun the checks that the caller left out although the history concerns them
      */
-    public Judgement judge(History history, List<Check> checks, Map<String, Supplier<Stream<String>>> logs, List<SkippedCheck> notRun) {
+    public Judgement judge(History recorded, List<Check> checks, Map<String, Supplier<Stream<String>>> logs, List<SkippedCheck> notRun) {
+        History history = FaultStates.keptInForce(recorded);
         History main = HeldBackRequests.without(history);
         List<CompletableFuture<CheckResult>> running = checks.stream()
                 .map(check -> CompletableFuture.supplyAsync(() -> run(check, check instanceof HeldBackRequests ? history : main), executor)).toList();
@@ -155,9 +158,21 @@ public final class Judge {
             verdict = verdict.and(Verdict.UNKNOWN);
             reason = verdict == Verdict.INVALID ? reason + " " + abort.sentence() : abort.sentence();
         }
+        Map<String, Object> facts = new LinkedHashMap<>(run(history, excused));
+        List<String> failures = harnessFailures(history, results);
+        if (!failures.isEmpty()) {
+            facts.put(Judgement.HARNESS_FAILURES, failures);
+            verdict = verdict.and(Verdict.UNKNOWN);
+            reason = verdict == Verdict.INVALID ? reason : failures.get(0);
+        }
         List<FaultRecord> faults = Stream.concat(reckoning.faults().stream(), Faults.neverInjected(history).stream()).toList();
-        return new Judgement(Judgement.FORMAT_VERSION, verdict, reason, run(history, excused), results, faults, reckoning.availability(), counts, Performances.of(history),
+        return new Judgement(Judgement.FORMAT_VERSION, verdict, reason, facts, results, faults, reckoning.availability(), counts, Performances.of(history),
                 experiments.of(verdict, reason, results), skipped, coverage(history));
+    }
+
+    private static List<String> harnessFailures(History history, List<CheckResult> results) {
+        return Stream.concat(FaultStates.of(history).unhealed().stream().map(FaultStates.State::warning),
+                results.stream().filter(CheckResult::crashed).map(result -> "In " + result.check() + ", " + result.reason())).toList();
     }
 
     private static ApiCoverage coverage(History history) {
@@ -174,7 +189,8 @@ public final class Judge {
             return Calls.of(check.check(history, budget), history).in((System.nanoTime() - start) / 1_000_000);
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
             String reason = "the check itself failed: " + e.getClass().getSimpleName() + (e.getMessage() == null ? "" : ": " + e.getMessage()) + at(e);
-            return new CheckResult(check.name(), "", Verdict.UNKNOWN, reason, List.of(), 0, Map.of(), (System.nanoTime() - start) / 1_000_000);
+            return new CheckResult(check.name(), "", Verdict.UNKNOWN, reason, List.of(), 0, Map.of(CheckResult.CRASHED, true),
+                    (System.nanoTime() - start) / 1_000_000);
         }
     }
 

@@ -136,7 +136,7 @@ final class Preludes {
     }
 
     private List<Prelude.Entry> faults(long firstNanos, long seenNanos) {
-        List<FaultRecord> before = faults.stream().filter(fault -> fault.injectedNanos() <= seenNanos).toList();
+        List<FaultRecord> before = faults.stream().filter(fault -> fault.effectNanos() <= seenNanos).toList();
         List<FaultRecord> latest = last(before, FAULTS_SHOWN);
         List<FaultRecord> shown = before.stream()
                 .filter(fault -> latest.contains(fault) || fault.healedNanos() == null || fault.healedNanos() >= firstNanos).toList();
@@ -145,7 +145,7 @@ final class Preludes {
             String end = healed ? String.format(Locale.ROOT, "healed at %,.3f s", fault.healedNanos() / 1e9) : "still in force";
             // The nemesis decides at the heal whether a fault had an effect.
             boolean idle = !fault.effective() && fault.healedNanos() != null;
-            return new Prelude.Entry(fault.injectedNanos(),
+            return new Prelude.Entry(fault.effectNanos(),
                     "fault " + fault.describe() + ", " + end + (idle ? ", without evidence of an effect" : ""));
         }).toList();
     }

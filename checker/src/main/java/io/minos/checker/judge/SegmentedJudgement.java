@@ -63,6 +63,7 @@ public final class SegmentedJudgement {
     private final List<LeaderChange> leaderChanges = new ArrayList<>();
     private final Map<String, Long> errors = new TreeMap<>();
     private final List<String> excused = new ArrayList<>();
+    private final List<String> failures = new ArrayList<>();
     private ApiCoverage coverage = ApiCoverage.NONE;
     private Experiment experiment = Experiment.NONE;
     private Verdict gravest = Verdict.VALID;
@@ -134,7 +135,8 @@ public final class SegmentedJudgement {
         for (FaultRecord fault : judgement.faults()) {
             faults.add(new FaultRecord(number + "/" + fault.id(), fault.kind(), fault.target(), fault.parameters(),
                     start + fault.injectedNanos(), fault.healedNanos() == null ? null : start + fault.healedNanos(),
-                    fault.effective(), fault.evidence().stream().limit(1).toList(), fault.when(), fault.missed()));
+                    fault.effective(), fault.evidence().stream().limit(1).toList(), fault.when(), fault.missed(),
+                    fault.tookEffectNanos() == null ? null : start + fault.tookEffectNanos()));
         }
         Availability seen = judgement.availability();
         seen.windows().forEach(window -> windows.add(new Window(start + window.fromNanos(), start + window.toNanos())));
@@ -160,6 +162,10 @@ public final class SegmentedJudgement {
         Optional.ofNullable(judgement.run().get(Judge.WEAKER_PROMISES)).ifPresent(weaker -> run.put(Judge.WEAKER_PROMISES, weaker));
         Optional.ofNullable(judgement.run().get(Judge.FAIL_FAST))
                 .ifPresent(sentence -> run.put(Judge.FAIL_FAST, "In segment " + number + ", " + sentence));
+        judgement.harnessFailures().stream().limit(EXCUSED_MAX - failures.size()).forEach(text -> failures.add("In segment " + number + ": " + text));
+        if (!failures.isEmpty()) {
+            run.put(Judgement.HARNESS_FAILURES, List.copyOf(failures));
+        }
         if (judgement.run().get(Judge.EXCUSED_VIOLATIONS) instanceof Collection<?> sentences) {
             sentences.stream().limit(EXCUSED_MAX - excused.size()).forEach(text -> excused.add("Segment " + number + ", " + text));
             run.put(Judge.EXCUSED_VIOLATIONS, List.copyOf(excused));

@@ -1,6 +1,6 @@
 package io.minos.checker.known;
 
-/** Something that happened to one member, and without which a known bug cannot have damaged that member's data. */
+/** Something that happened to one member, and without which a known bug cannot show. */
 enum Circumstance {
     /** Its process ended without an orderly shutdown, and it has peers. */
     CRASH_AMONG_PEERS,
@@ -12,6 +12,12 @@ enum Circumstance {
     INTERRUPTED_COMPACTION,
     /** It installed a leader's snapshot in a run with users and roles. */
     SNAPSHOT_WITH_AUTH,
+    /** It installed a leader's snapshot. */
+    SNAPSHOT,
+    /** It was the target of a fault that cuts its power. */
+    POWER_CUT,
+    /** It was the target of a fault that changes its wall clock. */
+    CLOCK_FAULT,
     /** It applied the alarm NOSPACE in a run with users and roles. */
     ALARM_WITH_AUTH,
     /** A server of its ZooKeeper ensemble was elected after it had caught up by a DIFF sync with transactions. */

@@ -1,12 +1,17 @@
 package io.minos.checker.known;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.checker.availability.Faults;
+import io.minos.checker.check.FaultEffects;
 import io.minos.checker.history.AuthCall;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
+import io.minos.checker.history.WatchStream;
 import io.minos.checker.logs.LogClock;
 import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.Call;
+import io.minos.checker.verdict.Judgement.FaultRecord;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,9 +19,11 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +45,14 @@ public final class Circumstances {
     private static final Pattern AUTH_RESTORED = Pattern.compile("\"restoring auth store\"|recovering auth store");
     private static final Pattern ALARM_RAISED = Pattern.compile("alarm NOSPACE raised|\"alarm raised\".*\"NOSPACE\"");
 
+    /** The first words of etcd, with either logger, and of ZooKeeper about a leader's snapshot. */
+    private static final Pattern SNAPSHOT = Pattern.compile("applying snapshot|Getting a snapshot from leader");
+    /** The faults under which a process lives on and does not get to its work. A command may be any fault. */
+    private static final Set<String> STALLING = Set.of("pause", "stall-thread", "cpu-throttle", "slow-disk", "failpoint", "command");
+    /** How long the consequences of a stall or an election may take to show. */
+    private static final long AFTERMATH_NANOS = Duration.ofSeconds(10).toNanos();
+    /** The runner polls for the leader, and may see a new one only after its first responses. */
+    private static final long SEEN_LATE_NANOS = Duration.ofSeconds(2).toNanos();
     private static final String DIFF = "Getting a diff from the leader ";
     /** The servers of a new ensemble sync too, from the zxid 0. */
     private static final String EMPTY_DIFF = DIFF + "0x0";
@@ -65,6 +80,56 @@ public final class Circumstances {
         return members(circumstance).values().stream().anyMatch(nanos -> nanos < seenNanos(anomaly));
     }
 
+    /** As {@link #precedes}, and also if the anomaly has no time, as a panic without a timestamp has none. */
+    boolean mayPrecede(Circumstance circumstance, Anomaly anomaly) {
+        return seenNanos(anomaly) == 0 ? !members(circumstance).isEmpty() : precedes(circumstance, anomaly);
+    }
+
+    /** Returns whether a leader was stalled by a fault and replaced meanwhile, during the anomaly or just before it. */
+    boolean deposedStalledLeader(Anomaly anomaly) {
+        List<Event> leaders = history.get().notes(F.LEADER);
+        return Faults.of(history.get()).stream().filter(fault -> kinds(fault).anyMatch(STALLING::contains)).anyMatch(fault -> {
+            long endNanos = fault.healedNanos() == null ? Long.MAX_VALUE : fault.healedNanos() + AFTERMATH_NANOS;
+            return fault.injectedNanos() < seenNanos(anomaly) && firstNanos(anomaly) <= endNanos
+                    && IntStream.range(1, leaders.size()).anyMatch(i -> fault.target().contains(node(leaders.get(i - 1)))
+                            && leaders.get(i).timeNanos() > fault.injectedNanos()
+                            && leaders.get(i).timeNanos() <= Math.min(endNanos, seenNanos(anomaly) + SEEN_LATE_NANOS));
+        });
+    }
+
+    /** Returns whether the leader changed during the anomaly or just before it. */
+    boolean leaderChanged(Anomaly anomaly) {
+        return history.get().notes(F.LEADER).stream().skip(1).anyMatch(change ->
+                change.timeNanos() >= firstNanos(anomaly) - AFTERMATH_NANOS && change.timeNanos() <= seenNanos(anomaly) + SEEN_LATE_NANOS);
+    }
+
+    /** Returns whether the anomaly's watch starts at a revision that its member had not reached, as far as it said. */
+    boolean watchesFuture(Anomaly anomaly) {
+        return watches(anomaly).anyMatch(stream -> stream.responses().stream()
+                .noneMatch(response -> response.created() && response.revision() >= stream.watch().startRevision()));
+    }
+
+    /** Returns whether the client of the anomaly's watch requests progress notifications. */
+    boolean requestsProgress(Anomaly anomaly) {
+        return watches(anomaly).anyMatch(stream -> stream.watch().askProgress());
+    }
+
+    private Stream<WatchStream> watches(Anomaly anomaly) {
+        return history.get().watches().stream().filter(stream -> anomaly.operations().contains(stream.request().index()));
+    }
+
+    private static String node(Event note) {
+        return note.value() == null ? "" : note.value().path("node").asText();
+    }
+
+    private static Stream<String> kinds(FaultRecord fault) {
+        return FaultEffects.kinds(fault.kind(), fault.parameters()).stream();
+    }
+
+    private static long firstNanos(Anomaly anomaly) {
+        return anomaly.calls().stream().mapToLong(Call::invokedNanos).min().orElse(seenNanos(anomaly));
+    }
+
     private Map<String, Long> members(Circumstance circumstance) {
         if (firstNanos == null) {
             firstNanos = read(history.get());
@@ -83,6 +148,11 @@ public final class Circumstances {
         boolean hasAuth = run.operations().stream().anyMatch(operation -> operation.f().equals(AuthCall.CHANGE));
         Map<String, List<Long>> crashes = crashes(run);
         crashes.forEach((node, times) -> add(found, crash, node, times.get(0)));
+        for (FaultRecord fault : Faults.of(run)) {
+            kinds(fault).flatMap(kind -> kind.equals("power-cut") ? Stream.of(Circumstance.POWER_CUT)
+                            : kind.startsWith("clock-") ? Stream.of(Circumstance.CLOCK_FAULT) : Stream.empty())
+                    .forEach(met -> fault.target().forEach(node -> add(found, met, node, fault.injectedNanos())));
+        }
         new TreeMap<>(logs).forEach((node, log) -> {
             MemberLog read = new MemberLog(LogClock.of(run, node));
             try (Stream<String> lines = log.get()) {
@@ -93,6 +163,7 @@ public final class Circumstances {
             read.interruptedCompactions.forEach(nanos -> add(found, Circumstance.INTERRUPTED_COMPACTION, node, nanos));
             read.electionsAfterDiff.forEach(nanos ->
                     logs.keySet().forEach(any -> add(found, Circumstance.LEADER_AFTER_DIFF, any, nanos)));
+            read.installations.forEach(nanos -> add(found, Circumstance.SNAPSHOT, node, nanos));
             if (hasAuth) {
                 read.snapshots.forEach(nanos -> add(found, Circumstance.SNAPSHOT_WITH_AUTH, node, nanos));
                 read.alarms.forEach(nanos -> add(found, Circumstance.ALARM_WITH_AUTH, node, nanos));
@@ -129,6 +200,7 @@ public final class Circumstances {
         private final LogClock clock;
         private final List<Long> interruptedCompactions = new ArrayList<>();
         private final List<Long> snapshots = new ArrayList<>();
+        private final List<Long> installations = new ArrayList<>();
         private final List<Long> alarms = new ArrayList<>();
         private final List<Long> electionsAfterDiff = new ArrayList<>();
         /** For each time at which a defragmentation began or ended, whether it began. */
@@ -143,7 +215,7 @@ public final class Circumstances {
         void take(String line) {
             // The clock learns the time zone from the first timestamp; after that, few lines need one.
             if (knowsZone && !line.contains("defragment") && !line.contains("compaction") && !line.contains("auth store")
-                    && !line.contains("NOSPACE") && !line.contains(DIFF) && !line.contains(ELECTED)) {
+                    && !line.contains("snapshot") && !line.contains("NOSPACE") && !line.contains(DIFF) && !line.contains(ELECTED)) {
                 return;
             }
             clock.nanos(line).ifPresent(nanos -> {
@@ -156,6 +228,8 @@ public final class Circumstances {
                     interruptedCompactions.add(nanos);
                 } else if (AUTH_RESTORED.matcher(line).find()) {
                     snapshots.add(nanos);
+                } else if (SNAPSHOT.matcher(line).find()) {
+                    installations.add(nanos);
                 } else if (ALARM_RAISED.matcher(line).find()) {
                     alarms.add(nanos);
                 } else if (line.contains(DIFF) && !line.contains(EMPTY_DIFF)) {

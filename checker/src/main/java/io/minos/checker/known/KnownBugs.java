@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -31,18 +32,32 @@ public final class KnownBugs {
      * @param looks the shapes of these anomalies, or their kinds, where kinds have no shapes
      * @param words a regular expression for a part of the anomaly's summary or steps; empty if any words fit
      * @param corruption how it shows if no single anomaly tells; {@code checks} and {@code looks} are empty then
+     * @param trigger what must have happened in the run; null if the shape or the words include the bug's trigger
      */
     private record Row(String store, KnownBug bug, List<Span> affected, Set<String> checks, Set<String> looks,
-            String words, @Nullable Corruption corruption) {
+            String words, @Nullable Corruption corruption, @Nullable BiPredicate<Circumstances, Anomaly> trigger) {
         Row saying(String regex) {
-            return new Row(store, bug, affected, checks, looks, regex, corruption);
+            return new Row(store, bug, affected, checks, looks, regex, corruption, trigger);
+        }
+
+        Row onlyIf(BiPredicate<Circumstances, Anomaly> happened) {
+            return new Row(store, bug, affected, checks, looks, words, corruption, happened);
+        }
+
+        Row after(Circumstance circumstance) {
+            return onlyIf((run, anomaly) -> run.mayPrecede(circumstance, anomaly));
         }
 
         Row corrupting(Circumstance circumstance, Set<String> symptoms) {
-            return new Row(store, bug, affected, checks, looks, words, new Corruption(circumstance, symptoms));
+            return new Row(store, bug, affected, checks, looks, words, new Corruption(circumstance, symptoms), trigger);
         }
 
-        boolean fits(String check, Anomaly anomaly) {
+        /** @param run null if only the anomaly is known, which cannot show that a trigger happened */
+        boolean fits(String check, Anomaly anomaly, @Nullable Circumstances run) {
+            return resembles(check, anomaly) && (trigger == null || run != null && trigger.test(run, anomaly));
+        }
+
+        private boolean resembles(String check, Anomaly anomaly) {
             // A node that panics at every start does not recover, and that anomaly quotes the panic.
             boolean quotesPanic = check.equals(RECOVERY) && checks.contains(NODE_LOGS) && !words.isEmpty();
             return (quotesPanic || checks.contains(check) && looks.contains(KnownBugs.looks(anomaly))) && (words.isEmpty()
@@ -102,9 +117,11 @@ public final class KnownBugs {
             etcd(18667, "a transaction that writes, and reads a compacted or future revision or a key without permission, is refused by one member and applied by the others",
                     Set.of("api", "held-back-requests", "hash"), Set.of(Shapes.REFUSED_TXN_APPLIED), "3.4 until 3.7.0"),
             etcd(22445, "a transaction that puts and deletes one key is accepted if the delete is open-ended or nested (also issue 16380)",
-                    Set.of("api", "held-back-requests"), Set.of(Shapes.PUT_AND_DELETE_ACCEPTED), "3.4 to 3.7.99"),
+                    Set.of("api", "held-back-requests"), Set.of(Shapes.PUT_AND_DELETE_ACCEPTED), "3.4 to 3.7.99")
+                    .saying("The delete is open-ended or nested"),
             etcd(20221, "a watch on a future revision receives older events",
-                    Set.of("watch"), Set.of(Shapes.PROGRESS_BEFORE_START, Shapes.EVENT_BEFORE_START), "3.4 until 3.4.38", "3.5 until 3.5.22", "3.6 until 3.6.2"),
+                    Set.of("watch"), Set.of(Shapes.PROGRESS_BEFORE_START, Shapes.EVENT_BEFORE_START), "3.4 until 3.4.38", "3.5 until 3.5.22", "3.6 until 3.6.2")
+                    .onlyIf(Circumstances::watchesFuture),
             row("etcd", "etcd pull request 20693", "https://github.com/etcd-io/etcd/pull/20693",
                     "a watch from revision -1 makes the other watches that are catching up on its member skip events",
                     Set.of("watch"), Set.of(Shapes.GAP_BESIDE_NEGATIVE_START), "3.4 to 3.4.37", "3.5 until 3.5.24", "3.6 until 3.6.6"),
@@ -115,17 +132,22 @@ public final class KnownBugs {
             etcd(17529, "a slow watch loses compacted events without being cancelled",
                     Set.of("watch"), Set.of(Shapes.GAP_BELOW_COMPACTION), "3.4 until 3.4.31", "3.5 until 3.5.13"),
             etcd(15271, "a watch goes back in time after its member caught up by a snapshot",
-                    Set.of("watch"), Set.of(Shapes.BACK_IN_TIME), "3.4 until 3.4.25", "3.5 until 3.5.8"),
+                    Set.of("watch"), Set.of(Shapes.BACK_IN_TIME), "3.4 until 3.4.25", "3.5 until 3.5.8")
+                    .onlyIf((run, anomaly) -> run.precedesAtSameMember(Circumstance.SNAPSHOT, anomaly)),
             etcd(15220, "a requested progress notification overtakes events, or comes after them with an older revision",
-                    Set.of("watch"), Set.of(Shapes.PROGRESS_OUT_OF_STEP), "3.4 until 3.4.25", "3.5 until 3.5.8"),
+                    Set.of("watch"), Set.of(Shapes.PROGRESS_OUT_OF_STEP), "3.4 until 3.4.25", "3.5 until 3.5.8")
+                    .onlyIf(Circumstances::requestsProgress),
             etcd(15247, "a leader that was stuck, and deposed meanwhile, revokes leases that its successor has renewed",
-                    Set.of("lease", "lock-service", "election"), Set.of("gone"), "3.4 until 3.4.31", "3.5 until 3.5.13"),
+                    Set.of("lease", "lock-service", "election"), Set.of("gone"), "3.4 until 3.4.31", "3.5 until 3.5.13")
+                    .onlyIf(Circumstances::deposedStalledLeader),
             etcd(15247, "a leader that was paused, and deposed meanwhile, revokes leases that its successor has renewed",
-                    Set.of("lease", "lock-service", "election"), Set.of("gone"), "3.4.31 to 3.4.99", "3.5.13 to 3.5.99", "3.6 to 3.7.99"),
+                    Set.of("lease", "lock-service", "election"), Set.of("gone"), "3.4.31 to 3.4.99", "3.5.13 to 3.5.99", "3.6 to 3.7.99")
+                    .onlyIf(Circumstances::deposedStalledLeader),
             etcd(12291, "a lease that is granted or renewed while its leader's wall clock is ahead outlives its time once that clock is set back",
-                    Set.of("lease"), Set.of("outlives"), "3.4 until 3.5.0"),
+                    Set.of("lease"), Set.of("outlives"), "3.4 until 3.5.0").after(Circumstance.CLOCK_FAULT),
             etcd(20418, "a member serves a stale read if the leader changes during ReadIndex",
-                    Set.of("linearizable-register", "linearizable-txn"), Set.of(Shapes.STALE_READ), "3.4.20 until 3.4.42", "3.5 until 3.5.28", "3.6 until 3.6.9"),
+                    Set.of("linearizable-register", "linearizable-txn"), Set.of(Shapes.STALE_READ), "3.4.20 until 3.4.42", "3.5 until 3.5.28", "3.6 until 3.6.9")
+                    .onlyIf(Circumstances::leaderChanged),
             etcd(21694, "after MemberUpdate, a learner is listed as a voter",
                     Set.of("responses"), Set.of(Shapes.PROMOTED_BY_UPDATE), "3.4 to 3.4.99", "3.5 until 3.5.31", "3.6 until 3.6.12"),
             etcd(12385, "a watch with a token that is no longer valid is refused with \"permission denied\"",
@@ -145,13 +167,13 @@ public final class KnownBugs {
             row("etcd", "etcd pull request 13205", "https://github.com/etcd-io/etcd/pull/13205",
                     "a member that learns from a snapshot that authentication is on rejects every token",
                     Set.of("recovery"), Set.of("node-down", "no-writes"), "3.4 until 3.4.19", "3.5 until 3.5.5")
-                    .saying("last error: invalid-token"),
+                    .saying("last error: invalid-token").after(Circumstance.SNAPSHOT),
             row("etcd", "etcd pull request 13435", "https://github.com/etcd-io/etcd/pull/13435",
                     "a read-only transaction is refused when the database exceeds its quota",
                     Set.of("quota"), Set.of("read-refused"), "3.4 until 3.4.20", "3.5 until 3.5.7").saying("^#[^:]*: txn "),
             etcd(20426, "a leader whose database is ahead of its commit index after a crash fails an assertion of ETCD_VERIFY when it sends a snapshot",
                     Set.of(NODE_LOGS), Set.of("panic"), "3.6 to 3.7.99")
-                    .saying("consistent_index(\\(\\d+\\))? isn't equal to snapshot index"),
+                    .saying("consistent_index(\\(\\d+\\))? isn't equal to snapshot index").after(Circumstance.CRASH_AMONG_PEERS),
             advisory("CVE-2023-32082", "GHSA-3p4g-rcw5-8298", "the keys of a lease are listed for a user who may not read them",
                     Shapes.LISTED_LEASE_KEYS, "3.4 until 3.4.26", "3.5 until 3.5.9"),
             advisory("CVE-2026-33343", "GHSA-rfx7-8w68-q57q", "a transaction inside a transaction needs no permission",
@@ -163,11 +185,11 @@ public final class KnownBugs {
             row("zookeeper", "ZOOKEEPER-2354", "https://github.com/apache/zookeeper/pull/1110",
                     "a server that crashes after it has saved a leader's snapshot, and before it has saved the new epoch, exits at every start",
                     Set.of(RECOVERY), Set.of("node-down", "no-writes"), "3.6 to 3.10.99")
-                    .saying("The current epoch, \\w+, is older than the last zxid"),
+                    .saying("The current epoch, \\w+, is older than the last zxid").after(Circumstance.SNAPSHOT),
             row("redis", "Redis issue 5177", "https://github.com/redis/redis/issues/5177",
                     "after a power cut, the append-only file ends in zeros, and the server exits at every start",
                     Set.of(RECOVERY), Set.of("node-down", "no-writes"), "4.0 to 8.4.99")
-                    .saying("Bad file format reading the append only file"),
+                    .saying("Bad file format reading the append only file").after(Circumstance.POWER_CUT),
             zookeeper(4785, "a follower takes a new epoch before the transactions of its DIFF sync are on disk, and committed transactions are lost if it is then elected",
                     "3.6 until 3.8.5", "3.9 until 3.9.2"),
             zookeeper(4925, "a follower that caught up by a DIFF sync has a hole in its committed log, and passes the hole on when it leads", "3.9.3 until 3.9.4"));
@@ -234,10 +256,10 @@ public final class KnownBugs {
         return new KnownBugs(ROWS.stream().filter(row -> row.store.equals(store)).toList()).names();
     }
 
-    /** The same result, each anomaly with the bug that it looks like by itself, if there is one. */
+    /** The same result, each anomaly with the bug that it looks like by itself. A bug that needs a circumstance is not named. */
     public CheckResult namedIn(CheckResult result) {
         return result.anomalies().isEmpty() ? result
-                : result.with(result.anomalies().stream().map(anomaly -> named(result.check(), anomaly)).toList());
+                : result.with(result.anomalies().stream().map(anomaly -> named(result.check(), anomaly, null)).toList());
     }
 
     /**
@@ -247,7 +269,7 @@ public final class KnownBugs {
      */
     public List<CheckResult> namedIn(List<CheckResult> results, Circumstances run) {
         List<CheckResult> open = results.stream().map(result -> result.with(result.anomalies().stream()
-                .filter(anomaly -> !isRecognisedByWords(result.check(), anomaly)).toList())).toList();
+                .filter(anomaly -> !isRecognisedByWords(result.check(), anomaly, run)).toList())).toList();
         List<Row> damaging = new ArrayList<>();
         for (Row row : rows) {
             Corruption corruption = row.corruption;
@@ -280,18 +302,18 @@ public final class KnownBugs {
         return logs.with(anomalies);
     }
 
-    private boolean isRecognisedByWords(String check, Anomaly anomaly) {
-        return rows.stream().anyMatch(row -> !row.words.isEmpty() && row.fits(check, anomaly));
+    private boolean isRecognisedByWords(String check, Anomaly anomaly, Circumstances run) {
+        return rows.stream().anyMatch(row -> !row.words.isEmpty() && row.fits(check, anomaly, run));
     }
 
     private Anomaly named(String check, Anomaly anomaly, List<Row> damaging, Circumstances run) {
         return damaging.stream().filter(row -> row.corruption != null && row.corruption.explains(check, anomaly, run))
-                .filter(row -> !isRecognisedByWords(check, anomaly)).findFirst()
-                .map(row -> anomaly.like(row.bug)).orElseGet(() -> named(check, anomaly));
+                .filter(row -> !isRecognisedByWords(check, anomaly, run)).findFirst()
+                .map(row -> anomaly.like(row.bug)).orElseGet(() -> named(check, anomaly, run));
     }
 
-    private Anomaly named(String check, Anomaly anomaly) {
-        return anomaly.like(rows.stream().filter(row -> row.fits(check, anomaly))
+    private Anomaly named(String check, Anomaly anomaly, @Nullable Circumstances run) {
+        return anomaly.like(rows.stream().filter(row -> row.fits(check, anomaly, run))
                 .findFirst().map(row -> row.bug).orElse(null));
     }
 
@@ -323,6 +345,6 @@ public final class KnownBugs {
     private static Row row(String store, String name, String link, String what, Set<String> checks, Set<String> looks, String... affected) {
         List<Span> spans = Arrays.stream(affected).map(Span::of).toList();
         List<String> mendedIn = spans.stream().filter(Span::isMended).map(span -> span.end.toString()).toList();
-        return new Row(store, new KnownBug(name, what, mendedIn, link), spans, checks, looks, "", null);
+        return new Row(store, new KnownBug(name, what, mendedIn, link), spans, checks, looks, "", null, null);
     }
 }

@@ -119,7 +119,7 @@ public record CheckSelection(List<Check> checks, List<SkippedCheck> skipped) {
         List<String> named = texts(history.run().path(NAMED));
         CheckRegistry.requireKnown(named);
         Set<String> wanted = named.isEmpty() ? concerning(history, context) : withImplied(named, history);
-        if (!history.run().path(PLANNED_FAULTS).isEmpty()) {
+        if (FaultsEffective.isPlanned(history)) {
             wanted.add(new FaultsEffective().name()); // a nemesis that did nothing must not pass
         }
         List<String> notJudged = texts(history.run().path(NOT_JUDGED));

@@ -18,6 +18,9 @@ import java.util.Map;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record CheckResult(String check, String promise, Verdict verdict, String reason, List<Anomaly> anomalies, long anomalyCount, List<Violations> violations, Map<String, Object> facts,
         long millis) {
+    /** The fact of an UNKNOWN result whose check crashed. */
+    public static final String CRASHED = "crashed";
+
     public CheckResult {
         reason = Brief.of(reason);
         anomalies = Parts.list(anomalies);
@@ -27,6 +30,11 @@ public record CheckResult(String check, String promise, Verdict verdict, String 
 
     public CheckResult(String check, String promise, Verdict verdict, String reason, List<Anomaly> anomalies, long anomalyCount, Map<String, Object> facts, long millis) {
         this(check, promise, verdict, reason, anomalies, anomalyCount, List.of(), facts, millis);
+    }
+
+    /** Returns whether the check ended with an exception, which is a failure of Minos. */
+    public boolean crashed() {
+        return facts.containsKey(CRASHED);
     }
 
     /** The same, with other accounts of the same anomalies. */

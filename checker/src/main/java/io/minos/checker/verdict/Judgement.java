@@ -26,6 +26,10 @@ public record Judgement(int formatVersion, Verdict verdict, String reason, Map<S
         List<Performance> performance, Experiment experiment, List<SkippedCheck> skipped, ApiCoverage coverage) {
     public static final int FORMAT_VERSION = 1;
 
+    /** The fact of a run with a sentence for each failure of Minos, such as a check that crashed. */
+    public static final String HARNESS_FAILURES = "harnessFailures";
+
+    private static final int HARNESS_FAILED = 255;
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     public Judgement {
@@ -59,6 +63,21 @@ public record Judgement(int formatVersion, Verdict verdict, String reason, Map<S
         this(formatVersion, verdict, reason, run, checks, faults, availability, counts, performance, Experiment.NONE);
     }
 
+    /** Returns what Minos itself did wrong in this run: checks that crashed, and faults that it could not heal. */
+    public List<String> harnessFailures() {
+        return run.get(HARNESS_FAILURES) instanceof List<?> all ? all.stream().map(String::valueOf).toList() : List.of();
+    }
+
+    /** Returns whether Minos failed, and no violation was found that stands in spite of the failure. */
+    public boolean failed() {
+        return verdict != Verdict.INVALID && !harnessFailures().isEmpty();
+    }
+
+    /** Returns the exit code of the verdict, or 255 if the run has {@linkplain #failed failed}. */
+    public int exitCode() {
+        return failed() ? HARNESS_FAILED : verdict.exitCode();
+    }
+
     /** Returns the faults with evidence of an effect, each with its {@code kind()} and its {@code when()}. */
     public List<FaultRecord> effectiveFaults() {
         return faults.stream().filter(FaultRecord::effective).toList();
@@ -70,10 +89,11 @@ public record Judgement(int formatVersion, Verdict verdict, String reason, Map<S
      * @param when the name of the moment that it waited for, such as {@code leaderElected}; null if there is none
      * @param missed whether it is an optional fault that was never injected or showed no effect; it is then not
      *     effective, and does not make the run UNKNOWN
+     * @param tookEffectNanos when it first hit a node; null if the history has only the beginning of its injection
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record FaultRecord(String id, String kind, List<String> target, Map<String, Object> parameters, long injectedNanos, @Nullable Long healedNanos, boolean effective, List<String> evidence,
-            @Nullable String when, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean missed) {
+            @Nullable String when, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean missed, @Nullable Long tookEffectNanos) {
         public FaultRecord {
             target = Parts.list(target);
             parameters = Parts.map(parameters);
@@ -83,6 +103,16 @@ public record Judgement(int formatVersion, Verdict verdict, String reason, Map<S
         public FaultRecord(String id, String kind, List<String> target, Map<String, Object> parameters,
                 long injectedNanos, @Nullable Long healedNanos, boolean effective, List<String> evidence) {
             this(id, kind, target, parameters, injectedNanos, healedNanos, effective, evidence, null, false);
+        }
+
+        public FaultRecord(String id, String kind, List<String> target, Map<String, Object> parameters, long injectedNanos,
+                @Nullable Long healedNanos, boolean effective, List<String> evidence, @Nullable String when, boolean missed) {
+            this(id, kind, target, parameters, injectedNanos, healedNanos, effective, evidence, when, missed, null);
+        }
+
+        /** Returns when it took effect, as far as that is known. Whatever orders events or measures from a fault uses this time. */
+        public long effectNanos() {
+            return tookEffectNanos == null ? injectedNanos : tookEffectNanos;
         }
 
         /** Returns whether it is an optional fault that reached no node. Its times then mean nothing. */

@@ -40,6 +40,8 @@ class UnloggedExitsTest {
             UNKNOWN; disk-full n2, unexpected 1
             VALID;   disk-full n1, kill n1, wanted 137, started, unexpected 1
             VALID;   member-remove n1, unexpected 0
+            UNKNOWN; member-add-learner n1, unexpected 1
+            INVALID; member-add-learner n2, unexpected 134
             VALID;   bit-flip n1, wanted 137, started, unexpected 134
             INVALID; bit-flip n1, wanted 137, started, unexpected 139
             VALID;   failpoint n1, unexpected 2
@@ -47,6 +49,7 @@ class UnloggedExitsTest {
             VALID;   command n1, unexpected 139
             """)
     void a_fault_excuses_only_the_exits_that_it_can_cause(Verdict expected, String happened) {
+        run.putArray("nodes").add("n1").add("n2");
         assertThat(check(happened).verdict()).isEqualTo(expected);
     }
 
@@ -65,6 +68,66 @@ class UnloggedExitsTest {
         run.put(BackendNodes.FACT, "b1");
 
         assertThat(check(happened).verdict()).isEqualTo(expected);
+    }
+
+    @Test
+    void the_learner_that_a_fault_has_added_may_exit() {
+        run.putArray("nodes").add("n2").add("n3");
+        assertThat(check("member-add-learner n2, unexpected 1").verdict()).isEqualTo(Verdict.VALID);
+    }
+
+    @Test
+    void a_fault_that_found_no_target_excuses_nothing() {
+        note(F.FAULT_INJECT).put("id", "f0").put("kind", "disk-full").putArray("target");
+        assertThat(check("unexpected 134").verdict()).isEqualTo(Verdict.INVALID);
+    }
+
+    @Test
+    void an_excused_exit_is_listed() {
+        assertThat(check("disk-full n1, unexpected 134").facts()).containsEntry(NodeLogs.EXCUSED,
+                List.of("n1 at 30.0 s under f3 (disk-full of n1), because that fault may end it (SIGABRT)"));
+    }
+
+    @Test
+    void an_exit_after_an_excused_crash_in_the_log_is_listed_once() {
+        assertThat((List<?>) check("disk-full n1, unexpected 2", "panic: no space left on device").facts().get(NodeLogs.EXCUSED))
+                .singleElement().asString().contains("full disk");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"input/output error, VALID", "read-only file system, VALID", "no space left on device, INVALID"})
+    void a_read_only_disk_excuses_the_errors_that_kernels_give_for_it(String error, Verdict expected) {
+        assertThat(check("read-only-disk n1, unexpected 2", "panic: write wal: " + error).verdict()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest(name = "{0}: {1} declares {2}, {3}")
+    @CsvSource(delimiter = ';', textBlock = """
+            VALID;   mystore;   ;      java.net.ConnectException: refused
+            VALID;   mystore;   ;      java.lang.NoClassDefFoundError: io/netty/Epoll
+            INVALID; mystore;   false; java.net.ConnectException: refused
+            INVALID; reference; ;      java.net.ConnectException: refused
+            INVALID; etcd;      ;      2026/01/01 10:00:01 http: panic serving 127.0.0.1:4000: nil map
+            """)
+    void a_stack_trace_in_a_warning_is_a_note_unless_the_store_declares_otherwise(Verdict expected, String store,
+            String routine, String logged) {
+        run.put("target", store).put(NodeLogs.ROUTINE_TRACES, routine);
+        String warning = "2026-01-01 10:00:00,000 WARN cannot reach n2";
+        CheckResult result = check("wanted 143", warning + "\n" + logged + "\n\tat org.example.Peer.run(Peer.java:12)"
+                + "\n\tat java.base/java.lang.Thread.run(Thread.java:840)");
+
+        assertThat(result.verdict()).isEqualTo(expected);
+        if (expected == Verdict.VALID) {
+            assertThat(result.facts().get(NodeLogs.HANDLED_TRACES)).asString().contains("1 stack trace ", warning);
+        }
+    }
+
+    /** The node logs its crash during the fault, and the history has no exit that could date it. */
+    @ParameterizedTest
+    @CsvSource({"'n1: a network namespace, 198.18.0.1', VALID", "'n1: ssh a, 10.0.0.1', UNKNOWN"})
+    void a_network_namespace_has_the_clock_of_this_machine(String hosts, Verdict expected) {
+        run.put("hosts", hosts).put("started", "2026-01-01T10:00:00Z");
+        assertThat(check("disk-full n1", "{\"level\":\"fatal\",\"ts\":\"2026-01-01T10:00:25Z\",\"error\":\"no space left on device\"}")
+                .verdict()).isEqualTo(expected);
     }
 
     @Test

@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * w1 watch x from 5 prev   opens a stream (prev: with previous values)      w1. ends it      w1? it breaks
  * w1 created @4            w1 progress @9              w1 compacted 7
  * w1 &gt; x=1~5.5.1 x=2~6.5.2&lt;1~5.5.1 -x~7       one response: puts, each perhaps with what was before, and a delete
+ * w1 watch x from 5 asking     its client requests progress notifications
+ * unhealed f1              the last heal of f1 has failed
  * fault f1 partition n1    active f1    healed f1 true +3000    time passes, ms
  * node n1 ready            nodes n1 n2 n3 (first)      simulated n1 n2 n3 (first)      strict n1 (first): locks are
  * shared n1 n2 n3 (first)  nodes of a store that others write to as well
@@ -85,6 +87,8 @@ public final class Notation {
         else if (head.equals("fault")) event(Event.NEMESIS, null, Event.Type.INFO, F.FAULT_INJECT, fault(parts), 0);
         else if (head.equals("active")) event(Event.NEMESIS, null, Event.Type.INFO, F.FAULT_ACTIVE, JSON.createObjectNode().put("id", parts[1]), 0);
         else if (head.equals("healed")) event(Event.NEMESIS, null, Event.Type.INFO, F.FAULT_HEALED, JSON.createObjectNode().put("id", parts[1]).put("effective", Boolean.parseBoolean(parts[2])), 0);
+        else if (head.equals("unhealed")) event(Event.NEMESIS, null, Event.Type.INFO, F.FAULT_HEALED, JSON.createObjectNode().put("id", parts[1]).put("effective", true)
+                .set("evidence", JSON.createArrayNode().add(JSON.createObjectNode().put("what", "heal-failed").put("detail", "heal: exit status 127"))), 0);
         else if (head.equals("node")) event(Event.RUNNER, null, Event.Type.INFO, F.NODE_STATE, JSON.createObjectNode().put("node", parts[1]).put("state", parts[2]), 0);
         else if (head.equals("broken")) event(Event.RUNNER, null, Event.Type.INFO, F.BROKEN_PROMISE, JSON.createObjectNode().put("promise", parts[1]).put("detail", parts[2]), 0);
         else if (head.equals("phase")) event(Event.RUNNER, null, Event.Type.INFO, F.PHASE, JSON.createObjectNode().put("name", parts[1]), 0);
@@ -321,6 +325,7 @@ public final class Notation {
         switch (parts[1]) {
             case "watch" -> {
                 value.put("prefix", parts[2].equals("*") ? "" : parts[2]).put("startRevision", 0L).put("prevKv", parts[parts.length - 1].equals("prev"));
+                if (parts[parts.length - 1].equals("asking")) value.put("askProgress", true);
                 if (parts.length > 4) value.put("startRevision", Long.parseLong(parts[4]));
                 event(process, "n1", Event.Type.INVOKE, F.WATCH, value, 0);
                 pending.put(process, new Pending(process, "n1", F.WATCH, value, JSON.createObjectNode(), 0));

@@ -9,6 +9,7 @@ import io.minos.checker.check.NodeLogs;
 import io.minos.checker.check.WatchCheck;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Notation;
+import io.minos.checker.judge.Judge;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
@@ -17,18 +18,23 @@ import io.minos.checker.verdict.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What real checks find in one-line histories, and what it looks like in this or that version. */
 class KnownBugsTest {
+    private static final String STARTED = "facts started=2026-01-01T00:00:00Z | ";
     private static final String PROGRESS_BELOW_START = "w1 watch x from 9 | w1 progress @4 | 0 w x 1 @9 | w1 > x=1~9 | w1.";
 
     /** The issues named for each anomaly; - for none. */
@@ -41,13 +47,13 @@ class KnownBugsTest {
             3.6.2;  -;            w1 watch x from 9 | w1 progress @4 | 0 w x 1 @9 | w1 > x=1~9 | w1.
             3.7.0;  -;            w1 watch x from 9 | w1 progress @4 | 0 w x 1 @9 | w1 > x=1~9 | w1.
             3.4.25; 20221;        0 w x 1 @2 | 0 w x 2 @3 | w1 watch x from 3 | w1 > x=1~2 | w1 > x=2~3 | w1.
-            3.4.25; -;            w1 watch x from 1 | 0 w x 1 @2 | w1 progress @2 | w1 > x=1~2 | w1.
-            3.4.24; 15220;        w1 watch x from 1 | 0 w x 1 @2 | w1 progress @2 | w1 > x=1~2 | w1.
-            3.4.24; 15220;        w1 watch x from 1 | 0 w x 1 @5 | w1 > x=1~5 | w1 progress @4 | w1.
-            3.5.7;  15271;        w1 watch x from 1 | 0 w x 1 @2 | 0 w x 2 @3 | w1 > x=2~3 | w1 > x=1~2 | w1.
-            3.5.7;  15271;        w1 watch x from 1 | 0 w x 1 @2 | 0 w x 2 @3 | w1 > x=1~2 x=2~3 | w1 > x=1~2 | w1.
+            3.4.25; 20221;        w1 watch x from 9 | w1 created @4 | 0 w x 1 @5 | w1 > x=1~5 | w1.
+            3.4.25; -;            0 w x 1 @2 | 0 w x 2 @3 | w1 watch x from 3 | w1 created @3 | w1 > x=1~2 | w1 > x=2~3 | w1.
+            3.4.25; -;            w1 watch x from 1 asking | 0 w x 1 @2 | w1 progress @2 | w1 > x=1~2 | w1.
+            3.4.24; 15220;        w1 watch x from 1 asking | 0 w x 1 @2 | w1 progress @2 | w1 > x=1~2 | w1.
+            3.4.24; 15220;        w1 watch x from 1 asking | 0 w x 1 @5 | w1 > x=1~5 | w1 progress @4 | w1.
+            3.4.24; -;            w1 watch x from 1 | 0 w x 1 @5 | w1 > x=1~5 | w1 progress @4 | w1.
             3.5.7;  -;            w1 watch x from 1 | 0 w x 1 @2 | w1 > x=1~2 | w1 > x=1~2 | w1.
-            3.5.8;  -;            w1 watch x from 1 | 0 w x 1 @2 | 0 w x 2 @3 | w1 > x=2~3 | w1 > x=1~2 | w1.
             3.4.23; 18089;        0 w x 1 @2 | 0 del x 1 @3 | 0 w x 3 @4 | 0 compact 3 | w1 watch x from 3 | w1 > x=3~4 | w1.
             3.4.35; 19179;        0 w x 1 @2 | 0 del x 1 @3 | 0 w x 3 @4 | 0 compact 3 | w1 watch x from 3 | w1 > x=3~4 | w1.
             3.5.18; -;            0 w x 1 @2 | 0 del x 1 @3 | 0 w x 3 @4 | 0 compact 3 | w1 watch x from 3 | w1 > x=3~4 | w1.
@@ -62,34 +68,47 @@ class KnownBugsTest {
         assertThat(named("etcd", version, new WatchCheck(), line)).isEqualTo(issues);
     }
 
+    @ParameterizedTest
+    @CsvSource({"3.5.7, n1, 15271", "3.5.7, n2, -", "3.5.8, n1, -"})
+    void a_watch_that_goes_back_in_time_needs_a_snapshot_on_its_member(String version, String node, String issues) {
+        var log = Map.of(node, "2026-01-01 00:00:00.000000 I | etcdserver: applying snapshot at index 0...");
+        for (String events : List.of("w1 > x=2~3 | w1 > x=1~2", "w1 > x=1~2 x=2~3 | w1 > x=1~2")) {
+            assertThat(named("etcd", List.of(version), new WatchCheck(), "w1 watch x from 1 | 0 w x 1 @2 | 0 w x 2 @3 | " + events + " | w1.", log))
+                    .isEqualTo(issues);
+        }
+    }
+
     @Test
     void a_store_that_was_upgraded_has_the_bugs_of_each_version() {
-        CheckResult found = new WatchCheck().check(Notation.history(PROGRESS_BELOW_START), budget());
+        assertThat(named("etcd", List.of("3.5.22", "3.6.1"), new WatchCheck(), PROGRESS_BELOW_START, Map.of())).isEqualTo("20221");
+        assertThat(named("etcd", List.of("3.5.22", "3.6.2"), new WatchCheck(), PROGRESS_BELOW_START, Map.of())).isEqualTo("-");
+    }
 
-        assertThat(KnownBugs.of("etcd", List.of("3.5.22", "3.6.1")).namedIn(found).anomalies().get(0).looksLike()).isNotNull();
-        assertThat(KnownBugs.of("etcd", List.of("3.5.22", "3.6.2")).namedIn(found).anomalies().get(0).looksLike()).isNull();
+    @ParameterizedTest(name = "{1} on {0}: {2}")
+    @CsvSource(delimiter = ';', textBlock = """
+            3.4.23; 15247; fault f1 pause n2 | leader n1 3 | healed f1 true
+            3.5.13; 15247; fault f1 slow-disk n2 | leader n1 3 | healed f1 true
+            3.7.4;  15247; fault f1 pause n2 | leader n1 3 | healed f1 true
+            3.8.0;  -;     fault f1 pause n2 | leader n1 3 | healed f1 true
+            3.7.4;  -;     +1
+            3.7.4;  -;     leader n1 3
+            3.7.4;  -;     fault f1 pause n2 | healed f1 true
+            3.7.4;  -;     fault f1 pause n3 | leader n1 3 | healed f1 true
+            3.7.4;  -;     fault f1 kill n2 | leader n1 3 | healed f1 true
+            3.7.4;  -;     fault f1 pause n2 | leader n1 3 | healed f1 true | +60000
+            """)
+    void an_early_loss_of_a_lease_is_known_only_after_a_stalled_leader_was_deposed(String version, String issues, String before) {
+        String line = "leader n2 2 | " + before + " | 0 grant 7 2 | 0 put 7 l/a @5 | +1000 | 0 alive 7 2 | +1000 | 0 range l/ @7";
+        assertThat(named("etcd", version, new LeaseCheck(), line)).isEqualTo(issues);
     }
 
     @Test
-    void a_lease_that_went_while_it_was_renewed_looks_like_a_revocation_by_a_deposed_leader() {
-        String line = "0 grant 7 2 | 0 put 7 l/a @5 | +1000 | 0 alive 7 2 | +1000 | 0 range l/ @7";
-
-        assertThat(named("etcd", "3.4.23", new LeaseCheck(), line)).isEqualTo("15247");
-        assertThat(named("etcd", "3.5.12", new LeaseCheck(), line)).isEqualTo("15247");
-        for (String version : List.of("3.4.31", "3.5.13", "3.5.36", "3.6.0", "3.7.4")) {
-            KnownBug left = KnownBugs.of("etcd", version).namedIn(new LeaseCheck().check(Notation.history(line), budget())).anomalies().get(0).looksLike();
-            assertThat(Objects.requireNonNull(left, version).sentence()).isEqualTo(
-                    "This looks like etcd issue 15247, a known bug: a leader that was paused, and deposed meanwhile, revokes leases that its successor has renewed; fixed in no version yet.");
-        }
-        assertThat(named("etcd", "3.8.0", new LeaseCheck(), line)).isEqualTo("-");
-    }
-
-    @Test
-    void a_lease_that_outlives_its_time_looks_like_one_that_goes_by_the_wall_clock() {
+    void a_lease_that_outlives_its_time_is_known_only_after_a_change_of_a_clock() {
         String line = "0 grant 7 2 | 0 put 7 l/a 1 @5 | +12100 | 0 range l/ l/a=1~5^7 @6";
-
-        assertThat(named("etcd", "3.4.23", new LeaseCheck(), line)).isEqualTo("12291");
-        assertThat(named("etcd", "3.5.0", new LeaseCheck(), line)).isEqualTo("-");
+        String skewed = "fault f1 clock-jump n1 | healed f1 true | " + line;
+        assertThat(named("etcd", "3.4.23", new LeaseCheck(), skewed)).isEqualTo("12291");
+        assertThat(named("etcd", "3.4.23", new LeaseCheck(), line)).isEqualTo("-");
+        assertThat(named("etcd", "3.5.0", new LeaseCheck(), skewed)).isEqualTo("-");
     }
 
     @ParameterizedTest(name = "{1} on {0}: {2}")
@@ -103,7 +122,8 @@ class KnownBugsTest {
             3.5.27; -;       0 w x 1 @2 | 0 w x 2 @3 | 1 r x -
             """)
     void a_read_of_an_old_state_looks_like_a_race_with_a_change_of_leader_and_a_wrong_value_does_not(String version, String issues, String line) {
-        assertThat(named("etcd", version, new LinearizableRegister(), line)).isEqualTo(issues);
+        assertThat(named("etcd", version, new LinearizableRegister(), "leader n1 2 | leader n2 3 | " + line)).isEqualTo(issues);
+        assertThat(named("etcd", version, new LinearizableRegister(), "leader n1 2 | " + line)).as("under one leader").isEqualTo("-");
     }
 
     @ParameterizedTest
@@ -139,11 +159,9 @@ class KnownBugsTest {
     @Test
     void a_failed_assertion_of_the_snapshot_index_is_named() {
         List<String> log = List.of("panic: consistent_index isn't equal to snapshot index. details: map[consistent_index:938]");
-        History history = Notation.history("0 w x 1");
-        CheckResult found = new NodeLogs(Map.of("n1", log::stream)).check(history, budget());
-
-        assertThat(KnownBugs.of("etcd", "3.7.5").namedIn(List.of(found), new Circumstances(() -> history, Map.of())).get(0).anomalies())
-                .singleElement().extracting(anomaly -> anomaly.looksLike().name()).isEqualTo("etcd issue 20426");
+        Check logs = new NodeLogs(Map.of("n1", log::stream));
+        assertThat(named("etcd", "3.7.5", logs, "node n1 exited | 0 w x 1")).isEqualTo("20426");
+        assertThat(named("etcd", "3.7.5", logs, "0 w x 1")).as("without a crash").isEqualTo("-");
     }
 
     @ParameterizedTest
@@ -161,7 +179,7 @@ class KnownBugsTest {
         List<Anomaly> anomalies = List.of(new Anomaly(kind, summary, null, List.of(), List.of()));
         CheckResult found = new CheckResult(check, "", Verdict.INVALID, summary, anomalies, 1, Map.of(), 0);
 
-        KnownBug named = KnownBugs.of("etcd", version).namedIn(found).anomalies().get(0).looksLike();
+        KnownBug named = afterEveryCircumstance("etcd", version, found);
 
         assertThat(named == null ? "-" : named.name().replaceAll("\\D", "")).isEqualTo(issue);
     }
@@ -177,7 +195,7 @@ class KnownBugsTest {
 
     @Test
     void the_verdict_stays_and_the_sentence_says_where_the_bug_was_mended() {
-        CheckResult result = KnownBugs.of("etcd", "3.4.23").namedIn(new WatchCheck().check(Notation.history(PROGRESS_BELOW_START), budget()));
+        CheckResult result = judged("etcd", List.of("3.4.23"), new WatchCheck(), PROGRESS_BELOW_START, Map.of());
 
         assertThat(result.verdict()).isEqualTo(Verdict.INVALID);
         KnownBug bug = Objects.requireNonNull(result.anomalies().get(0).looksLike());
@@ -199,7 +217,9 @@ class KnownBugsTest {
         Anomaly down = new Anomaly("node-down", "n2 exited whenever it was started. n2 logged: " + error, null, List.of(), List.of());
         CheckResult recovery = new CheckResult("recovery", "", Verdict.INVALID, "", List.of(down), 1, Map.of(), 0);
 
-        assertThat(KnownBugs.of(store, version).namedIn(recovery).anomalies().get(0).looksLike() != null).isEqualTo(named);
+        assertThat(afterEveryCircumstance(store, version, recovery) != null).isEqualTo(named);
+        assertThat(KnownBugs.of(store, version).namedIn(List.of(recovery), new Circumstances(() -> Notation.history("0 w x 1"), Map.of()))
+                .get(0).anomalies().get(0).looksLike()).as("in a run in which nothing happened").isNull();
     }
 
     @Test
@@ -212,9 +232,27 @@ class KnownBugsTest {
     }
 
     private static String named(String store, String version, Check check, String line) {
-        CheckResult found = check.check(Notation.history(line), budget());
+        return named(store, List.of(version), check, line, Map.of());
+    }
+
+    private static KnownBug afterEveryCircumstance(String store, String version, CheckResult found) {
+        History history = Notation.history(STARTED + "fault f1 power-cut n2 | node n2 exited");
+        var run = new Circumstances(() -> history, Map.of("n2", () -> Stream.of("2026-01-01 00:00:00.000000 I | applying snapshot")));
+        return KnownBugs.of(store, version).namedIn(List.of(found), run).get(0).anomalies().get(0).looksLike();
+    }
+
+    private static CheckResult judged(String store, List<String> versions, Check check, String line, Map<String, String> logs) {
+        History history = Notation.history(STARTED + line);
+        Map<String, Supplier<Stream<String>>> lines = new HashMap<>();
+        logs.forEach((node, log) -> lines.put(node, log::lines));
+        List<CheckResult> found = new Judge(Runnable::run, Duration.ofMinutes(1)).judge(history, List.of(check)).checks();
+        return KnownBugs.of(store, versions).namedIn(found, new Circumstances(() -> history, lines)).get(0);
+    }
+
+    private static String named(String store, List<String> versions, Check check, String line, Map<String, String> logs) {
+        CheckResult found = judged(store, versions, check, line, logs);
         assertThat(found.anomalies()).as("the history breaks the promise").isNotEmpty();
-        String named = KnownBugs.of(store, version).namedIn(found).anomalies().stream().map(anomaly -> anomaly.looksLike()).filter(Objects::nonNull)
+        String named = found.anomalies().stream().map(anomaly -> anomaly.looksLike()).filter(Objects::nonNull)
                 .map(bug -> bug.name().replaceAll("\\D", "")).distinct().collect(Collectors.joining(" "));
         return named.isEmpty() ? "-" : named;
     }
