@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -138,6 +139,12 @@ public final class IoTracer implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Returns when the call was hit, by {@link System#nanoTime}. That is Linux's monotonic clock, which the tracer reads. */
+    public OptionalLong hitNanos() throws IOException {
+        return new String(Files.readAllBytes(output), StandardCharsets.UTF_8).lines().filter(line -> line.startsWith("hit\t"))
+                .mapToLong(line -> 1000 * Long.parseLong(line.substring(line.lastIndexOf('\t') + 1))).findFirst();
     }
 
     /** Hits no further call, so that the trace's hit is final. A frozen process stays frozen until {@link #close}. */

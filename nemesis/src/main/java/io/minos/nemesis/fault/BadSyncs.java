@@ -149,7 +149,9 @@ final class BadSyncs implements Fault {
         traced.get(node).close();
         prove(node, seen);
         if (!proved.contains(node)) {
-            seen.accept(Evidence.against("syncs", node + " had none"));
+            List<String> errors = traced.get(node).trace().errors();
+            seen.accept(errors.isEmpty() ? Evidence.against("syncs", node + " had none")
+                    : Evidence.malfunction("syncs", node + ": " + String.join("; ", errors)));
         }
         if (factor == 0 && cluster.pid(node).isEmpty()) {
             cluster.processes().start(node);

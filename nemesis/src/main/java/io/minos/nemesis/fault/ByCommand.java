@@ -5,6 +5,7 @@ import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.cluster.DataFiles;
 import io.minos.nemesis.fault.Particulars.Part;
 import io.minos.nemesis.process.Host;
+import io.minos.nemesis.process.HostProcess;
 import io.minos.nemesis.process.Placeholders;
 import io.minos.nemesis.process.Shell;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -40,7 +42,10 @@ final class ByCommand implements Fault {
     /** What was done to another machine may take a while to be seen from here. */
     private static final Duration SEEN_WITHIN = Duration.ofSeconds(10);
     private static final long LOOK_AGAIN_MILLIS = 200;
-    private static final int LAST_ATTEMPTS = 3;
+    /** A heal command that fails quickly is tried again, since a connection may have dropped. */
+    private static final int HEAL_ATTEMPTS = 3;
+    private static final long HEAL_AGAIN_MILLIS = 200;
+    private static final Duration HEAL_AGAIN_WITHIN = Duration.ofSeconds(5);
     /** One that waits for the fault must not keep it from being injected. */
     private static final Duration SEEN_BEFORE_WITHIN = Duration.ofSeconds(3);
     private static final String PID = "pid";
@@ -57,6 +62,8 @@ final class ByCommand implements Fault {
     private final Map<String, NodeSymptoms> unproved = new LinkedHashMap<>();
     /** How their commands ended. It is reported after the symptom, because the console shows the first evidence. */
     private final Map<String, Evidence> afterSymptom = new LinkedHashMap<>();
+    /** By node, the process that its heal command names. */
+    private final Map<String, Long> healPids = new ConcurrentHashMap<>();
     private boolean ending;
     private final Thread atShutdown = new Thread(this::healAtShutdown, "heal-at-shutdown");
 
@@ -100,6 +107,9 @@ final class ByCommand implements Fault {
     private void inject(String node, Consumer<Evidence> seen) throws IOException {
         String breaks = filled(INJECT, node);
         String mends = filled(HEAL, node);
+        if (Placeholders.has(HEAL.in(parameters), PID)) {
+            cluster.pid(node).ifPresent(pid -> healPids.put(node, pid));
+        }
         String sees = filled(EVIDENCE, node);
         boolean seenBefore = !sees.isEmpty() && Shell.run(host(node), sees, output(node), SEEN_BEFORE_WITHIN).succeeded();
         Optional<NodeSymptoms> symptoms = sees.isEmpty() || seenBefore ? Optional.of(new NodeSymptoms(cluster, node)) : Optional.empty();
@@ -219,24 +229,52 @@ final class ByCommand implements Fault {
     }
 
     private Evidence mend(String node, String line) throws IOException {
+        long endNanos = System.nanoTime() + HEAL_AGAIN_WITHIN.toNanos();
         Shell.Ended mended = run(node, line);
+        for (int attempt = 2; attempt <= HEAL_ATTEMPTS && !mended.succeeded() && System.nanoTime() - endNanos < 0
+                && Deadline.pause(HEAL_AGAIN_MILLIS); attempt++) {
+            mended = run(node, line);
+        }
+        if (!mended.succeeded() && hasEnded(node)) {
+            return Evidence.note("heal", node + ": the process that the command names has ended; " + mended.words());
+        }
         if (!mended.succeeded()) {
-            throw new IOException(node + " is not healed: " + mended.words());
+            throw new IOException(node + ": " + mended.words());
         }
         return Evidence.note("heal", node + ": " + mended.words());
     }
 
-    private void healAtShutdown() {
+    /** Another fault or the end of Minos may have killed the process that the heal command was to resume. */
+    private boolean hasEnded(String node) throws IOException {
+        Long pid = healPids.get(node);
+        return pid != null && HostProcess.of(cluster.nodes().machine(node), pid).hasEnded();
+    }
+
+    @Override
+    public List<String> remedies() {
+        synchronized (mending) {
+            return mending.entrySet().stream().map(node -> host(node.getKey()).commandLine(node.getValue().line())).toList();
+        }
+    }
+
+    @Override
+    public boolean outlivesMinos() {
+        return true;
+    }
+
+    @Override
+    public void healAtExit(Consumer<Evidence> seen) throws IOException {
         synchronized (mending) {
             ending = true;
         }
-        for (int attempt = 1; attempt <= LAST_ATTEMPTS; attempt++) {
-            try {
-                mendAll(seen -> { });
-                return;
-            } catch (IOException e) {
-                log.error("{} is not healed: {}", id, e.getMessage());
-            }
+        mendAll(seen);
+    }
+
+    private void healAtShutdown() {
+        try {
+            healAtExit(seen -> { });
+        } catch (IOException e) {
+            log.error("{} is not healed: {}", id, e.getMessage());
         }
     }
 }

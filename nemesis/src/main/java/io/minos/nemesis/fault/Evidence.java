@@ -1,6 +1,8 @@
 package io.minos.nemesis.fault;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.history.F;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
@@ -32,6 +34,11 @@ public record Evidence(String what, String detail, Weight weight, List<Data> dat
     /** Returns the same with events of this name, which are recorded before it. */
     public Evidence with(String f, List<ObjectNode> values) {
         return new Evidence(what, detail, weight, Stream.concat(data.stream(), values.stream().map(value -> new Data(f, value))).toList(), malfunction);
+    }
+
+    /** Returns the same with the time at which the fault took effect, by {@link System#nanoTime}. */
+    Evidence hitAt(long nanos) {
+        return with(F.FAULT_HIT, List.of(JsonNodeFactory.instance.objectNode().put(FaultJournal.HIT_NANOS, nanos)));
     }
 
     /** Leaves out the data, which may be all keys of a store. */

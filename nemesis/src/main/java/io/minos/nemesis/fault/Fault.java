@@ -1,6 +1,7 @@
 package io.minos.nemesis.fault;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -16,4 +17,17 @@ interface Fault {
 
     /** Mends, each part whatever happens to the others; may be called again. */
     void heal(Consumer<Evidence> seen) throws IOException;
+
+    /** Returns whether the fault stays in force when Minos ends. Such a fault has {@link #healAtExit}. */
+    default boolean outlivesMinos() {
+        return false;
+    }
+
+    /** Heals because Minos ends, from any thread and whatever else is under way. Nothing is injected afterwards. */
+    default void healAtExit(Consumer<Evidence> seen) throws IOException {}
+
+    /** Returns the command lines with which a person heals what {@link #heal} could not. */
+    default List<String> remedies() {
+        return List.of();
+    }
 }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -177,7 +178,7 @@ final class IoTrap {
         }
         decided = true;
         callFailed = spec.action().failsCall();
-        seen.accept(Evidence.proof("system-call", describe(hit.get())));
+        seen.accept(Evidence.proof("system-call", describe(hit.get())).hitAt(Objects.requireNonNull(tracer).hitNanos().orElseThrow()));
         if (powerCut != null || spec.action() == IoAction.KILL) {
             crash = powerCut != null ? powerCut : new Kill(cluster, List.of(node));
             crash.inject(seen);

@@ -2,6 +2,7 @@ package io.minos.nemesis.fault;
 
 import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.history.Recorder;
+import io.minos.checker.internal.FaultStates;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.disk.NodeDisks;
 import io.minos.nemesis.network.Fabric;
@@ -254,12 +255,17 @@ public final class Nemesis {
     }
 
     private void heal(ActiveFault active, boolean last) {
+        heal(active, active.fault()::heal, last);
+    }
+
+    private void heal(ActiveFault active, Step heal, boolean last) {
         List<Evidence> seen = new ArrayList<>();
-        boolean mended = guarded("heal", active.fault()::heal, seen);
+        boolean mended = guarded("heal", heal, seen);
         if (!mended) {
             // That it stays broken says nothing against its having been at work.
             Evidence failure = seen.remove(seen.size() - 1);
-            seen.add(Evidence.note("heal-failed", failure.detail()));
+            seen.add(Evidence.note(FaultStates.HEAL_FAILED, failure.detail()));
+            active.fault().remedies().forEach(line -> seen.add(Evidence.note(FaultStates.REMEDY, line)));
         }
         active.add(seen);
         if (mended || last) {
@@ -288,6 +294,15 @@ public final class Nemesis {
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /**
+     * Heals the faults that would outlive Minos, and records the outcome. This is for a shutdown hook, so it does not
+     * wait for the threads that inject and heal.
+     */
+    public void healAtExit() {
+        unhealed().stream().filter(active -> active.fault().outlivesMinos())
+                .forEach(active -> heal(active, active.fault()::healAtExit, true));
     }
 
     /** Every fault injected so far, in order. */

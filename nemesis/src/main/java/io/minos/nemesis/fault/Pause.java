@@ -58,9 +58,10 @@ final class Pause implements Fault {
         HostProcess process = HostProcess.of(cluster.nodes().machine(node), pid);
         stopped.put(node, process);
         Signal.STOP.send(process.host(), pid);
+        long stoppedNanos = System.nanoTime();
         // The state of a process is that of its first thread; another may answer one more request before it stops.
         Deadline.await(STATE_WITHIN, () -> isIn(process, "[Tt]+"));
-        seen.accept(stateEvidence(node, process, process.states()));
+        seen.accept(stateEvidence(node, process, process.states()).hitAt(stoppedNanos));
         seen.accept(answerEvidence(node, within));
     }
 

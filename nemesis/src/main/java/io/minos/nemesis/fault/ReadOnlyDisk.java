@@ -5,6 +5,7 @@ import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.NodeDisks;
 import io.minos.nemesis.fault.Particulars.Part;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -25,7 +26,8 @@ final class ReadOnlyDisk implements Fault {
     static final Particulars PARTICULARS = Particulars.breaking(Part.DISK, ReadOnlyDisk::new).onDevices()
             .needs(Capability.DISKS).says("The targets' file systems turn read-only and lose what was not synced, until a repair and a restart.");
 
-    private static final Pattern READ_ONLY = Pattern.compile("(?i)read-only file ?system|EROFS");
+    /** Some kernels, such as Linux 6.12, shut such a file system down, and its writes then fail with EIO. */
+    private static final Pattern READ_ONLY = Pattern.compile("(?i)read-only file ?system|EROFS|input/output error|\\bEIO\\b");
 
     private final NodeDisks disks;
     private final Capabilities cluster;
@@ -62,7 +64,8 @@ final class ReadOnlyDisk implements Fault {
             Files.writeString(probe, node);
             return Evidence.against("disk", node + ": a write still succeeds");
         } catch (IOException e) {
-            return Evidence.proof("disk", node + ": a write succeeded before and fails now");
+            return Evidence.proof("disk", node + ": a write succeeded before and fails now: "
+                    + (e instanceof FileSystemException failure ? failure.getReason() : e.getMessage()));
         }
     }
 

@@ -5,7 +5,7 @@
 # Output lines, with tabs between the fields:
 #   attached
 #   call NAME FILE MICROSECONDS   a selected call has returned
-#   hit NAME FILE DETAIL          the Nth selected call is reached, and the effect is in force
+#   hit NAME FILE DETAIL TIME     the effect on the Nth selected call is in force; TIME is in monotonic microseconds
 #   error MESSAGE
 use strict;
 $| = 1;
@@ -72,10 +72,15 @@ sub transfer_registers {
     syscall $PTRACE, $request, 0 + $thread, $set, $vector;
 }
 
+sub registers {
+    my ($thread) = @_;
+    my $registers = pack 'x' . 8 * ($intel ? 27 : 34);
+    return transfer_registers($GETREGSET, $thread, $NT_PRSTATUS, \$registers) == 0 ? $registers : '';
+}
+
 sub set_register {
     my ($thread, $index, $value) = @_;
-    my $registers = pack 'x' . 8 * ($intel ? 27 : 34);
-    transfer_registers($GETREGSET, $thread, $NT_PRSTATUS, \$registers);
+    my $registers = registers($thread) or return;
     substr($registers, 8 * $index, 8) = pack 'q', $value;
     transfer_registers($SETREGSET, $thread, $NT_PRSTATUS, \$registers);
 }
@@ -154,12 +159,24 @@ sub tear {
     return [$first + $unit * int($boundaries * $rule{share}), $length];
 }
 
-sub report_hit { print "hit\t$_[0]{name}\t$_[0]{file}\t$_[1]\n" if $rule{count} }
+sub report_hit { printf "hit\t%s\t%s\t%s\t%d\n", $_[0]{name}, $_[0]{file}, $_[1], 1e6 * now() if $rule{count} }
 
 # No thread runs again: whoever reads the hit kills the process.
 sub freeze {
     $frozen = 1;
     syscall $PTRACE, $INTERRUPT, 0 + $_, 0, 0 for keys %threads;
+}
+
+# The result is set when the call returns, because a seccomp filter runs after the tracer has seen the call's entry,
+# and answers a skipped call with an error of its own. Only the result that the thread will read counts as a hit.
+sub fail_call {
+    my ($thread, $call) = @_;
+    set_register($thread, $RESULT, -$ERRNO{$rule{effect}});
+    my $registers = registers($thread) or return;    # it was killed meanwhile
+    my $result = unpack 'q', substr $registers, 8 * $RESULT, 8;
+    die "$call->{name} returned $result in place of $rule{effect}\n" if $result != -$ERRNO{$rule{effect}};
+    report_hit($call, '');
+    finish($thread, $call);
 }
 
 sub take_effect {
@@ -170,10 +187,11 @@ sub take_effect {
     } elsif ($rule{effect} eq 'tear') {
         set_register($thread, $call->{name} eq 'msync' ? $SECOND_ARGUMENT : $THIRD_ARGUMENT, $call->{tear}[0]);
     } elsif (my $errno = $ERRNO{$rule{effect}}) {
-        # The result is set at the entry too, so that it holds if this tracer ends before the call returns.
-        skip_call($thread) if $rule{position} eq 'before';
+        return fail_call($thread, $call) if $rule{position} eq 'after';
+        # The result is set at the entry too, so that the call fails if this tracer is killed before it returns.
+        skip_call($thread);
         set_register($thread, $RESULT, -$errno);
-        report_hit($call, '');
+        $call->{skipped} = 1;
     }
     $rule{position} eq 'before' ? resume($thread) : finish($thread, $call);
 }
@@ -215,7 +233,7 @@ sub enter {
     my ($thread, $number, @arguments) = @_;
     my ($name, $form) = @{$selected{$number}};
     my ($file) = selected_file($thread, $name, $form, @arguments) or return resume($thread);
-    return resume($thread) if in_start_script();
+    return resume($thread) if $done || in_start_script();
     my $call = {name => $name, file => $file, fd => descriptor($arguments[0]), began => now()};
     if ($rule{effect} eq 'tear') {
         $call->{tear} = tear($thread, $number, @arguments) or return resume($thread);
@@ -228,6 +246,7 @@ sub enter {
 sub leave {
     my ($thread, $call) = @_;
     return finish($thread, $call) unless $call->{hit};
+    return fail_call($thread, $call) if $call->{skipped};
     return complete_tear($thread, $call) if $call->{tear};
     $rule{position} eq 'after' ? reach($thread, $call) : finish($thread, $call);
 }
@@ -245,9 +264,9 @@ sub release_due {
     my $next = $TICK;
     for my $thread (keys %held) {
         my $left = $held{$thread}[0] - now();
-        if ($left <= 0) {
+        if ($left <= 0 && !$done) {
             take_effect($thread, delete($held{$thread})->[1]) unless is_stopped($thread);
-        } elsif ($left < $next) {
+        } elsif ($left > 0 && $left < $next) {
             $next = $left;
         }
     }
@@ -285,7 +304,7 @@ wake_in($TICK);
 
 # When this process ends, the kernel detaches it from all threads and lets them run.
 my ($status, $info) = ("\0" x 4, "\0" x 88);
-while ($frozen || !$done) {
+while ($frozen || !$done || grep { $_->{skipped} } values %inside) {
     if ($ticked) {
         $ticked = 0;
         last if getppid != $parent;

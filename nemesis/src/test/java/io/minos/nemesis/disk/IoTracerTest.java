@@ -153,6 +153,41 @@ final class IoTracerTest {
         await().until(() -> data.resolve("log").toFile().length() == 2);
     }
 
+    /** Docker's filter answers every call that it does not know with EPERM, also the one that stands for a skipped call. */
+    @Test
+    void the_injected_error_reaches_a_process_under_a_seccomp_allow_list() throws Exception {
+        kill();
+        String filtered = """
+                my $intel = $ARGV[0] eq 'amd64';
+                # Loads the call's number, allows it if it is below 1024, and otherwise returns EPERM.
+                my $filter = pack '(S C C L)*', 0x20, 0, 0, 0, 0x35, 1, 0, 1024, 6, 0, 0, 0x7fff0000, 6, 0, 0, 0x50001;
+                my $program = pack 'S x6 P', 4, $filter;
+                syscall($intel ? 157 : 167, 38, 1, 0, 0, 0) == 0 && syscall($intel ? 157 : 167, 22, 2, $program, 0, 0) == 0 or die $!;
+                $| = 1;
+                open my $log, '>', 'log' or die $!;
+                syscall 5000;
+                print 'unknown calls fail with ', 0 + $!, "\\n";
+                print defined syswrite($log, 'x') ? 'written' : 'errno ' . (0 + $!), "\\n" while <STDIN>;
+                """;
+        writer = new ProcessBuilder("perl", "-e", filtered, System.getProperty("os.arch")).directory(data.toFile()).start();
+        assertThat(writer.inputReader().readLine()).isEqualTo("unknown calls fail with 1");
+        trace("write", "log", 2, false, Duration.ZERO, Effect.EIO);
+
+        assertThat(List.of(ask(""), ask(""), ask(""))).containsExactly("written", "errno 5", "written");
+        assertThat(data.resolve("log")).hasSize(2);
+    }
+
+    @Test
+    void the_time_of_a_hit_is_that_of_the_call() throws Exception {
+        trace("write", "log", 1, false, Duration.ZERO, Effect.EIO);
+        long before = System.nanoTime();
+        ask("append log 1");
+        long after = System.nanoTime();
+        hit();
+
+        assertThat(tracer.hitNanos().orElseThrow()).isBetween(before, after);
+    }
+
     @Test
     void a_call_that_fails_afterwards_has_taken_effect() throws Exception {
         trace("write", "log", 1, true, Duration.ZERO, Effect.EIO);

@@ -175,7 +175,7 @@ final class ByCommandTest {
         nemesis.healAll();
 
         assertThat(fault.effective()).isTrue();
-        assertThat(seen(fault)).contains("NOTE heal-failed heal: n1 is not healed: exit status 1: still down");
+        assertThat(seen(fault)).contains("NOTE heal-failed heal: n1: exit status 1: still down", "NOTE remedy echo still down; false");
         cluster.outputs = new PaperCluster().outputs; // it is tried again when this JVM ends, and the other directory is gone then
     }
 
