@@ -9,6 +9,7 @@ import io.minos.reports.plot.Units;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** What a reader must know about a run before trusting its verdict, in the same words in every report. */
@@ -44,6 +45,8 @@ public final class Caveats {
         if (judgement.run().get(SegmentedJudgement.GROWTH) instanceof Collection<?> growth) {
             growth.forEach(sentence -> caveats.add(new Caveat("growth", String.valueOf(sentence))));
         }
+        judgement.checks().stream().map(check -> check.facts().get(NodeLogs.HANDLED_TRACES)).filter(Objects::nonNull)
+                .forEach(sentence -> caveats.add(new Caveat("stack traces", String.valueOf(sentence))));
         Optional.ofNullable(judgement.run().get(IMPOSED_SETTINGS)).ifPresent(settings -> caveats.add(new Caveat("settings",
                 "Minos ran the store with these settings in place of its defaults: " + RunFacts.text(settings) + ".")));
         Optional.ofNullable(judgement.run().get(HistoryReader.CUT_OFF_LINE)).ifPresent(line -> caveats.add(new Caveat("history",

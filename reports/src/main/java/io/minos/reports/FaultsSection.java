@@ -74,8 +74,8 @@ record FaultsSection(Markup page, List<FaultRecord> faults, boolean isForeign) {
         fault.parameters().forEach((name, value) -> page.empty("br").leaf("span", RunFacts.label(name) + ": " + RunFacts.text(value), "class", "muted"));
         page.close();
         page.leaf("td", String.join(", ", fault.target()));
-        page.leaf("td", fault.neverInjected() ? "never" : Units.moment(fault.injectedNanos()), "class", "number");
-        page.leaf("td", fault.neverInjected() ? "" : fault.healedNanos() == null ? "never healed" : Units.duration(fault.healedNanos() - fault.injectedNanos()), "class", "number");
+        page.leaf("td", fault.neverInjected() ? "never" : Units.moment(fault.effectNanos()), "class", "number");
+        page.leaf("td", fault.neverInjected() ? "" : fault.healedNanos() == null ? "never healed" : Units.duration(fault.healedNanos() - fault.effectNanos()), "class", "number");
         page.open("td").leaf("span", fault.effective() ? "✓ yes" : fault.missed() ? "missed (optional)" : "✗ not seen", "class", "badge " + (fault.effective() ? "valid" : "unknown")).close();
         page.open("td");
         if (fault.evidence().isEmpty()) {

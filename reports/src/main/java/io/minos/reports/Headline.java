@@ -7,6 +7,7 @@ import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.internal.ViolationHeadline;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -21,7 +22,7 @@ public record Headline(Verdict verdict, String sentence) {
     public static Headline of(Judgement judgement) {
         String sentence = switch (judgement.verdict()) {
             case VALID -> valid(judgement) + Caveats.skippedFaults(judgement) + Caveats.weakerPromises(judgement) + Caveats.excusedViolations(judgement) + skipped(judgement) + Caveats.excusedCrashes(judgement);
-            case INVALID -> invalid(judgement) + Caveats.weakerPromises(judgement);
+            case INVALID -> happened(judgement) + violated(judgement) + Caveats.weakerPromises(judgement) + alsoFailed(judgement);
             case UNKNOWN -> unknown(judgement);
         };
         return new Headline(judgement.verdict(), sentence);
@@ -46,7 +47,21 @@ public record Headline(Verdict verdict, String sentence) {
                 : "Every checked guarantee held under " + faults + " faults, each with evidence that it took effect.";
     }
 
-    private static String invalid(Judgement judgement) {
+    private static String happened(Judgement judgement) {
+        return Exhibit.of(judgement).stream().findFirst().map(first -> ViolationHeadline.of(first.check(), first.anomaly()).sentence() + " ").orElse("");
+    }
+
+    /** Returns sentences, with a space before them, about the failures of Minos in a run that is INVALID all the same. */
+    static String alsoFailed(Judgement judgement) {
+        return judgement.harnessFailures().isEmpty() ? "" : " Minos itself failed too. " + failures(judgement);
+    }
+
+    private static String failures(Judgement judgement) {
+        return judgement.harnessFailures().stream().map(Headline::ended).collect(Collectors.joining(" "));
+    }
+
+    /** Returns the sentences that name the violated guarantees. */
+    static String violated(Judgement judgement) {
         List<CheckResult> broken = judgement.checks().stream().filter(c -> c.verdict() == Verdict.INVALID).toList();
         return switch (broken.size()) {
             case 0 -> "The store violated a guarantee: " + ended(judgement.reason());
@@ -71,6 +86,9 @@ public record Headline(Verdict verdict, String sentence) {
     }
 
     private static String unknown(Judgement judgement) {
+        if (judgement.failed()) {
+            return "Minos itself failed, so the run says nothing about the store. " + failures(judgement);
+        }
         if (judgement.experiment().abort() != null) {
             return ended(judgement.reason());
         }

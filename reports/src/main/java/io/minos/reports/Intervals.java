@@ -46,8 +46,8 @@ final class Intervals {
         long first = shown.stream().mapToLong(Call::invokedNanos).min().orElse(0);
         this.toNanos = Math.max(first, shown.stream().mapToLong(this::endNanos).max().orElse(0));
         this.faults = report.judgement().faults().stream()
-                .filter(fault -> !fault.neverInjected() && fault.injectedNanos() <= toNanos && (fault.healedNanos() == null || fault.healedNanos() >= first)).toList();
-        this.fromNanos = faults.stream().mapToLong(FaultRecord::injectedNanos).filter(nanos -> nanos > first - BEFORE_NANOS).reduce(first, Math::min);
+                .filter(fault -> !fault.neverInjected() && fault.effectNanos() <= toNanos && (fault.healedNanos() == null || fault.healedNanos() >= first)).toList();
+        this.fromNanos = faults.stream().mapToLong(FaultRecord::effectNanos).filter(nanos -> nanos > first - BEFORE_NANOS).reduce(first, Math::min);
         this.time = new StretchedTime(moments(), 0, FULL);
     }
 
@@ -65,7 +65,7 @@ final class Intervals {
     private List<Long> moments() {
         List<Long> moments = new ArrayList<>(List.of(fromNanos, toNanos));
         shown.forEach(call -> moments.addAll(List.of(call.invokedNanos(), endNanos(call))));
-        faults.forEach(fault -> moments.addAll(List.of(within(fault.injectedNanos()), within(healedNanos(fault)))));
+        faults.forEach(fault -> moments.addAll(List.of(within(fault.effectNanos()), within(healedNanos(fault)))));
         lines.seenNanos(anomaly).ifPresent(nanos -> moments.add(within(nanos)));
         return moments;
     }
@@ -85,7 +85,7 @@ final class Intervals {
     void write() {
         page.open("figure", "class", "intervals");
         page.open("div", "class", "bands", "aria-hidden", "true");
-        faults.forEach(fault -> bar(fault.injectedNanos(), healedNanos(fault), "force"));
+        faults.forEach(fault -> bar(fault.effectNanos(), healedNanos(fault), "force"));
         page.close();
         faults.forEach(this::fault);
         shown.forEach(this::operation);
@@ -106,9 +106,9 @@ final class Intervals {
         page.open("div", "class", "row fault").leaf("span", "fault", "class", "node").open("span", "class", "what");
         page.leaf("b", fault.kind()).leaf("span", fault.target().isEmpty() ? "" : "of " + String.join(", ", fault.target()));
         String until = fault.healedNanos() == null ? ", never healed" : " to " + Units.moment(fault.healedNanos());
-        page.leaf("span", Units.moment(fault.injectedNanos()) + until, "class", "when").close();
+        page.leaf("span", Units.moment(fault.effectNanos()) + until, "class", "when").close();
         page.open("span", "class", "track");
-        bar(fault.injectedNanos(), healedNanos(fault), "fault-interval");
+        bar(fault.effectNanos(), healedNanos(fault), "fault-interval");
         page.close().close();
     }
 

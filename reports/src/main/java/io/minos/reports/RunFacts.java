@@ -3,11 +3,13 @@ package io.minos.reports;
 import static java.util.Map.entry;
 
 import io.minos.checker.check.EnoughEvidence;
+import io.minos.checker.check.NodeLogs;
 import io.minos.checker.check.RevisionMonotonic;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.judge.SegmentedJudgement;
+import io.minos.checker.verdict.Judgement;
 import io.minos.reports.plot.Markup;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -28,6 +30,7 @@ public record RunFacts(Map<String, Object> run, String directory) {
     /** What stands elsewhere in every report. */
     private static final Set<String> BY_THEMSELVES = Set.of(COMMAND, Judge.HYPOTHESIS, Caveats.PLAN, Caveats.IMPOSED_SETTINGS,
             HistoryReader.CUT_OFF_LINE, EnoughEvidence.WORKLOADS,
+            NodeLogs.ROUTINE_TRACES, Judgement.HARNESS_FAILURES,
             RevisionMonotonic.SPARSE, Judge.WEAKER_PROMISES, Judge.EXCUSED_VIOLATIONS, Judge.FAIL_FAST, SegmentedJudgement.GROWTH);
 
     private static final String FORMAT = "historyVersion";

@@ -156,8 +156,8 @@ public final class Summary {
             if (!shown.test(fault)) {
                 continue;
             }
-            row(String.valueOf(i + 1), escaped(fault.kind()), escaped(String.join(", ", fault.target())), fault.neverInjected() ? "never" : Units.moment(fault.injectedNanos()),
-                    fault.neverInjected() ? "" : fault.healedNanos() == null ? "never healed" : Units.duration(fault.healedNanos() - fault.injectedNanos()),
+            row(String.valueOf(i + 1), escaped(fault.kind()), escaped(String.join(", ", fault.target())), fault.neverInjected() ? "never" : Units.moment(fault.effectNanos()),
+                    fault.neverInjected() ? "" : fault.healedNanos() == null ? "never healed" : Units.duration(fault.healedNanos() - fault.effectNanos()),
                     fault.effective() ? "yes" : fault.missed() ? "missed (optional)" : "**not seen**", escaped(String.join("; ", fault.evidence())));
         }
     }

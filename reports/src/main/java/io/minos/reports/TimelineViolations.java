@@ -3,7 +3,7 @@ package io.minos.reports;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
-import io.minos.reports.text.Demand;
+import io.minos.reports.internal.ViolationHeadline;
 import io.minos.reports.text.Sighting;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -30,7 +30,7 @@ final class TimelineViolations {
     }
 
     private static Entry entry(CheckResult check, Anomaly anomaly) {
-        return new Entry(check.check(), Demand.of(check, anomaly), Sighting.of(anomaly), anomaly);
+        return new Entry(check.check(), ViolationHeadline.of(check, anomaly).sentence(), Sighting.of(anomaly), anomaly);
     }
 
     /** Returns the address of a violation's view, by its place among the report's exhibits. */

@@ -4,6 +4,7 @@ import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.Experiment.Hypothesis;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.internal.ViolationHeadline;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.text.Demand;
 import io.minos.reports.text.Sighting;
@@ -34,9 +35,9 @@ record VerdictHeader(Markup page, RunReport report) {
         }
     }
 
-    /** What the promise demands, what was seen, and when: the picture follows. */
+    /** What went wrong, what was seen and when, and what the guarantee demands: the picture follows. */
     private void happened(Exhibit exhibit) {
-        page.leaf("p", Demand.of(exhibit.check(), exhibit.anomaly()), "class", "lead");
+        page.leaf("p", ViolationHeadline.of(exhibit.check(), exhibit.anomaly()).sentence(), "class", "lead");
         page.open("p", "class", "seen").text(Sighting.of(exhibit.anomaly()));
         long nanos = report.momentNanos(exhibit);
         if (nanos >= 0 && !(report.judgement().faults().isEmpty() && report.facts().isForeign())) {
@@ -44,8 +45,12 @@ record VerdictHeader(Markup page, RunReport report) {
             page.text(" " + Sighting.faults(report.judgement(), first, nanos));
         }
         page.close();
+        page.leaf("p", "Expected: " + Demand.of(exhibit.check(), exhibit.anomaly()), "class", "meaning");
         if (report.judgement().checks().stream().filter(check -> check.verdict() == Verdict.INVALID).count() > 1) {
-            page.leaf("p", Headline.of(report.judgement()).sentence(), "class", "meaning");
+            page.leaf("p", Headline.violated(report.judgement()), "class", "meaning");
+        }
+        if (!report.judgement().harnessFailures().isEmpty()) {
+            page.leaf("p", Headline.alsoFailed(report.judgement()).strip(), "class", "seen");
         }
     }
 
@@ -59,7 +64,7 @@ record VerdictHeader(Markup page, RunReport report) {
         page.leaf("p", switch (judgement.verdict()) {
             case VALID -> "This run gives no reason to doubt the store. A passed test is not a proof.";
             case INVALID -> "The store violated its guarantees.";
-            case UNKNOWN -> "This is not a pass: the run showed too little, or a check could not finish.";
+            case UNKNOWN -> judgement.failed() ? "This is neither a pass nor a violation of the store." : "This is not a pass: the run showed too little, or a check could not finish.";
         }, "class", "meaning");
     }
 }

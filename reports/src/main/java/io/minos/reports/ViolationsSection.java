@@ -4,10 +4,10 @@ import io.minos.checker.check.InnerPromises;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.Prelude;
+import io.minos.reports.internal.ViolationHeadline;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
 import io.minos.reports.text.AnomalyText;
-import io.minos.reports.text.Demand;
 import io.minos.reports.text.Sighting;
 import java.util.List;
 
@@ -33,7 +33,7 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
         Anomaly anomaly = exhibit.anomaly();
         page.open("article");
         if (!exhibit.equals(report.exhibits().get(0))) {
-            page.leaf("h3", Demand.of(exhibit.check(), anomaly)).leaf("p", Sighting.of(anomaly), "class", "summary");
+            page.leaf("h3", ViolationHeadline.of(exhibit.check(), anomaly).sentence()).leaf("p", Sighting.of(anomaly), "class", "summary");
         }
         if (!anomaly.cycle().isEmpty()) {
             new Cycle(page, anomaly).write();

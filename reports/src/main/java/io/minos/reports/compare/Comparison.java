@@ -78,7 +78,14 @@ public record Comparison(Side a, Side b, List<Pair> pairs, List<Finding> finding
         if (!findings(News.NEW).isEmpty()) {
             return Verdict.INVALID;
         }
-        return pairs.stream().allMatch(pair -> pair.b().judgement().verdict() == Verdict.UNKNOWN) ? Verdict.UNKNOWN : Verdict.VALID;
+        boolean undecided = pairs.stream().allMatch(pair -> pair.b().judgement().verdict() == Verdict.UNKNOWN);
+        return undecided || missing() > 0 ? Verdict.UNKNOWN : Verdict.VALID;
+    }
+
+    /** Returns how many runs of B may hide a violation: they are missing or unreadable, or Minos failed in them. */
+    private long missing() {
+        return b.recorded().unusable().stream().filter(RecordedRuns.Unusable::isRun).count()
+                + b.recorded().runs().stream().filter(run -> !run.judgement().harnessFailures().isEmpty()).count();
     }
 
     /** The verdict in three words. */
@@ -96,10 +103,13 @@ public record Comparison(Side a, Side b, List<Pair> pairs, List<Finding> finding
         long unknown = pairs.stream().filter(pair -> pair.b().judgement().verdict() == Verdict.UNKNOWN).count();
         return switch (verdict()) {
             case VALID -> "In " + Units.count(pairs.size() - unknown, "pair") + " of runs, B has no violation that A lacks."
-                    + (unknown == 0 ? "" : " In " + Units.count(unknown) + " more, B came to no verdict.");
+                    + (unknown == 0 ? "" : " In " + Units.count(unknown) + " more, B came to no verdict.")
+                    + (a.alone().isEmpty() ? "" : " B has no counterpart for " + Units.count(a.alone().size(), "run") + " of A.");
             case INVALID -> findings(News.NEW).size() == 1 ? "B has a violation that A lacks."
                     : "B has " + Units.count(findings(News.NEW).size()) + " kinds of violation that A lacks.";
-            case UNKNOWN -> pairs.isEmpty() ? "No scenario was run with the same seed on both sides." : "No run of B in " + compared + " came to a verdict.";
+            case UNKNOWN -> missing() > 0 ? Units.count(missing(), "run") + (missing() == 1 ? " is" : " are")
+                    + " missing, unreadable or failed, and may hide a violation of B."
+                    : pairs.isEmpty() ? "No scenario was run with the same seed on both sides." : "No run of B in " + compared + " came to a verdict.";
         };
     }
 

@@ -28,6 +28,8 @@ public record Side(String name, RecordedRuns recorded, List<RecordedRun> alone) 
     List<String> leftOut() {
         return Stream.of(
                 recorded.unusable().stream().map(each -> each.directory() + " in " + name + " is not compared. " + each.why()),
+                recorded.runs().stream().flatMap(run -> run.judgement().harnessFailures().stream().limit(1)
+                        .map(failure -> "Minos failed in " + run.directory() + " in " + name + ". " + failure)),
                 alone.stream().map(run -> run.directory() + " in " + name + " has no counterpart: " + Pair.name(run) + " was not run on the other side."),
                 Stream.of(recorded.copies()).filter(copies -> copies > 0).map(copies -> Units.count(copies, "run") + " in " + name + " occurred more than once, and counted once."))
                 .flatMap(each -> each).toList();

@@ -59,6 +59,7 @@ final class Demands {
         suspects();
         counted();
         undecided();
+        harnessFailures();
         weakerPromises();
         findings.addAll(Campaigns.findings(evidence.campaigns(), runs.candidate()));
         policy.scenarios().forEach(this::scenario);
@@ -155,6 +156,16 @@ final class Demands {
                         + " UNKNOWN or unusable; the policy allows " + policy.unknown() + ".";
         findings.add(new Finding("unknown", "", undecided.size() > policy.unknown() ? Verdict.UNKNOWN : Verdict.VALID,
                 says, undecided));
+    }
+
+    /** A policy's allowance for UNKNOWN does not cover a check that crashed, which may have hidden a violation. */
+    private void harnessFailures() {
+        List<Place> places = runs.own().stream()
+                .flatMap(run -> run.run().judgement().harnessFailures().stream().limit(1).map(run::place)).toList();
+        if (!places.isEmpty()) {
+            findings.add(new Finding("failures", "", Verdict.UNKNOWN, "Minos itself failed in "
+                    + Units.count(places.size(), "run") + ". Remove the cause, and repeat or recheck the run.", places));
+        }
     }
 
     private void scenario(String demand, int least) {

@@ -48,6 +48,10 @@ record WeighedRun(RecordedRun run, Verdict verdict, List<Violation> violations, 
         if (judgement.verdict() == Verdict.UNKNOWN) {
             return Optional.of(judgement.reason());
         }
+        // A result that was written before version 0.3.0 calls such a run VALID.
+        if (judgement.faults().isEmpty() && !new Provenance(run).skippedFaults().isEmpty()) {
+            return Optional.of("its scenario plans faults, and none was injected");
+        }
         if (judgement.run().get(Judge.EXCUSED_VIOLATIONS) instanceof List<?> excused && !excused.isEmpty()) {
             return Optional.of("it has violations that the store's guarantees allow; " + excused.get(0));
         }

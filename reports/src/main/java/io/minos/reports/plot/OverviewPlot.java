@@ -96,7 +96,7 @@ public final class OverviewPlot {
         List<Mark> marks = new ArrayList<>();
         for (int i = 0; i < judgement.faults().size(); i++) {
             FaultRecord fault = judgement.faults().get(i);
-            double x = time.pixel(fault.injectedNanos());
+            double x = time.pixel(fault.effectNanos());
             double x2 = Math.max(x + 3, time.pixel(healedNanos(fault)));
             marks.add(new Mark(x, x2, x, (i + 1) + "  " + faultText(fault)));
         }
@@ -156,7 +156,7 @@ public final class OverviewPlot {
             MarkRow.Placed at = row.marks().get(i);
             FaultRecord fault = judgement.faults().get(i);
             double y = rows.faults() + row.y(at, FAULT_LANE);
-            svg.open("g").leaf("title", faultText(fault) + ": " + Units.moment(fault.injectedNanos()) + " to "
+            svg.open("g").leaf("title", faultText(fault) + ": " + Units.moment(fault.effectNanos()) + " to "
                     + (fault.healedNanos() == null ? "the end, never healed" : Units.moment(fault.healedNanos())));
             if (row.named()) {
                 svg.leaf("text", at.text(), "x", at.anchorX(), "y", y + 12, "text-anchor", at.anchor(), "class", "label");
@@ -206,7 +206,7 @@ public final class OverviewPlot {
     private void bands(Rows rows, boolean named) {
         for (int i = 0; i < judgement.faults().size(); i++) {
             FaultRecord fault = judgement.faults().get(i);
-            double x = time.pixel(fault.injectedNanos());
+            double x = time.pixel(fault.effectNanos());
             double width = Math.max(2, time.pixel(healedNanos(fault)) - x);
             double top = rows.latency() - 8;
             svg.empty("rect", "x", x, "y", top, "width", width, "height", rows.end() - top, "class", "band " + (named ? Patterns.band(i) : "band-dense"));

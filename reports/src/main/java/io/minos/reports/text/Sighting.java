@@ -73,9 +73,9 @@ public final class Sighting {
     /** The latest fault by then, as "3.2 s after n2, the leader, was killed"; empty: none was in force or had just ended. */
     public static Optional<String> fault(Judgement judgement, long nanos) {
         return judgement.faults().stream()
-                .filter(fault -> !fault.neverInjected() && fault.injectedNanos() <= nanos && (fault.healedNanos() == null || fault.healedNanos() > nanos - LATELY_NANOS))
-                .max(Comparator.comparingLong(FaultRecord::injectedNanos))
-                .map(fault -> Units.duration(nanos - fault.injectedNanos()) + " after " + hit(fault, judgement.availability().leaderChanges()));
+                .filter(fault -> !fault.neverInjected() && fault.effectNanos() <= nanos && (fault.healedNanos() == null || fault.healedNanos() > nanos - LATELY_NANOS))
+                .max(Comparator.comparingLong(FaultRecord::effectNanos))
+                .map(fault -> Units.duration(nanos - fault.effectNanos()) + " after " + hit(fault, judgement.availability().leaderChanges()));
     }
 
     /**
@@ -86,20 +86,20 @@ public final class Sighting {
      * @param nanos when it was seen
      */
     public static String faults(Judgement judgement, long firstNanos, long nanos) {
-        List<FaultRecord> before = judgement.faults().stream().filter(fault -> !fault.neverInjected() && fault.injectedNanos() <= nanos)
-                .sorted(Comparator.comparingLong(FaultRecord::injectedNanos)).toList();
+        List<FaultRecord> before = judgement.faults().stream().filter(fault -> !fault.neverInjected() && fault.effectNanos() <= nanos)
+                .sorted(Comparator.comparingLong(FaultRecord::effectNanos)).toList();
         if (before.isEmpty()) {
             return "No fault had been injected by then.";
         }
         FaultRecord latest = before.get(before.size() - 1);
-        String sentence = "This was " + Units.duration(nanos - latest.injectedNanos()) + " after " + hit(latest, judgement.availability().leaderChanges()) + ".";
+        String sentence = "This was " + Units.duration(nanos - latest.effectNanos()) + " after " + hit(latest, judgement.availability().leaderChanges()) + ".";
         List<String> others = before.stream().filter(fault -> fault != latest && (fault.healedNanos() == null || fault.healedNanos() >= firstNanos))
                 .map(FaultRecord::kind).distinct().toList();
         return others.isEmpty() ? sentence : sentence + " Other faults were in force between the first and the last operation involved: " + String.join(", ", others) + ".";
     }
 
     private static String hit(FaultRecord fault, List<LeaderChange> leaders) {
-        String leader = leaders.stream().filter(change -> change.timeNanos() <= fault.injectedNanos()).reduce((before, after) -> after).map(LeaderChange::node).orElse("");
+        String leader = leaders.stream().filter(change -> change.timeNanos() <= fault.effectNanos()).reduce((before, after) -> after).map(LeaderChange::node).orElse("");
         String targets = String.join(", ", fault.target());
         return (targets.isEmpty() ? "the cluster" : targets.equals(leader) ? targets + ", the leader," : targets) + " " + deed(fault);
     }

@@ -54,7 +54,7 @@ function faultMarks(run) {
     type: 'fault',
     strip: 'faults',
     nodes: fault.target,
-    from: fault.injectedNanos - run.originNanos,
+    from: (fault.tookEffectNanos ?? fault.injectedNanos) - run.originNanos,
     to: fault.healedNanos === undefined ? run.last : fault.healedNanos - run.originNanos,
     label: `${fault.kind} ${fault.target.join(', ')} (${fault.id}${fault.effective ? '' : ', no evidence'})`,
     detail: [JSON.stringify(fault.parameters), ...fault.evidence].filter(line => line !== '{}').join('\n'),

@@ -25,6 +25,7 @@ import { Table } from './table.js';
  * @property {string[]} target
  * @property {object} parameters
  * @property {number} injectedNanos
+ * @property {number} [tookEffectNanos]
  * @property {number} [healedNanos]
  * @property {boolean} effective
  * @property {string[]} evidence

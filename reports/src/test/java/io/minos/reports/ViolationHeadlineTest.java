@@ -1,0 +1,82 @@
+package io.minos.reports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minos.checker.txn.Phenomenon;
+import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Shapes;
+import io.minos.checker.verdict.Verdict;
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Every kind of violation has a headline that says what went wrong. */
+class ViolationHeadlineTest {
+    private static final String RULE = "The store is right.";
+    private static final Set<String> KINDS = new TreeSet<>();
+
+    @BeforeAll
+    static void findKinds() throws IOException, IllegalAccessException {
+        KINDS.addAll(AnomalyKinds.inSource());
+        for (Phenomenon phenomenon : Phenomenon.values()) {
+            KINDS.add(phenomenon.toString());
+        }
+        for (Field shape : Shapes.class.getFields()) {
+            KINDS.add((String) shape.get(null));
+        }
+    }
+
+    private static Judgement violating(String check, String kind) {
+        var anomaly = new Anomaly(kind, "It was seen.", null, List.of(), List.of());
+        var result = new CheckResult(check, RULE, Verdict.INVALID, anomaly.summary(), List.of(anomaly), 1, Map.of(), 0);
+        return new Judgement(1, Verdict.INVALID, result.reason(), Map.of(), List.of(result), List.of(),
+                new Judgement.Availability(List.of(), List.of(), List.of()), new Judgement.Counts(0, 0, 0, 0, Map.of()));
+    }
+
+    private static List<String> keys() throws IOException {
+        return Files.readAllLines(Path.of("src/main/resources/io/minos/reports/internal/headlines.txt")).stream()
+                .filter(line -> line.contains(" | ") && !line.startsWith("#")).map(line -> line.substring(0, line.indexOf(' '))).toList();
+    }
+
+    @Test
+    void every_kind_in_the_source_of_the_checks_has_its_own_headline() throws IOException {
+        List<String> keys = keys();
+
+        assertThat(KINDS).allSatisfy(kind -> {
+            String check = keys.stream().filter(key -> !keys.contains(kind) && key.endsWith("/" + kind))
+                    .map(key -> key.substring(0, key.indexOf('/'))).findFirst().orElse("any");
+            assertThat(Headline.of(violating(check, kind)).sentence()).as("the headline of %s; add it to headlines.txt", kind)
+                    .matches("[A-Z][^:.]+: [^:]+\\. The store violated .*").doesNotStartWith("Violation:");
+        });
+    }
+
+    /** This also shows that the search of the source finds the kinds that reach an anomaly indirectly. */
+    @Test
+    void every_headline_is_of_a_kind_that_a_check_has() throws IOException {
+        assertThat(keys().stream().map(key -> key.substring(key.indexOf('/') + 1)).filter(kind -> !kind.equals("*"))).isSubsetOf(KINDS);
+    }
+
+    @Test
+    void the_report_leads_with_what_went_wrong_and_marks_the_rule_as_expected(@TempDir Path directory) throws IOException {
+        Judgement judgement = violating("isolation", "G2-item");
+        String headline = "G2-item (write skew): transactions miss each other";
+
+        Reports.write(directory, judgement, Map.of());
+
+        assertThat(Files.readString(directory.resolve(Reports.HTML), StandardCharsets.UTF_8))
+                .contains("<p class=\"lead\">" + headline, "Expected: " + RULE);
+        assertThat(Summary.markdown(judgement)).contains("**" + headline);
+        assertThat(Headline.of(judgement).line()).startsWith("INVALID: " + headline);
+    }
+}
