@@ -1,6 +1,7 @@
 package io.minos.scenarios.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
@@ -38,6 +39,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A cluster of the real etcd that others started and use. Skipped where there is none. */
 @Timeout(150)
@@ -145,6 +148,49 @@ class AttachTest {
         assertThat(run.resolve("nodes")).doesNotExist();
         assertThat(keys("minos/")).isEmpty();
         assertThat(keys("r/")).isEqualTo(before);
+    }
+
+    @Test
+    void a_scenario_whose_faults_are_all_skipped_is_no_pass() throws Exception {
+        int exit = execute("run", scenario("skipped", 1, "{kind: kill, at: 300ms}"), "--attach", urls(), "--out", directory.resolve("skipped").toString());
+
+        assertThat(exit).as(out + "" + err).isEqualTo(2);
+        assertThat(out.toString()).contains("no fault was injected, because this cluster cannot have kill");
+    }
+
+    /** The fault only marks a file, so that the other tests keep their cluster. */
+    private static String marking(String name, String heal, String lasts) throws Exception {
+        Path mark = directory.resolve(name + ".mark");
+        return scenario(name, 60, "{kind: command, target: n2, at: 300ms, for: %s, inject: 'touch %s', evidence: 'test -e %s', heal: '%s %s'}"
+                .formatted(lasts, mark, mark, heal, mark));
+    }
+
+    @Test
+    void a_heal_that_fails_is_told_at_once_and_at_the_end_and_ends_the_series_as_a_failure_of_minos() throws Exception {
+        int exit = execute("run", marking("typo", "rmm", "300ms"), "--attach", urls(), "--yes", "--seeds", "1..2", "--out", directory.resolve("typo").toString());
+
+        assertThat(exit).as(out + "" + err).isEqualTo(Main.HARNESS_FAILED);
+        String warning = "Fault f1 \\(command of n2\\) is NOT HEALED: n2: exit status 127: .*rmm: .*not found\\. Its heal is `rmm .*typo\\.mark`.*";
+        assertThat(out.toString().lines().filter(line -> line.matches(warning))).hasSize(2);
+        assertThat(out.toString()).containsPattern("UNKNOWN: Minos itself failed, so the run says nothing about the store\\. " + warning)
+                .contains("1 skipped because the existing cluster may still have a fault").doesNotContain("s  recovery");
+        assertThat(execute("recheck", directory.resolve("typo/typo-1").toString())).isEqualTo(Main.HARNESS_FAILED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rm, Healed: f1 (command of n2).", "rmm, Fault f1 (command of n2) is NOT HEALED: n2: exit status 127"})
+    void an_interrupted_experiment_ends_with_the_state_of_its_fault(String heal, String state) throws Exception {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        Process minos = new ProcessBuilder(java, "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Main.class.getName(), "run",
+                marking(heal, heal, "50s"), "--attach", urls(), "--yes", "--out", directory.resolve(heal).toString()).redirectErrorStream(true).start();
+        try (var said = minos.inputReader()) {
+            await().atMost(Duration.ofSeconds(60)).until(() -> Files.exists(directory.resolve(heal + ".mark")));
+            minos.toHandle().destroy();
+            assertThat(minos.waitFor(60, TimeUnit.SECONDS)).isTrue();
+            assertThat(said.lines()).anyMatch(line -> line.startsWith(state));
+        } finally {
+            minos.destroyForcibly();
+        }
     }
 
     @Test

@@ -4,6 +4,7 @@ import static java.util.function.UnaryOperator.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.verdict.Verdict;
+import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.scenario.Scenario;
@@ -109,6 +110,39 @@ class GateOversightsTest extends GateFixture {
         run("kills", 1).verdict(Verdict.INVALID).in("runs/a");
 
         assertThat(gate(WAIVER.replace("ana", "WHO"), "runs")).isEqualTo(Main.USAGE);
+    }
+
+    @Test
+    void a_comparison_with_an_incomplete_campaign_is_not_green() throws IOException {
+        campaign("old", Shard.WHOLE, identity());
+        campaign("new/1", new Shard(1, 2), run -> run.of("3.6.18", REBUILD));
+
+        assertThat(minos("compare", "old", "new")).as(printed).isEqualTo(NOT_ENOUGH);
+        assertThat(printed).contains("The campaign plans this run, and it is missing.");
+
+        campaign("new/2", new Shard(2, 2), run -> run.of("3.6.18", REBUILD));
+        assertThat(minos("compare", "old", "new")).as(printed).isZero();
+
+        FileTrees.delete(runsOf("new/2").get(0));
+        assertThat(minos("compare", "old", "new")).as(printed).isEqualTo(NOT_ENOUGH);
+    }
+
+    @Test
+    void no_allowance_for_unknown_runs_covers_a_failure_of_minos() {
+        run("kills", 1).in("runs/a");
+        run("kills", 2).verdict(Verdict.UNKNOWN).with("harnessFailures", List.of("In watch, the check itself failed")).in("runs/b");
+
+        assertThat(gate("unknown: 1", "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(printed).contains("Minos itself failed in 1 run");
+        assertThat(minos("compare", "runs", "runs")).isEqualTo(NOT_ENOUGH);
+    }
+
+    @Test
+    void a_run_of_an_older_minos_whose_faults_were_all_skipped_does_not_ship() {
+        run(Catalogue.scenario("kills").withFaults(List.of()), 1).with("faultsLeftOut", "kill").in("runs/a");
+
+        assertThat(gate("{}", "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(printed).contains("its scenario plans faults, and none was injected");
     }
 
     @Test

@@ -73,6 +73,13 @@ class MaelstromScenarioTest {
         assertThat(out.toString()).containsPattern("where (the sum of all additions is|what was added makes) ");
     }
 
+    @ParameterizedTest
+    @CsvSource({"--hosts, namespaces", "--classpath, .", "--user, root"})
+    void an_option_that_a_program_cannot_take_is_refused_and_not_dropped(String option, String value) {
+        assertThat(minos("run", "echo", "--target", "maelstrom:/bin/false", option, value, "--out", directory.resolve("run").toString())).isEqualTo(Main.USAGE);
+        assertThat(out.toString()).contains("and not " + option);
+    }
+
     @Test
     void a_built_in_scenario_runs_the_programs_workload_and_says_so() throws IOException {
         Path file = file("command: node, workload: lin-kv", "");

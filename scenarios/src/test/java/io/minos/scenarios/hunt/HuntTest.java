@@ -50,6 +50,15 @@ class HuntTest extends HuntFixture {
     }
 
     @Test
+    void a_check_that_crashed_fails_the_hunt_however_few_runs_it_hit() throws Exception {
+        runner.behaviours.put(2L, (directory, seed) -> FakeHuntRunner.judge(directory, seed, Verdict.UNKNOWN, List.of(),
+                Map.of("harnessFailures", List.of("In watch, the check itself failed"))));
+
+        assertThat(hunt(runs(10))).isEqualTo(255);
+        assertThat(printed()).contains("Minos itself failed in 1 of 10 runs");
+    }
+
+    @Test
     void a_directory_refuses_another_seed_another_build_and_a_second_process() throws Exception {
         hunt(runs(1));
         try (Hunt first = open(runs(1))) {

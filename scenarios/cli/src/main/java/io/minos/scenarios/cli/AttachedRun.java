@@ -6,7 +6,6 @@ import io.minos.scenarios.attach.ExistingCluster;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.runner.Faults;
 import io.minos.scenarios.runner.Options;
-import io.minos.scenarios.runner.Progress;
 import io.minos.scenarios.runner.Run;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Scenario;
@@ -44,7 +43,7 @@ record AttachedRun(Plan plan, Endpoints endpoints, long seed, String again, Acce
     }
 
     private Judgement perform(Options options, PrintWriter terminal) throws Exception {
-        var progress = new Progress();
+        var progress = ProgressLine.withNotices(terminal);
         try (var cluster = new ExistingCluster(scenario(), endpoints, access, options.directory());
                 var interruption = new Interruption(terminal, () -> cluster.leave().orElse("the run's keys are deleted") + "; what was recorded is in " + options.directory());
                 var printer = ProgressLine.printer(progress::line, terminal)) {

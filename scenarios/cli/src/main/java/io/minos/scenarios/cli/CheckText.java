@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.internal.ViolationHeadline;
 import io.minos.reports.text.AnomalyText;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -42,6 +43,7 @@ record CheckText(List<CheckedFile> files, String model, String engine) {
             return lines;
         }
         lines.add(String.format(Locale.ROOT, "%-8s %s  %s (%,d ms)", checked.verdict(), PlainText.line(checked.file()), PlainText.line(result.reason()), result.millis()));
+        result.anomalies().stream().limit(1).forEach(first -> lines.add("         " + PlainText.line(ViolationHeadline.of(result, first).sentence())));
         if (checked.disputed()) {
             lines.add("         one of the two engines is wrong: please report it, with the file");
         }

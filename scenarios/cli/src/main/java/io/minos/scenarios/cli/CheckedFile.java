@@ -44,6 +44,8 @@ record CheckedFile(String file, @Nullable String format, @Nullable Verdict verdi
     }
 
     int exitCode() {
-        return disputed() ? Main.HARNESS_FAILED : verdict == null ? Main.USAGE : verdict.exitCode();
+        boolean crashed = verdict != Verdict.INVALID
+                && (result != null ? result.crashed() : checks != null && checks.stream().anyMatch(CheckResult::crashed));
+        return disputed() || crashed ? Main.HARNESS_FAILED : verdict == null ? Main.USAGE : verdict.exitCode();
     }
 }

@@ -1,6 +1,7 @@
 package io.minos.scenarios.cli;
 
 import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.verdict.Verdict;
 import io.minos.reports.compare.Comparison;
 import io.minos.reports.compare.ComparisonFile;
 import io.minos.reports.compare.ComparisonPage;
@@ -97,9 +98,10 @@ final class CompareCommand extends Subcommand {
         List<RunsInTurn.Part> runs = new RunsInTurn(targets, names, SeedRange.parse(seeds), timeLimit).planned();
         Path directory = out != null ? Destination.empty(out) : Destination.fresh(Path.of("runs"), LocalDateTime.now().format(RunCommand.STAMP) + "-compare");
         List<Path> sides = RunsInTurn.SIDES.stream().map(directory::resolve).toList();
-        new RunSeries(runs, name -> Destination.fresh(directory.resolve(name).getParent(), Path.of(name).getFileName().toString()), Optional.empty(), terminal()).perform();
+        RunSeries series = new RunSeries(runs, name -> Destination.fresh(directory.resolve(name).getParent(), Path.of(name).getFileName().toString()), Optional.empty(), terminal()).perform();
         terminal().println();
-        return concluded(Comparison.of(RecordedRuns.asFound(sides.subList(0, 1)), RecordedRuns.asFound(sides.subList(1, 2))), Optional.of(directory));
+        int code = concluded(Comparison.of(RecordedRuns.asFound(sides.subList(0, 1)), RecordedRuns.asFound(sides.subList(1, 2))), Optional.of(directory));
+        return series.hasFailed() && code != Verdict.INVALID.exitCode() ? Main.HARNESS_FAILED : code;
     }
 
     private int concluded(Comparison comparison, Optional<Path> directory) throws IOException {
@@ -118,14 +120,15 @@ final class CompareCommand extends Subcommand {
     private static RecordedRuns runs(String directory) {
         try {
             RecordedRuns runs = RecordedRuns.in(List.of(Path.of(directory)));
-            for (CampaignPlan campaign : CampaignPlans.of(List.of(Path.of(directory)), runs)) {
+            List<CampaignPlan> campaigns = CampaignPlans.of(List.of(Path.of(directory)), runs);
+            for (CampaignPlan campaign : campaigns) {
                 campaign.runs().stream().filter(CampaignPlan.Slot::violationLost)
                         .map(slot -> campaign.directory().resolve("runs").resolve(slot.name())).filter(Files::notExists)
                         .findFirst().ifPresent(lost -> {
                             throw new ScenarioException("the campaign recorded " + lost + " as invalid, and that run is gone; restore it");
                         });
             }
-            return runs;
+            return MissingRuns.addedTo(runs, campaigns);
         } catch (HarnessFailure e) {
             throw new ScenarioException(e.getMessage());
         }

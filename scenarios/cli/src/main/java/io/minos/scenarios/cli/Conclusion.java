@@ -100,7 +100,7 @@ final class Conclusion {
     }
 
     private static void print(PrintWriter out, Judgement.FaultRecord fault) {
-        out.printf(Locale.ROOT, "  %-8s %-22s %s%n", fault.effective() ? "fault" : fault.missed() ? "missed" : "NO FAULT", fault.kind() + " " + String.join(",", fault.target()),
+        out.printf(Locale.ROOT, "  %-8s %-22s %s%n", fault.healedNanos() == null ? "UNHEALED" : fault.effective() ? "fault" : fault.missed() ? "missed" : "NO FAULT", fault.kind() + " " + String.join(",", fault.target()),
                     fault.evidence().isEmpty() ? "no evidence that it took effect" : PlainText.line(fault.evidence().get(0)));
     }
 }

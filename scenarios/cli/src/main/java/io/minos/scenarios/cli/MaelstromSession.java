@@ -9,7 +9,6 @@ import io.minos.scenarios.maelstrom.cluster.MaelstromProgram;
 import io.minos.scenarios.maelstrom.cluster.MaelstromScenario;
 import io.minos.scenarios.maelstrom.run.NodeLogFollower;
 import io.minos.scenarios.runner.Options;
-import io.minos.scenarios.runner.Progress;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.shrink.SavedScenario;
 import java.io.PrintWriter;
@@ -80,7 +79,7 @@ record MaelstromSession(MaelstromScenario scenario, long seed, String again, boo
         } else {
             SavedScenario.write(options.directory(), options.scenario(), seed);
         }
-        var progress = new Progress();
+        var progress = ProgressLine.withNotices(terminal);
         List<String> followed = logging.stderr() ? scenario.program().names() : List.of();
         try (var follower = new NodeLogFollower(options.directory().resolve(RunLogs.NODES), followed, terminal::println);
                 var run = scenario.open(options, progress);

@@ -9,7 +9,6 @@ import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.runner.Faults;
 import io.minos.scenarios.runner.LongRun;
 import io.minos.scenarios.runner.Options;
-import io.minos.scenarios.runner.Progress;
 import io.minos.scenarios.runner.Run;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.shrink.SavedScenario;
@@ -89,7 +88,7 @@ record PlannedRun(Plan plan, int segments, long seed, String again, StoreProgram
     }
 
     private Judgement perform(ManagedCluster cluster, Options options, PrintWriter terminal) throws Exception {
-        var progress = new Progress();
+        var progress = ProgressLine.withNotices(terminal);
         try (var printer = ProgressLine.printer(progress::line, terminal)) {
             if (segments > 1) {
                 return new LongRun(plan, options, segments, cluster, progress, line -> {

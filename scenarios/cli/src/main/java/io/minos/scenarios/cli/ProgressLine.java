@@ -1,5 +1,6 @@
 package io.minos.scenarios.cli;
 
+import io.minos.scenarios.runner.Progress;
 import io.minos.scenarios.runner.ProgressPrinter;
 import java.io.Closeable;
 import java.io.PrintWriter;
@@ -31,6 +32,15 @@ final class ProgressLine {
             printer.close();
             TAKEN.set(false);
         };
+    }
+
+    /** Returns the progress of a run whose notices are printed at once. */
+    static Progress withNotices(PrintWriter out) {
+        return new Progress(notice -> {
+            clear();
+            out.println(PlainText.line(notice));
+            out.flush();
+        });
     }
 
     /** Makes room for another line. */

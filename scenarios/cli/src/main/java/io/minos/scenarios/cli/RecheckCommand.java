@@ -43,7 +43,7 @@ final class RecheckCommand extends Subcommand {
             if (LongRunReports.isSegment(judgement)) {
                 terminal().println("This is one segment. The reports of its long run change only if you recheck that run.");
             }
-            return judgement.verdict().exitCode();
+            return judgement.exitCode();
         } catch (HarnessFailure e) {
             throw new ScenarioException(e.getMessage()); // the file is wrong, and Minos is not
         }

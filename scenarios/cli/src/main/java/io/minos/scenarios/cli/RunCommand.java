@@ -33,10 +33,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -194,11 +196,13 @@ final class RunCommand extends Subcommand {
 
     /** Its workloads stand in place of scenarios; another command runs them. */
     private int maelstrom(String program) {
-        if (gateway != null || tls || seeds != null || budget != null || dryRun
-                || segment.text() != null || checkTime.text() != null
-                || keep || failFast || toxiproxy != null || !workloads.isEmpty() || !upgrades.isEmpty() || attach.endpoints().isPresent()) {
-            throw new ScenarioException("--target maelstrom:COMMAND takes --nodes, --time-limit, --rate, --concurrency, --seed and --out; 'maelstrom --help' has more, and a scenario file with cluster.maelstrom has all");
-        }
+        // An option that is not listed is refused, so that none is ever dropped without a word.
+        Set<String> taken = Set.of("--target", "--nodes", "--time-limit", "--rate", "--concurrency", "--seed", "--out");
+        spec.commandLine().getParseResult().matchedOptions().stream().map(OptionSpec::longestName)
+                .filter(option -> !taken.contains(option)).findFirst().ifPresent(option -> {
+                    throw new ScenarioException("--target maelstrom:COMMAND takes --nodes, --time-limit, --rate, --concurrency, --seed and --out, and not " + option
+                            + "; 'maelstrom --help' has more, and so has a scenario file with cluster.maelstrom");
+                });
         List<String> words = new ArrayList<>(scenarios);
         words.add(program);
         Map<String, @Nullable Object> options = new LinkedHashMap<>();

@@ -84,7 +84,7 @@ final class RunSeries {
      */
     static int run(List<? extends Part> runs, @Nullable Path out, Optional<Duration> budget, boolean failFast, PrintWriter terminal) {
         if (runs.size() == 1) {
-            return runs.get(0).perform(directory(runs.get(0).name(), out), terminal).verdict().exitCode();
+            return runs.get(0).perform(directory(runs.get(0).name(), out), terminal).exitCode();
         }
         Path parent = out != null ? out : Path.of("runs", stamp());
         return new RunSeries(runs, name -> Destination.fresh(parent, name), budget, terminal).failFast(failFast).perform().conclude().exitCode();
@@ -133,7 +133,11 @@ final class RunSeries {
     private Ended perform(Part run, Path directory) {
         try {
             Judgement judgement = run.perform(directory, terminal);
-            return new Ended(judgement.verdict(), directory, judgement.checks().stream()
+            if (judgement.run().containsKey("attached") && !judgement.harnessFailures().isEmpty()) {
+                endsSeries = any -> true;
+                endedBy = "because the existing cluster may still have a fault";
+            }
+            return new Ended(judgement.failed() ? null : judgement.verdict(), directory, judgement.checks().stream()
                     .filter(check -> check.verdict() == judgement.verdict() && check.verdict() != Verdict.VALID).map(CheckResult::check).collect(Collectors.joining(", ")));
         } catch (ScenarioException e) {
             throw e;
@@ -148,10 +152,15 @@ final class RunSeries {
         if (ended.stream().anyMatch(run -> run.verdict() == Verdict.INVALID)) {
             return Verdict.INVALID.exitCode();
         }
-        if (ended.stream().anyMatch(run -> run.verdict() == null)) {
+        if (hasFailed()) {
             return Main.HARNESS_FAILED;
         }
         return ended.stream().map(Ended::verdict).reduce(ended.isEmpty() ? Verdict.UNKNOWN : Verdict.VALID, Verdict::and).exitCode();
+    }
+
+    /** Returns whether Minos failed in one of the runs. */
+    boolean hasFailed() {
+        return ended.stream().anyMatch(run -> run.verdict() == null);
     }
 
     RunSeries conclude() {

@@ -29,7 +29,7 @@ final class VerdictText {
         List<String> lines = new ArrayList<>(List.of(headline));
         Exhibit.of(judgement).stream().findFirst().ifPresent(exhibit -> {
             lines.add("");
-            lines.add(Demand.of(exhibit.check(), exhibit.anomaly()));
+            lines.add("Expected: " + Demand.of(exhibit.check(), exhibit.anomaly()));
             lines.addAll(counterexample(exhibit.anomaly(), headline));
         });
         long seed = judgement.run().get("seed") instanceof Number number ? number.longValue() : 0;

@@ -1,5 +1,6 @@
 package io.minos.scenarios.cluster;
 
+import io.minos.checker.internal.RunPlace;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Packets;
 import io.minos.nemesis.fault.FaultKind;
@@ -103,7 +104,7 @@ final class InNamespaces extends LocalNodes {
     @Override
     public Map<String, String> facts() {
         Map<String, String> facts = new LinkedHashMap<>();
-        facts.put("hosts", names.stream().map(node -> node + ": a network namespace, " + address(node))
+        facts.put("hosts", names.stream().map(node -> node + RunPlace.IN_NAMESPACE + address(node))
                 .collect(Collectors.joining("; ")));
         facts.putAll(super.facts());
         facts.put("network", "between namespaces, with nftables; all TCP through " + fabric().describe()

@@ -257,8 +257,8 @@ public class ManagedCluster implements SystemUnderTest {
         if (spec.program().hasSparseRevisions()) {
             facts.put(RevisionMonotonic.SPARSE, "true");
         }
-        if (spec.program().logsRoutineStackTraces()) {
-            facts.put(NodeLogs.ROUTINE_TRACES, "true");
+        if (!spec.program().logsRoutineStackTraces()) {
+            facts.put(NodeLogs.ROUTINE_TRACES, "false");
         }
         if (!spec.program().support().omittedFields().isEmpty()) {
             facts.put(OmittedFields.FACT, String.join(", ", spec.program().support().omittedFields()));

@@ -43,9 +43,9 @@ record HuntedRun(long seed, Ending ending, String cause, String reason, List<See
         List<String> order = Exhibit.of(judgement).stream().map(each -> each.fingerprint().toString()).toList();
         Optional<CheckResult> undecided = judgement.checks().stream()
                 .filter(check -> check.verdict() == Verdict.UNKNOWN).findFirst();
-        return new HuntedRun(seed, Ending.valueOf(judgement.verdict().name()),
+        return new HuntedRun(seed, Ending.of(judgement),
                 undecided.map(CheckResult::check).orElse("no check"),
-                undecided.map(CheckResult::reason).orElse(judgement.reason()),
+                undecided.filter(check -> !judgement.failed()).map(CheckResult::reason).orElse(judgement.reason()),
                 violations.stream().sorted((one, other) -> Integer.compareUnsigned(order.indexOf(one.fingerprint()),
                         order.indexOf(other.fingerprint()))).toList(), features,
                 String.valueOf(judgement.run().getOrDefault(Judge.WEAKER_PROMISES, "")), judgement.run().containsKey(Judge.EXCUSED_VIOLATIONS));

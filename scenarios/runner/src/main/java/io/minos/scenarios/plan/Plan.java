@@ -43,7 +43,7 @@ import java.util.stream.Stream;
  *   <li>What the store or the cluster lacks by nature is skipped by name, and the verdict says so. So is a
  *       workload that no check would judge under the store's promises.
  *   <li>A scenario is refused if none of its writing workloads, faults or named checks is left. Only an
- *       existing cluster is also tested without faults.
+ *       existing cluster is also tested without its faults, and the verdict is then no pass.
  * </ul>
  *
  * @param asked the scenario with all its workloads and faults
@@ -346,7 +346,8 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
             sentences.add("Skipped workloads: " + grouped(skippedWorkloads) + ".");
         }
         if (!skippedFaults.isEmpty()) {
-            sentences.add("Skipped faults: " + grouped(skippedFaults) + ".");
+            sentences.add("Skipped faults: " + grouped(skippedFaults) + "."
+                    + (scenario.faults().isEmpty() ? " No fault is left, so the run cannot be VALID." : ""));
         }
         if (changesMembers(scenario) && asked.workloads(MaintenanceWorkload.class).anyMatch(MaintenanceWorkload::changeMembers)
                 && !skippedWorkloads.containsKey("maintenance")) {

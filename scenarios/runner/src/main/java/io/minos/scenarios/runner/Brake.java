@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Ends an experiment that has gone too far, or whose cluster has died: heals at once, whatever the load still waits
- * for, and says so. For the thread of the load, which begins now.
+ * Ends an experiment that has gone too far, whose heal command has failed, or whose cluster has died: heals at once,
+ * whatever the load still waits for, and says so. For the thread of the load, which begins now.
  */
 final class Brake {
     /** How long a majority must have been dead, with no fault whose heal would restart it. */
@@ -24,12 +24,15 @@ final class Brake {
     private final Progress progress;
     private final Recorder recorder;
     private final FaultSchedule schedule;
+    private final FaultNotices notices;
     private final AbortWatch watch;
     private boolean pulled;
     private long lookedNanos = System.nanoTime();
     private long aliveNanos = lookedNanos;
 
-    Brake(Abort condition, ClusterLifecycle cluster, Progress progress, Recorder recorder, FaultSchedule schedule) {
+    Brake(Abort condition, ClusterLifecycle cluster, Progress progress, Recorder recorder, FaultSchedule schedule,
+            FaultNotices notices) {
+        this.notices = notices;
         this.cluster = cluster;
         this.progress = progress;
         this.recorder = recorder;
@@ -39,9 +42,13 @@ final class Brake {
 
     /** Whether the load has to end; to be asked many times a second. */
     boolean isPulled() {
-        Optional<String> reason = pulled ? Optional.empty() : progress.tooFar(watch).or(this::died);
+        Optional<String> reason = pulled ? Optional.empty() : progress.tooFar(watch).or(this::died).or(this::healFailed);
         reason.ifPresent(this::pull);
         return pulled;
+    }
+
+    private Optional<String> healFailed() {
+        return notices.hasFailedCommand() ? Optional.of("a heal command failed") : Optional.empty();
     }
 
     private Optional<String> died() {

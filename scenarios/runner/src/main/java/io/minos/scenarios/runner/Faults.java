@@ -55,6 +55,9 @@ public interface Faults {
     /** Heals whatever is not healed. */
     void healAll();
 
+    /** Heals what would outlive Minos, which is being shut down. Called from another thread than the others. */
+    default void healAtExit() {}
+
     /** The same as {@link #of(Nemesis)}: a nemesis knows its cluster. */
     static Faults of(Nemesis nemesis, ClusterControl cluster) {
         return of(nemesis);
@@ -112,6 +115,11 @@ public interface Faults {
             @Override
             public void healAll() {
                 nemesis.healAll();
+            }
+
+            @Override
+            public void healAtExit() {
+                nemesis.healAtExit();
             }
         };
     }

@@ -7,6 +7,8 @@ import io.minos.scenarios.load.AbortWatch;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.slf4j.LoggerFactory;
 
 /** What is going on, for the person who watches. Thread-safe. */
 public final class Progress {
@@ -23,9 +25,24 @@ public final class Progress {
     private volatile String leader = "";
     private volatile String faults = "";
     private volatile String remark = "";
+    private final Consumer<String> notices;
     private long rateAtNanos = startNanos;
     private long rateAtOk;
     private long rate;
+
+    /** Creates the progress of a run whose notices go to the log. */
+    public Progress() {
+        this(LoggerFactory.getLogger(Progress.class)::warn);
+    }
+
+    /** @param notices takes, from any thread, what a person must read at once, such as that a heal has failed */
+    public Progress(Consumer<String> notices) {
+        this.notices = notices;
+    }
+
+    void notice(String text) {
+        notices.accept(text);
+    }
 
     public void invoked(int operations) {
         invoked.addAndGet(operations);

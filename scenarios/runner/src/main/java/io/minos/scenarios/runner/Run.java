@@ -26,6 +26,7 @@ import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.maelstrom.run.MaelstromHistory;
 import io.minos.scenarios.maelstrom.run.MaelstromJudge;
 import io.minos.scenarios.plan.Offer;
+import io.minos.scenarios.plan.Place;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.Rate;
 import io.minos.scenarios.scenario.Scenario;
@@ -239,15 +240,27 @@ public final class Run {
 
     /** Returns, when all is healed, whether the load ran to its end, without an abort or a violation. */
     private boolean loadWithFaults(Runner runner, TimedLoad load) throws InterruptedException {
-        Recorder recorder = runner.recorder();
-        Faults injected = faults.apply(recorder, random.split());
+        Faults injected = faults.apply(runner.recorder(), random.split());
         if (scenario.experiment().isBounded()) {
             injected.keepTo(scenario.experiment().nodesMax());
         }
         load.connect(random.split());
+        try (var states = new ClosingStates(isExperiment(), injected, runner.notices())) {
+            return loadWithFaults(runner, load, injected);
+        }
+    }
+
+    /** Returns whether a fault of this run can do harm that outlasts the run, or a person has stated a hypothesis. */
+    private boolean isExperiment() {
+        return !scenario.faults().isEmpty() && (Place.of(scenario.cluster()) == Place.ATTACHED
+                || scenario.faultKinds().contains(FaultKind.COMMAND) || !scenario.experiment().hypothesis().isEmpty());
+    }
+
+    private boolean loadWithFaults(Runner runner, TimedLoad load, Faults injected) throws InterruptedException {
+        Recorder recorder = runner.recorder();
         var schedule = new FaultSchedule(scenario.faults(), injected, load.state(), scenario.duration(), progress);
         try (FailFast failFast = options.failFast() ? new FailFast(options.directory().resolve(Reports.HISTORY)) : null) {
-            var brake = new Brake(scenario.experiment().abort(), system, progress, recorder, schedule);
+            var brake = new Brake(scenario.experiment().abort(), system, progress, recorder, schedule, runner.notices());
             var stopped = new AtomicBoolean();
             BooleanSupplier isOver = () -> {
                 stopped.compareAndSet(false, brake.isPulled() || endsLoad.getAsBoolean()

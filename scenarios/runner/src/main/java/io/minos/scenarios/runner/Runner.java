@@ -34,6 +34,7 @@ final class Runner implements Closeable {
     private final ClusterLifecycle cluster;
     private final Progress progress;
     private final HistoryWriter recorder;
+    private final FaultNotices notices;
     private final ProcessIds ids = new ProcessIds();
     private @Nullable StatusProbe probe;
     private boolean stopped;
@@ -48,6 +49,12 @@ final class Runner implements Closeable {
         this.progress = progress;
         Files.createDirectories(directory);
         recorder = HistoryWriter.create(directory.resolve(Reports.HISTORY), facts);
+        notices = new FaultNotices(progress::notice);
+        recorder.tell(notices::observe);
+    }
+
+    FaultNotices notices() {
+        return notices;
     }
 
     HistoryWriter recorder() {
@@ -101,6 +108,9 @@ final class Runner implements Closeable {
      * @return whether every node recovered
      */
     boolean recoverAndRead(LoadDriver load, boolean resume) throws InterruptedException {
+        if (notices.needsPerson()) {
+            return false; // Nothing can recover before that person has read the verdict.
+        }
         enter(Phase.RECOVERY);
         boolean recovered = load.awaitRecovery();
         if (resume && recovered) {

@@ -27,10 +27,11 @@ import java.util.stream.Stream;
  * @param version prints the store's version
  * @param timeouts the time limits of the commands that end, by their fields
  * @param leaderOnly whether the scenario says that followers refuse requests
+ * @param noStackTraces whether the scenario says that every stack trace in a node's log is a bug
  */
 public record Programs(String name, Path directory, Template start, Template adapter, Optional<Template> ready,
         Optional<Template> leader, Set<String> speaks, NodeLayout layout, Optional<Template> setup,
-        Optional<Template> version, Map<String, Duration> timeouts, boolean leaderOnly) {
+        Optional<Template> version, Map<String, Duration> timeouts, boolean leaderOnly, boolean noStackTraces) {
     public static final String LIN_KV = "lin-kv";
     public static final String TXN_RW_REGISTER = "txn-rw-register";
     public static final String G_SET = "g-set";
@@ -47,7 +48,7 @@ public record Programs(String name, Path directory, Template start, Template ada
     /** The store that is described in a scenario file, as a target: this and the file. */
     public static final String TARGET = "program:";
     static final List<String> FIELDS = Stream.concat(
-            Stream.of("start", "adapter", "ready", "leader", "speaks", "setup", "version", "timeouts", "leaderOnly"),
+            Stream.of("start", "adapter", "ready", "leader", "speaks", "setup", "version", "timeouts", "leaderOnly", "noStackTraces"),
             NodeLayout.FIELDS.stream()).toList();
 
     private static final Map<String, Duration> DEFAULT_TIMEOUTS = new TreeMap<>(Map.of(
@@ -67,6 +68,13 @@ public record Programs(String name, Path directory, Template start, Template ada
     public Programs {
         speaks = Set.copyOf(speaks);
         timeouts = Map.copyOf(timeouts);
+    }
+
+    /** Creates a store that may log stack traces. */
+    public Programs(String name, Path directory, Template start, Template adapter, Optional<Template> ready,
+            Optional<Template> leader, Set<String> speaks, NodeLayout layout, Optional<Template> setup,
+            Optional<Template> version, Map<String, Duration> timeouts, boolean leaderOnly) {
+        this(name, directory, start, adapter, ready, leader, speaks, layout, setup, version, timeouts, leaderOnly, false);
     }
 
     /** Creates a store with one port for its peers, and without files, a setup or a version. */
@@ -98,7 +106,7 @@ public record Programs(String name, Path directory, Template start, Template ada
                 required(cluster, "adapter", NodeLayout.NODE_NAMES), template(cluster, "ready", layout.names()),
                 template(cluster, "leader", layout.names()), speeches(cluster), layout,
                 template(cluster, "setup", layout.names()), template(cluster, "version", List.of()),
-                timeouts(cluster), cluster.truth("leaderOnly", false));
+                timeouts(cluster), cluster.truth("leaderOnly", false), cluster.truth("noStackTraces", false));
     }
 
     private static Map<String, Duration> timeouts(Fields cluster) {

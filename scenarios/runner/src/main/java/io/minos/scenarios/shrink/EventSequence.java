@@ -160,7 +160,7 @@ final class EventSequence {
     }
 
     private void addFaults() {
-        List<FaultRecord> before = run.injected().stream().filter(fault -> fault.injectedNanos() <= seenNanos).toList();
+        List<FaultRecord> before = run.injected().stream().filter(fault -> fault.effectNanos() <= seenNanos).toList();
         if (before.size() > FAULTS_MAX) {
             omissions.add("The list omits " + Quantity.of(before.size() - FAULTS_MAX, "earlier fault") + ".");
         }
@@ -168,12 +168,15 @@ final class EventSequence {
         for (FaultRecord fault : listed) {
             String who = DraftText.prose(DraftText.list(fault.target()));
             String role = fault.target().size() == 1
-                    && run.leaderAt(fault.injectedNanos()).filter(fault.target()::contains).isPresent()
+                    && run.leaderAt(fault.effectNanos()).filter(fault.target()::contains).isPresent()
                     ? " (the " + terms.leader() + ")" : "";
-            steps.add(new Step(fault.injectedNanos(), -1, FaultWords.injected(fault, who + role)
+            boolean traces = FaultWords.hit(fault).isPresent();
+            steps.add(new Step(traces ? fault.injectedNanos() : fault.effectNanos(), -1, FaultWords.injected(fault, who + role)
                     + (fault.effective() || FaultWords.onlyRecords(fault) ? "" : " There is no evidence that this had an effect.")));
             if (FaultWords.crashedAtCall(fault)) {
                 fault.target().forEach(node -> addCrash(fault, node));
+            } else if (fault.tookEffectNanos() != null) {
+                FaultWords.hit(fault).ifPresent(hit -> steps.add(new Step(fault.effectNanos(), -1, "The fault takes effect: " + DraftText.code(hit) + ".")));
             }
             run.events().faultNanos(F.FAULT_HEAL, fault.id()).stream().filter(nanos -> nanos <= seenNanos)
                     .forEach(nanos -> steps.add(new Step(nanos, -1, FaultWords.healed(fault, who))));
@@ -186,7 +189,7 @@ final class EventSequence {
         List<FaultRecord> told = run.injected().stream().filter(FaultWords::tellsOfRestart).toList();
         run.events().notes(F.NODE_STATE).filter(note -> note.timeNanos() >= fromNanos && note.timeNanos() <= seenNanos)
                 .filter(note -> told.stream().noneMatch(fault -> fault.target().contains(RunEvents.text(note, "node"))
-                        && fault.injectedNanos() <= note.timeNanos()
+                        && (FaultWords.crashedAtCall(fault) ? fault.effectNanos() : fault.injectedNanos()) <= note.timeNanos()
                         && note.timeNanos() <= Objects.requireNonNullElse(fault.healedNanos(), Long.MAX_VALUE)))
                 .flatMap(note -> FaultWords.restart(note).map(text -> new Step(note.timeNanos(), -1, text)).stream())
                 .limit(CALLS_MAX).forEach(steps::add);
@@ -195,7 +198,7 @@ final class EventSequence {
     /** The node runs on after the injection of an {@code io-point}, until it makes the call. */
     private void addCrash(FaultRecord fault, String node) {
         FaultWords.hit(fault, node).ifPresent(hit -> run.events().notes(F.NODE_STATE)
-                .filter(note -> note.timeNanos() >= fault.injectedNanos() && note.timeNanos() <= seenNanos
+                .filter(note -> note.timeNanos() >= fault.effectNanos() && note.timeNanos() <= seenNanos
                         && RunEvents.text(note, "node").equals(node) && RunEvents.text(note, "state").equals("exited"))
                 .findFirst().ifPresent(exit -> steps.add(new Step(exit.timeNanos(), -1,
                         DraftText.prose(node) + " crashes: " + DraftText.code(hit) + "."))));

@@ -36,7 +36,7 @@ final class FaultWords {
         Optional<String> hit = hit(fault);
         if (hit.isPresent()) {
             return "From now on the system calls of " + who + " are traced"
-                    + (crashedAtCall(fault) || onlyRecords(fault) ? "." : ", until this happens: " + DraftText.code(hit.get()) + ".");
+                    + (crashedAtCall(fault) || onlyRecords(fault) || fault.tookEffectNanos() != null ? "." : ", until this happens: " + DraftText.code(hit.get()) + ".");
         }
         String parameters = fault.parameters().entrySet().stream()
                 .map(parameter -> DraftText.code(parameter.getKey() + "=" + parameter.getValue()))

@@ -1,18 +1,16 @@
 package io.minos.scenarios.shrink;
 
-import static java.util.Map.entry;
-
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.logs.LogClock;
 import io.minos.checker.verdict.Anomaly;
-import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.KnownBug;
 import io.minos.checker.verdict.Violations;
 import io.minos.reports.Caveats;
 import io.minos.reports.RunFacts;
+import io.minos.reports.internal.ViolationHeadline;
 import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Provenance;
 import io.minos.reports.text.Demand;
@@ -43,26 +41,6 @@ final class IssueDraft {
     private static final int LOGS_MAX = 5;
     private static final int DESCRIPTION_MAX = 4_000;
 
-    /** By the last part of a fingerprint, what went wrong. */
-    private static final Map<String, String> SYMPTOMS = Map.ofEntries(
-            entry("lost", "an acknowledged write is lost"), entry("lost-write", "an acknowledged write is lost"),
-            entry("stale", "a read misses an acknowledged write"), entry("stale-read", "a read returns a stale value"),
-            entry("nonlinearizable", "responses are not linearizable"), entry("lost-update", "an update is lost"),
-            entry("diverged", "members hold different data"), entry("behind", "a member does not catch up"),
-            entry("went-back", "the revision decreases"), entry("gone", "a lease ends although it was renewed"),
-            entry("outlives", "a lease does not expire"), entry("two-holders", "a lock has two holders"),
-            entry("event-before-start", "a watch receives an event from before its start revision"),
-            entry("progress-before-start", "a watch receives a progress notification below its start revision"),
-            entry("progress-out-of-step", "a progress notification is out of order with a watch's events"),
-            entry("back-in-time", "a watch receives events out of order"),
-            entry("deletion-at-compaction", "a watch misses a delete event at the compacted revision"),
-            entry("gap-below-compaction", "a watch misses compacted events and is not cancelled"),
-            entry("reliable", "a watch misses an event"), entry("resumable", "a resumed watch misses an event"),
-            entry("refused-txn-applied", "a transaction that returned an error is applied"),
-            entry("refused-write", "a write that returned an error is applied"),
-            entry("no-writes", "the cluster does not recover"), entry("node-down", "a node does not recover"),
-            entry("node-no-writes", "a node no longer accepts writes"),
-            entry("node-no-reads", "a node no longer answers reads"));
 
     private final FailingRun run;
     private final ShrinkResult result;
@@ -112,16 +90,16 @@ final class IssueDraft {
     }
 
     private Stream<FaultRecord> faultsBefore() {
-        return run.injected().stream().filter(fault -> fault.injectedNanos() <= sequence.seenNanos());
+        return run.injected().stream().filter(fault -> fault.effectNanos() <= sequence.seenNanos());
     }
 
     private String symptom() {
-        Fingerprint fingerprint = run.fingerprint();
-        String summary = Sighting.of(run.example()).replaceAll("\\.$", "");
+        ViolationHeadline headline = ViolationHeadline.of(run.check(), run.example());
         // Where no request shows it, the summary quotes the log, and that is what people search for.
-        boolean quotes = summary.length() <= TITLE_MAX || run.example().calls().isEmpty();
-        return SYMPTOMS.getOrDefault(fingerprint.what(), quotes ? DraftText.cut(summary, TITLE_MAX)
-                : fingerprint.what().replace('-', ' ') + " (" + fingerprint.promise() + ")");
+        if (run.example().calls().isEmpty()) {
+            return DraftText.cut(Sighting.of(run.example()).replaceAll("\\.$", ""), TITLE_MAX);
+        }
+        return run.example().cycle().isEmpty() ? headline.clause() : headline.name();
     }
 
     private static String duplicate(KnownBug bug) {
@@ -136,7 +114,7 @@ final class IssueDraft {
         if (fault.target().size() != 1) {
             return fault.target().size() == run.scenario().cluster().nodes() ? "all nodes" : "several nodes";
         }
-        boolean leads = run.leaderAt(fault.injectedNanos()).filter(fault.target()::contains).isPresent();
+        boolean leads = run.leaderAt(fault.effectNanos()).filter(fault.target()::contains).isPresent();
         return run.scenario().cluster().nodes() == 1 ? "the only node" : leads ? "the " + terms.leader() : "a node";
     }
 

@@ -58,7 +58,7 @@ public record CampaignRun(String name, String scenario, String target, long seed
     CampaignRun judged(Judgement judgement) {
         List<String> broken = Violation.of(judgement).stream().map(violation -> violation.fingerprint().toString()).toList();
         long millis = judgement.run().get("durationMillis") instanceof Number number ? number.longValue() : 0;
-        return new CampaignRun(name, scenario, target, seed, shard, Ending.of(judgement.verdict()), Headline.of(judgement).sentence(),
+        return new CampaignRun(name, scenario, target, seed, shard, Ending.of(judgement), Headline.of(judgement).sentence(),
                 String.valueOf(judgement.run().getOrDefault("started", "")), millis, broken, new Provenance(judgement.run()).skippedFaults());
     }
 

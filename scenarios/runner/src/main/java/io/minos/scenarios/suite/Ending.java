@@ -1,7 +1,7 @@
 package io.minos.scenarios.suite;
 
 import com.fasterxml.jackson.annotation.JsonValue;
-import io.minos.checker.verdict.Verdict;
+import io.minos.checker.verdict.Judgement;
 import java.util.Locale;
 
 /** How a run of a campaign ended. The later ones here dominate: a campaign ends as the worst of its runs. */
@@ -22,8 +22,9 @@ public enum Ending {
         this.exitCode = exitCode;
     }
 
-    static Ending of(Verdict verdict) {
-        return valueOf(verdict.name());
+    /** Returns how a run with this judgement has ended. */
+    public static Ending of(Judgement judgement) {
+        return judgement.failed() ? FAILED : valueOf(judgement.verdict().name());
     }
 
     public int exitCode() {

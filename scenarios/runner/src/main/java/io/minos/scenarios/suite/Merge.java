@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
  */
 public final class Merge {
     /** An INVALID stays one, however often the same run has passed elsewhere. */
-    private static final Comparator<RecordedRun> WORST_FIRST = Comparator.<RecordedRun, Ending>comparing(run -> Ending.of(run.judgement().verdict())).reversed()
+    private static final Comparator<RecordedRun> WORST_FIRST = Comparator.<RecordedRun, Ending>comparing(run -> Ending.of(run.judgement())).reversed()
             .thenComparing(run -> run.fact("started")).thenComparing(RecordedRun::directory);
 
     private record Source(Path directory, CampaignState campaign) {}

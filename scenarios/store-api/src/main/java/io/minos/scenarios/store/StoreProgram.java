@@ -222,9 +222,9 @@ public interface StoreProgram {
         return false;
     }
 
-    /** Returns whether the store logs the stack traces of exceptions that it handles, so that they show no crash. */
+    /** Returns whether a stack trace outside a crash is only a note. A store that returns false declares that each is a bug. */
     default boolean logsRoutineStackTraces() {
-        return false;
+        return true;
     }
 
     /** Returns whether its nodes use the certificates of {@link NodePlace#tls}, for clients and for peers. */

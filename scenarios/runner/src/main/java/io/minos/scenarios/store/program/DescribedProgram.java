@@ -25,6 +25,11 @@ record DescribedProgram(Programs programs) implements StoreProgram {
     private static final Pattern VERSION_NUMBER = Pattern.compile("\\d++(\\.\\d++)++([-+][\\w.+-]*\\w)?");
 
     @Override
+    public boolean logsRoutineStackTraces() {
+        return !programs.noStackTraces();
+    }
+
+    @Override
     public String name() {
         return programs.name();
     }

@@ -52,6 +52,11 @@ public record ReferenceNode(List<String> command) implements EtcdProgram {
         return Version.ofNode();
     }
 
+    @Override
+    public boolean logsRoutineStackTraces() {
+        return false;
+    }
+
     /** Returns the node's own jars in the checkout or package whose launcher starts it; none for other commands. */
     @Override
     public List<Path> files() {

@@ -137,12 +137,6 @@ record ZooKeeperProgram(Installation installation) implements StoreProgram {
         return true;
     }
 
-    /** ZooKeeper logs a stack trace for every connection that breaks. */
-    @Override
-    public boolean logsRoutineStackTraces() {
-        return true;
-    }
-
     @Override
     public StoreNodes nodes(List<NodePlace> places, Predicate<String> runs, Journal journal) {
         return new ZooKeeperNodes(places, runs);
