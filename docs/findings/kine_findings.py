@@ -8,6 +8,7 @@
     kine_findings.py skipped-events ADDRESS OTHER_ADDRESS OTHER_PID
 
 An address is HOST:PORT of a kine or etcd that may be written to and compacted. The exit code is 1 if the bug showed.
+All but skipped-events are races, which one attempt can miss; the exit code is then 2.
 """
 
 import os
@@ -15,6 +16,7 @@ import queue
 import signal
 import sys
 import time
+import traceback
 import uuid
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
@@ -169,16 +171,22 @@ def refused_create(address: str) -> bool:
     return bool(refused)
 
 
+def race(showed: bool) -> int:
+    if not showed:
+        print("this bug is a race, and one attempt is too small a sample to rule it out")
+    return 1 if showed else 2
+
+
 def main(arguments: list[str]) -> int:
     match arguments:
         case ["lost-put", address]:
-            return int(lost_put(address))
+            return race(lost_put(address))
         case ["incomplete-list", address]:
-            return int(incomplete_list(address))
+            return race(incomplete_list(address))
         case ["progress-goes-back", address]:
-            return int(progress_goes_back(address))
+            return race(progress_goes_back(address))
         case ["refused-create", address]:
-            return int(refused_create(address))
+            return race(refused_create(address))
         case ["skipped-events", address, other, other_pid]:
             return int(skipped_events(address, other, other_pid))
     print(__doc__, file=sys.stderr)
@@ -186,4 +194,8 @@ def main(arguments: list[str]) -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(main(sys.argv[1:]))
+    try:
+        sys.exit(main(sys.argv[1:]))
+    except Exception:  # noqa: BLE001 - Python would exit with 1, which means that the bug showed.
+        traceback.print_exc()
+        sys.exit(2)

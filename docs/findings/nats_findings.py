@@ -6,7 +6,7 @@
     nats_findings.py NATS_SERVER crash s2|none
 
 It starts three servers on loopback, and removes them in the end. The exit code is 1 if a refused update was applied,
-or if the bucket does not come back after the crash.
+or if the bucket does not come back after the crash. It is 2 if the race of the update was missed.
 """
 
 import asyncio
@@ -16,6 +16,7 @@ import subprocess
 import sys
 import tempfile
 import time
+import traceback
 import urllib.request
 from collections.abc import Awaitable, Callable
 from pathlib import Path
@@ -117,7 +118,8 @@ async def refused_update(cluster: Cluster) -> int:
               f" and the key is {entry.value.decode()} at revision {entry.revision}")
         if "wrong last sequence" in str(outcome) and entry.value == b"new":
             return 1
-    return 0
+    print(f"this bug is a race, and {ELECTIONS} elections are too small a sample to rule it out")
+    return 2
 
 
 async def slow_catch_up(cluster: Cluster, uncommitted: int) -> int:
@@ -198,4 +200,8 @@ def main(arguments: list[str]) -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(main(sys.argv[1:]))
+    try:
+        sys.exit(main(sys.argv[1:]))
+    except Exception:  # noqa: BLE001 - Python would exit with 1, which means that the bug showed.
+        traceback.print_exc()
+        sys.exit(2)
