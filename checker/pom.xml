@@ -11,6 +11,18 @@
   </dependencies>
   <build><plugins>
     <plugin><artifactId>maven-surefire-plugin</artifactId><configuration><forkCount>2</forkCount></configuration></plugin>
+    <!-- BridgeTest loads Clojure as users do, apart from its own class path. -->
+    <plugin><artifactId>maven-dependency-plugin</artifactId>
+      <executions><execution><phase>process-test-resources</phase><goals><goal>copy</goal></goals><configuration>
+        <skip>${skipTests}</skip>
+        <outputDirectory>${project.build.directory}/clojure</outputDirectory>
+        <artifactItems>
+          <artifactItem><groupId>org.clojure</groupId><artifactId>clojure</artifactId><version>1.12.4</version></artifactItem>
+          <artifactItem><groupId>org.clojure</groupId><artifactId>spec.alpha</artifactId><version>0.5.238</version></artifactItem>
+          <artifactItem><groupId>org.clojure</groupId><artifactId>core.specs.alpha</artifactId><version>0.4.74</version></artifactItem>
+          <artifactItem><groupId>org.clojure</groupId><artifactId>tools.logging</artifactId><version>1.3.0</version></artifactItem>
+        </artifactItems>
+      </configuration></execution></executions></plugin>
   </plugins></build>
 
   <profiles>

@@ -137,7 +137,7 @@ class KnossosTest {
     }
 
     /** Up to eight operations of a few clients, about one in five of unknown outcome. */
-    private static List<Span<Action>> history(RandomGenerator random) {
+    static List<Span<Action>> history(RandomGenerator random) {
         List<Span<Action>> spans = new ArrayList<>();
         int size = 2 + random.nextInt(7);
         for (int i = 0; i < size; i++) {
