@@ -192,8 +192,8 @@
         <plugin><artifactId>maven-javadoc-plugin</artifactId><version>3.12.0</version>
           <configuration>
             <doclint>none</doclint><quiet>true</quiet><notimestamp>true</notimestamp>
-            <!-- what protoc makes: hundreds of classes, and nothing to read -->
-            <excludePackageNames>io.minos.etcd.api</excludePackageNames>
+            <!-- what protoc makes: hundreds of classes, and nothing to read; and what is not API -->
+            <excludePackageNames>io.minos.etcd.api,*.internal,*.internal.*</excludePackageNames>
             <additionalJOptions><additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption><additionalJOption>-J-XX:+UseSerialGC</additionalJOption></additionalJOptions>
           </configuration></plugin>
         <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version></plugin>

@@ -9,9 +9,11 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -38,6 +40,29 @@ class ReleasedApiTest {
         try (Stream<Path> files = Files.list(Path.of("releases"))) {
             return files.sorted().toList();
         }
+    }
+
+    private static List<String> supported() throws IOException {
+        return Files.readAllLines(Path.of("../../docs/supported-types.txt")).stream()
+                .filter(line -> !line.isEmpty() && !line.startsWith("#")).toList();
+    }
+
+    @Test
+    void a_new_public_type_is_supported_or_internal() throws IOException {
+        Set<String> added = Signatures.publicTypes(current);
+        for (Path release : releases()) {
+            added.removeAll(Signatures.publicTypes(release));
+        }
+        List<String> supported = supported();
+        added.removeIf(name -> supported.contains(name.replaceFirst("\\$.*", "")));
+
+        assertThat(added).as("new public types: make them package-private, move them to a package named internal,"
+                + " or list them in docs/supported-types.txt").isEmpty();
+    }
+
+    @Test
+    void every_supported_type_is_public() throws IOException {
+        assertThat(supported()).doesNotHaveDuplicates().isSubsetOf(Signatures.publicTypes(current));
     }
 
     @ParameterizedTest

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -61,6 +63,16 @@ final class Signatures {
         return signatures.jar();
     }
 
+    /** Returns the names of the types in such a jar that are API, nested ones with a dollar sign. */
+    static Set<String> publicTypes(Path jar) throws IOException {
+        var signatures = new Signatures();
+        try (FileSystem files = FileSystems.newFileSystem(jar)) {
+            signatures.read(files.getPath("/"));
+        }
+        return signatures.classes.values().stream().filter(signatures::isApi).map(ClassFile::getName)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
     private void read(Path root) throws IOException {
         try (Stream<Path> files = Files.walk(root)) {
             for (Path file : files.filter(path -> path.toString().endsWith(".class")).toList()) {
@@ -72,16 +84,20 @@ final class Signatures {
         }
     }
 
-    /** A public type inside a package-private one is not API. What protoc generates is left to the wire schema. */
+    /**
+     * A public type inside a package-private one is not API, and neither is a package named {@code internal}. What protoc
+     * generates is left to the wire schema.
+     */
     private boolean isApi(ClassFile type) {
         String name = type.getName();
-        if (isGenerated(type)) {
+        if (isGenerated(type) || name.contains(".internal.")) {
             return false;
         }
         if (type.getInnerAccessFlags() == -1) {
             return AccessFlag.isPublic(type.getAccessFlags());
         }
-        return (type.getInnerAccessFlags() & VISIBLE) != 0 && isApi(classes.get(name.substring(0, name.lastIndexOf('$'))));
+        ClassFile outer = classes.get(name.substring(0, name.lastIndexOf('$')));
+        return (type.getInnerAccessFlags() & VISIBLE) != 0 && outer != null && isApi(outer);
     }
 
     private static boolean isGenerated(ClassFile type) {
