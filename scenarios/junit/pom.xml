@@ -35,6 +35,6 @@
           <checksum file="${inside}/distribution.zip" algorithm="SHA-256" fileext=".sha256"/>
         </target></configuration></execution>
       </executions></plugin>
-    <plugin><artifactId>maven-javadoc-plugin</artifactId><configuration><excludePackageNames>io.minos.junit.port,io.minos.junit.harness</excludePackageNames></configuration></plugin>
+    <plugin><artifactId>maven-javadoc-plugin</artifactId><configuration><excludePackageNames>io.minos.junit.port,io.minos.junit.harness,*.internal,*.internal.*</excludePackageNames></configuration></plugin>
   </plugins></build>
 </project>

@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +60,7 @@ class HtmlReportTest {
     }
 
     @Test
+    @Tag("long")
     void the_page_does_not_grow_with_the_number_of_operations() throws Exception {
         Sample sample = SampleRuns.large(2, 6_500, false);
         assertThat(sample.events()).hasSizeGreaterThan(200_000);

@@ -22,10 +22,12 @@ import java.util.Random;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uses the timelines of Minos's own runs. */
+@Tag("programs")
 class TimelineBrowserTest extends TimelineFixture {
     private static final String HOSTILE = "</script><img src=//a.invalid/x onerror=window.hacked=1><!--\u202e";
     private static final Map<String, Supplier<Stream<String>>> LOGS = Map.of(

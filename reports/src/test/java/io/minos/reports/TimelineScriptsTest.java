@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs TypeScript's checker and ESLint over the timeline's scripts. {@code ./minos test} installs both. */
+@Tag("programs")
 class TimelineScriptsTest {
     private static final Path INSTALLED = Path.of("target/npm");
     private static final Path SETTINGS = Path.of("src/test/javascript");

@@ -11,6 +11,7 @@ import io.minos.checker.history.Quantity;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.txn.Phenomenon;
 import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -45,18 +46,31 @@ public final class EnoughEvidence implements Check {
     public CheckResult check(History history, Budget budget) {
         Ruling ruling = new Ruling(name(), "The run has enough evidence for a verdict: completed reads and writes of every workload, during the faults and after them, and a final read of all changed keys from every node.", history);
         LoadRequests load = LoadRequests.of(history);
-        long ok = load.all().stream().filter(Operation::ok).count();
-        if (ok == 0) ruling.doubt("no operation was answered");
-        else if (load.all().stream().noneMatch(LoadRequests::wrote)) ruling.doubt("no write succeeded");
-        byKeys(history, load.all(), ruling);
-        load.byWorkload().forEach((workload, requests) -> planned(workload, requests, ruling));
-        byKind("", load.all(), ruling);
+        long ok = requests(history, load, ruling);
         uncheckable(history, load.all(), ruling);
         String duringFaults = new FaultCoverage(history, load.all(), ruling).check();
         boolean readInTheEnd = FinalReads.areDue(history);
         if (readInTheEnd) finalReads(history, ruling);
         ruling.fact("answered", ok);
         return ruling.result(Quantity.of(ok, "answered operation") + duringFaults + (readInTheEnd ? ", and final reads of all changes from every node" : ""));
+    }
+
+    /** Returns whether a load that is still going on has had the responses that this check demands of each workload. */
+    public static boolean isInLoad(History soFar) {
+        Ruling ruling = new Ruling(NAME, "", soFar);
+        requests(soFar, LoadRequests.of(soFar), ruling);
+        return ruling.result("").verdict() == Verdict.VALID;
+    }
+
+    /** Returns how many requests succeeded. */
+    private static long requests(History history, LoadRequests load, Ruling ruling) {
+        long ok = load.all().stream().filter(Operation::ok).count();
+        if (ok == 0) ruling.doubt("no operation was answered");
+        else if (load.all().stream().noneMatch(LoadRequests::wrote)) ruling.doubt("no write succeeded");
+        byKeys(history, load.all(), ruling);
+        load.byWorkload().forEach((workload, requests) -> planned(workload, requests, ruling));
+        byKind("", load.all(), ruling);
+        return ok;
     }
 
     /** Registers, sets and transactions are known by what is done to their keys, also in a history that names no workloads. */

@@ -11,6 +11,7 @@ import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
 import java.util.List;
 import java.util.StringJoiner;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Cycles that a model allows can join thousands of transactions into one component, and must hide no other cycle. */
@@ -49,6 +50,7 @@ class LargeComponentTest {
     }
 
     @Test
+    @Tag("long")
     void a_search_for_a_forbidden_cycle_that_gives_up_is_unknown() {
         // Each transaction is in a long fork. Only a search through all later ones shows that it is in no G-single.
         StringJoiner line = new StringJoiner(" | ");

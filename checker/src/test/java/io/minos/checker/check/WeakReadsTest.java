@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Holds the checks of weak reads against enumeration, and against long histories of a store with lagging replicas. */
@@ -107,6 +108,7 @@ class WeakReadsTest {
     }
 
     @Test
+    @Tag("long")
     void a_replica_that_goes_back_in_time_is_found_and_shown_in_a_few_operations() {
         CheckResult result = order(Notation.history(lagging(new SplittableRandom(1), true)));
 

@@ -27,12 +27,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The operations against the real etcd: what it answers, in the history's words. Skipped where there is none. */
 @Timeout(60)
+@Tag("programs")
 class EtcdStoreTest {
     @TempDir
     static Path directory;

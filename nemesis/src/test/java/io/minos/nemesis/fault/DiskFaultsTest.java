@@ -18,12 +18,14 @@ import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Disks that fail under a real process, and what proves it. */
 @Timeout(120)
+@Tag("programs")
 final class DiskFaultsTest {
     private static final String SYNCS = "while :; do sync \"$0\"; sleep 0.02; done";
 

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Faults between hosts that are network namespaces. Nobody listens there: who is refused has been there. Skipped unless root may make them. */
 @Timeout(60)
+@Tag("programs")
 class HostFaultsTest {
     private static final Duration WITHIN = Duration.ofSeconds(1);
     private static final Target FIRST = Target.parse("n1");

@@ -22,12 +22,14 @@ import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Faults on hosts that Minos stops reaching. The hosts are network namespaces, so this needs root. */
 @Timeout(90)
+@Tag("programs")
 class LostHostTest {
     private static final List<Way> FIRST_TO_SECOND = List.of(new Way("n1", "n2"));
 

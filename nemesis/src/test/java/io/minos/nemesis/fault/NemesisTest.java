@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -348,6 +349,7 @@ final class NemesisTest {
 
     /** The probes succeed in each case. Each fault waits 3 s for traffic, so there is one of each class. */
     @Test
+    @Tag("long")
     void a_network_fault_that_no_traffic_runs_into_has_no_effect() {
         for (FaultKind kind : List.of(FaultKind.PARTITION, FaultKind.LATENCY, FaultKind.RESET)) {
             ActiveFault fault = nemesis.inject(spec(kind, "n1"));
@@ -474,6 +476,7 @@ final class NemesisTest {
     }
 
     @Test
+    @Tag("long")
     void a_network_nemesis_that_does_nothing_has_no_evidence() throws Exception {
         fabric.close();
         try (IdleToxiproxy idle = new IdleToxiproxy(toxiproxy.uri())) {

@@ -3,7 +3,9 @@ package io.minos.nemesis.network;
 import io.minos.nemesis.testkit.RealToxiproxy;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 
+@Tag("programs")
 final class RealToxiproxyFabricTest extends FabricContract {
     private @Nullable RealToxiproxy toxiproxy;
 

@@ -5,8 +5,10 @@ import java.net.URI;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 
 /** Keeps the contract honest: what it says of Toxiproxy is true of Toxiproxy. */
+@Tag("programs")
 final class RealToxiproxyTest extends ToxiproxyContract {
     private static @Nullable RealToxiproxy server;
 

@@ -6,6 +6,7 @@ import io.minos.reports.SharedBrowser;
 import io.minos.reports.browser.Chromium;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The pages as a browser has them; skipped without Chromium. */
 @Timeout(120)
 @ExtendWith(SharedBrowser.class)
+@Tag("programs")
 class BrowserTest {
     private static final String FITS = "document.documentElement.scrollWidth <= innerWidth";
     private static final String PAPER = "getComputedStyle(document.body).backgroundColor";

@@ -22,8 +22,10 @@ import io.minos.etcd.api.PutRequest;
 import io.minos.etcd.api.RangeRequest;
 import io.minos.etcd.api.RequestOp;
 import io.minos.etcd.api.TxnRequest;
+import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.attach.Access;
 import io.minos.scenarios.cluster.PlainCluster;
+import io.minos.scenarios.process.Question;
 import io.minos.scenarios.store.Stores;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -36,6 +38,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +47,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A cluster of the real etcd that others started and use. Skipped where there is none. */
 @Timeout(150)
+@Tag("programs")
+@UntilEvidence
 class AttachTest {
     private static final int FOREIGN_KEYS = 500;
     private static final int KEYS_PER_TXN = 100;
@@ -191,6 +196,16 @@ class AttachTest {
         } finally {
             minos.destroyForcibly();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"etcd_watch_start.py", "etcd_watch_prev_kv.py"})
+    void a_script_for_a_rare_bug_says_when_its_sample_is_too_small(String script) throws Exception {
+        Question.Ended ended = Question.run(List.of("/usr/bin/python3", "-B", Manual.ROOT.resolve("docs/findings").resolve(script).toString(),
+                cluster.endpoints().get(0).replace("http://", ""), "0"), Duration.ofMinutes(1));
+
+        assertThat(ended.status()).as(ended.text()).hasValue(2);
+        assertThat(ended.text()).contains("too few to tell");
     }
 
     @Test

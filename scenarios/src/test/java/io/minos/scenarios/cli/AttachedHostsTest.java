@@ -11,6 +11,7 @@ import io.minos.client.Outcome;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.network.NameServer;
 import io.minos.nemesis.network.Namespaces;
+import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.process.Pause;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -25,12 +26,15 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An etcd that others have started on hosts of its own, which are network namespaces. Skipped unless root may make them. */
 @Timeout(150)
+@Tag("programs")
+@UntilEvidence
 class AttachedHostsTest {
     @TempDir
     static Path directory;

@@ -9,11 +9,13 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(180)
+@Tag("programs")
 class BenchMutationsCommandTest {
     @TempDir
     Path directory;
@@ -25,7 +27,7 @@ class BenchMutationsCommandTest {
         String run = directory.resolve("run").toString();
         List<String> record = TrueRuns.all("etcd", directory).stream().filter(command -> command.name().equals("maelstrom kafka, partitioned"))
                 .findFirst().orElseThrow().arguments();
-        assertThat(minos(Stream.concat(record.stream(), Stream.of("--seed", "1", "--out", run)).toArray(String[]::new))).as("%s", output).isIn(0, 2);
+        assertThat(minos(Stream.concat(record.stream(), Stream.of("--seed", "1", "--out", run)).toArray(String[]::new))).as("%s", output).isZero();
 
         assertThat(minos("bench", "mutations", run)).as("%s", output).isZero();
 

@@ -8,6 +8,7 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.nemesis.process.Commands;
 import io.minos.reports.Caveats;
+import io.minos.scenarios.UntilEvidence;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -18,12 +19,15 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The example's n2 passes requests on to the address that it is given for n1. Here that is n1's real one. */
 @Timeout(240)
+@Tag("programs")
+@UntilEvidence
 class BypassRestartTest {
     private static final String EXAMPLE = Manual.ROOT.resolve("examples/http-store").toAbsolutePath().toString();
 

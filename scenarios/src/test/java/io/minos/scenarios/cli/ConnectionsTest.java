@@ -2,6 +2,7 @@ package io.minos.scenarios.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.ScenarioText;
@@ -11,6 +12,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The protocol of the clients, and TLS. */
 @Timeout(300)
+@Tag("programs")
+@UntilEvidence
 class ConnectionsTest {
     private static final String SCENARIO = """
             name: connections

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.Operation;
 import io.minos.checker.verdict.Verdict;
+import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.process.Question;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -13,6 +14,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The example of a store behind an adapter, with and without its bug. */
 @Timeout(120)
+@Tag("programs")
+@UntilEvidence
 class HttpStoreTest {
     @TempDir
     Path directory;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
-import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.IoActivity;
 import io.minos.nemesis.fault.IoPoints;
+import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.hunt.HuntSubject;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The command line of a hunt, and one hunt on real processes. */
 @Timeout(400)
+@UntilEvidence
 class HuntCommandTest {
     @TempDir
     Path directory;
@@ -100,8 +102,8 @@ class HuntCommandTest {
                 .map(Map.Entry::getKey).containsOnly("all", "the adapter");
     }
 
-    /** An overloaded machine may make the run UNKNOWN, which is as good here. */
     @Test
+    @Tag("long")
     void a_drawn_run_is_an_ordinary_run_that_can_be_replayed_and_merged() throws IOException {
         Path out = directory.resolve("hunt");
         Path scenario = out.resolve("runs/hunt-2/scenario.yaml");
@@ -111,7 +113,7 @@ class HuntCommandTest {
 
         int exit = minos("hunt", oneNode, "--runs", 1, "--seed", 2, "--shrink", "0s", "--out", out);
 
-        assertThat(exit).as(printed).isIn(Verdict.VALID.exitCode(), Verdict.UNKNOWN.exitCode());
+        assertThat(exit).as(printed).isZero();
         assertThat(printed).contains("seed 2  ", "never reached").doesNotContain("node-logs  ");
         assertThat(scenario.resolveSibling(DrawnRuns.TRANSCRIPT)).content().contains("node-logs  ");
         if (FaultKind.IO_POINT.missing().isEmpty()) {

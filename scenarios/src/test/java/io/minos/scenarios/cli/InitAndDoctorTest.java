@@ -10,6 +10,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code init} writes, and what {@code doctor} says of it, before and after mistakes are put into it. */
 @Timeout(300)
+@Tag("programs")
 class InitAndDoctorTest {
     @TempDir
     Path directory;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.checker.verdict.Verdict;
+import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.process.Question;
 import java.io.File;
 import java.io.IOException;
@@ -16,12 +17,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The example of a store that Minos speaks to by classes of somebody else's, and the page that builds it. */
 @Timeout(120)
+@Tag("programs")
+@UntilEvidence
 class JavaStoreTest {
     private static final Path EXAMPLE = Manual.ROOT.resolve("examples/java-store/src/main/java/com/example");
     private static final String STORE = Manual.ROOT.resolve("examples/http-store/store.py").toString();

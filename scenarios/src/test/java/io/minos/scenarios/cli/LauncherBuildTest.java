@@ -161,7 +161,7 @@ class LauncherBuildTest {
 
         assertThat(checkout.home().resolve("niceness")).hasContent("19");
         assertThat(checkout.builds()).containsSubsequence("-B -q -pl .,.ci/lint verify -Dlint.skip",
-                "-B -ntp verify -Dlint.skip");
+                "-B -ntp -T2 verify -Dlint.skip");
     }
 
     @Test
@@ -173,10 +173,28 @@ class LauncherBuildTest {
         assertThat(ended.err()).contains("the tests passed, but the lint failed");
     }
 
-    /** Runs {@code ./minos test} as an ordinary user, for whom it installs nothing. */
+    @Test
+    void the_plain_tests_install_nothing_and_record_the_seconds_of_each_class() throws Exception {
+        ProcessBuilder launcher = checkout.launcher("", "test");
+        launcher.environment().put("MAVEN_DOES", "sleep 0.05; mkdir -p scenarios/target/surefire-reports; printf '%s\\n'"
+                + " 'Tests run: 1, Skipped: 0, Time elapsed: '{'0.5 s -- in a.QuickTest','12.0 s -- in a.SlowTest'}"
+                + " >scenarios/target/surefire-reports/a.txt");
+
+        Ended ended = MadeUpCheckout.end(launcher.start());
+
+        assertThat(ended.code()).as(ended.err()).isZero();
+        assertThat(ended.err()).doesNotContain("install");
+        assertThat(checkout.builds()).last().asString().contains("-DexcludedGroups=programs,builds,long");
+        assertThat(checkout.home().resolve("target/test-seconds.txt")).hasContent("12.0 a.SlowTest\n0.5 a.QuickTest");
+    }
+
+    /** Runs {@code ./minos test --all} as an ordinary user, for whom it installs nothing. */
     private Ended test(String mavenDoes) throws Exception {
         Files.writeString(checkout.home().resolve("bin/id"), "#!/bin/sh\necho 1000\n").toFile().setExecutable(true);
-        ProcessBuilder launcher = checkout.launcher("", "test");
+        for (String installer : List.of("micromamba", "go", "npm")) {
+            Files.writeString(checkout.home().resolve("bin").resolve(installer), "#!/bin/sh\nexit 1\n").toFile().setExecutable(true);
+        }
+        ProcessBuilder launcher = checkout.launcher("", "test", "--all");
         launcher.environment().put("MAVEN_DOES", mavenDoes);
         return MadeUpCheckout.end(launcher.start());
     }

@@ -15,12 +15,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes of a few lines of Python. */
 @Timeout(60)
+@Tag("programs")
 class MaelstromCommandTest {
     /** Answers what the last lines say; {@code hand} sends a message on. */
     private static final String NODE = """

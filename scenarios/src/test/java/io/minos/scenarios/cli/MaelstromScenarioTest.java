@@ -10,6 +10,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The counter of {@code examples/maelstrom}, named in a scenario file. */
 @Timeout(180)
+@Tag("programs")
 class MaelstromScenarioTest {
     private static final Path COUNTER = Manual.ROOT.resolve("examples/maelstrom/counter.py");
     /** Triggered by operations, so that an overloaded machine has acknowledged adds before the kill too. */

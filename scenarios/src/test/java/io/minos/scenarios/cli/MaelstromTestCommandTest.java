@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import picocli.CommandLine;
 
 /** Maelstrom's own command line. */
 @Timeout(90)
+@Tag("programs")
 class MaelstromTestCommandTest {
     /** Keeps what it is told; with the argument {@code -relay} it tells the others once. Its lines end with CR. */
     private static final String BROADCAST = """

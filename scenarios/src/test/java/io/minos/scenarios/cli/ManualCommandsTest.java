@@ -1,7 +1,6 @@
 package io.minos.scenarios.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.minos.node.config.Invocation;
 import io.minos.node.config.NodeConfig;
@@ -27,6 +26,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,8 +78,9 @@ class ManualCommandsTest {
      */
     private static final Map<String, String> STAND_INS = table(
             "^run(?!.*--dry-run)", "run --dry-run",
+            "^sim --", "sim smoke --",
             "^sim (?!mutants)", "sim --seconds-simulated 2 ",
-            "--until-failure --time-limit 10m", "--until-failure --seed 1 --time-limit 300ms",
+            "--until-failure --time-limit 10m", "--until-failure --seeds 1..2 --time-limit 10m",
             "1\\.\\.(1000|600)", "1..2",
             "/opt/etcd-3\\.\\d/etcd", "/bin/true",
             "(examples|docs)/", "../$1/",
@@ -101,19 +102,25 @@ class ManualCommandsTest {
     private static final Map<String, String> FILES = Map.of(
             "small.yaml", "name: small\nduration: 2s\nseed: 7\nworkloads: [{kind: register}]\nfaults: [{kind: kill, at: 500ms, for: 500ms}]\n",
             "policy.yaml", "scenarios: [small]\n",
-            "judged/run/result.json", "{\"formatVersion\": 1, \"verdict\": \"valid\", \"reason\": \"\", \"run\": {\"scenario\": \"small\"}, "
+            "judged/run/result.json", "{\"formatVersion\": 1, \"verdict\": \"valid\", \"reason\": \"\", \"run\": {\"scenario\": \"small\", "
+                    + "\"target\": \"etcd\", \"targetVersion\": \"3.6.17\"}, "
                     + "\"checks\": [{\"check\": \"set\", \"promise\": \"\", \"verdict\": \"valid\", \"reason\": \"\"}], \"availability\": {}, \"counts\": {}}",
             "registers.edn", "{:process 0, :type :invoke, :f :write, :value 1}\n{:process 0, :type :ok, :f :write, :value 1}\n",
-            "lists.edn", "{:process 0, :type :ok, :f :txn, :value [[:append :x 1] [:r :x [1]]]}\n",
-            "registers.json", "[{\"process\": 0, \"type\": \"ok\", \"f\": \"txn\", \"value\": [[\"w\", \"x\", 1], [\"r\", \"x\", 1]]}]\n",
+            "lists.edn", "{:process 0, :type :ok, :f :txn, :value [[:append :x 1]]}\n{:process 1, :type :ok, :f :txn, :value [[:r :x [1]]]}\n",
+            "registers.json", "[{\"process\": 0, \"type\": \"ok\", \"f\": \"txn\", \"value\": [[\"w\", \"x\", 1]]},"
+                    + " {\"process\": 1, \"type\": \"ok\", \"f\": \"txn\", \"value\": [[\"r\", \"x\", 1]]}]\n",
             "jepsen.log", "INFO  jepsen.util - 0 :invoke :read nil\nINFO  jepsen.util - 0 :ok :read 0\n",
             "run/history.jsonl", """
                     {"index":0,"time":0,"process":"runner","type":"info","f":"run","value":{"historyVersion":1}}
                     {"index":1,"time":1,"process":"0","type":"invoke","f":"write","value":{"key":"r/1","value":"v1"}}
                     {"index":2,"time":2,"process":"0","type":"ok","f":"write","value":{"key":"r/1","value":"v1"}}
+                    {"index":3,"time":3,"process":"0","type":"invoke","f":"read","value":{"key":"r/1"}}
+                    {"index":4,"time":4,"process":"0","type":"ok","f":"read","value":{"key":"r/1","kv":{"key":"r/1","value":"v1"}}}
                     """);
 
-    private static final Set<Integer> NOTHING_BROKEN = Set.of(0, 2);
+    /** By a word of a command, the program without which Minos refuses that command. */
+    private static final Map<String, String> PROGRAMS = table("consul", "consul", "mongodb", "mongod", "kine", "kine", "kubernetes/", "kube-apiserver",
+            "nats", "nats-server", "redis", "redis-server", "etcd|attach", "etcd");
     private static final Pattern MUTANT = Pattern.compile("--mutant (\\S+) ");
     private static final Pattern TEST = Pattern.compile("\\b\\w+Test\\b");
 
@@ -147,8 +154,11 @@ class ManualCommandsTest {
 
     @ParameterizedTest
     @MethodSource("run")
+    @Tag("programs")
     void it_runs(Command command) {
         assertThat(command.text()).startsWith(Manual.LAUNCHER);
+        PROGRAMS.entrySet().stream().filter(need -> command.text().matches("\\./minos run .*(" + need.getKey() + ").*"))
+                .forEach(need -> StoreRuns.assumeInstalled(need.getValue()));
         String line = command.text().substring(Manual.LAUNCHER.length()).replaceFirst(" > \\S+$", "");
         for (Map.Entry<String, String> standIn : STAND_INS.entrySet()) {
             line = line.replaceAll(standIn.getKey(), standIn.getValue());
@@ -158,8 +168,7 @@ class ManualCommandsTest {
 
         int code = Main.execute(words(line.replace("DIR/", directory + "/")), new PrintWriter(out), new PrintWriter(err));
 
-        assumeFalse(code == Main.USAGE && err.toString().matches("(?s).*(install it|apt install|needs root).*"), err::toString);
-        assertThat(code).as(line + "\n" + out + err).isIn(NOTHING_BROKEN);
+        assertThat(code).as(line + "\n" + out + err).isZero();
         assertThat(out.toString()).isNotBlank();
         assertThat(err.toString()).isEmpty();
     }

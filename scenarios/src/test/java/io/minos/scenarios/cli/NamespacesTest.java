@@ -5,16 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.scenarios.UntilEvidence;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The command line against an etcd with a network of its own. Skipped unless root may make them. */
 @Timeout(150)
+@Tag("programs")
+@UntilEvidence
 class NamespacesTest {
     private final StringWriter out = new StringWriter();
 

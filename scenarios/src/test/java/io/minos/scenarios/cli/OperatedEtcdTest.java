@@ -2,17 +2,21 @@ package io.minos.scenarios.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.scenarios.UntilEvidence;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Faults that start one more process of the real etcd. Skipped where there is none. */
 @Timeout(150)
+@Tag("programs")
+@UntilEvidence
 class OperatedEtcdTest {
     private final StringWriter out = new StringWriter();
 

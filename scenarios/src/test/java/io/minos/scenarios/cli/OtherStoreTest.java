@@ -6,6 +6,7 @@ import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.store.StoreKind;
 import io.minos.scenarios.store.toy.ToyKind;
 import java.io.PrintWriter;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A store that does not come with Minos. */
 @Timeout(120)
+@UntilEvidence
 class OtherStoreTest {
     @TempDir
     Path directory;

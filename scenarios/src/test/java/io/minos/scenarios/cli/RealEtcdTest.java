@@ -9,6 +9,7 @@ import io.minos.checker.known.KnownBugs;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.store.Stores;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -17,12 +18,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The command line against clusters of the real etcd. Skipped where there is none. */
 @Timeout(150)
+@Tag("programs")
+@UntilEvidence
 class RealEtcdTest {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();

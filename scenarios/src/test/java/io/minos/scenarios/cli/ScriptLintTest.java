@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Lints the project's Python, Go, Perl and shell scripts. {@code ./minos test} installs the tools. */
+@Tag("programs")
 class ScriptLintTest {
     private static final Path TOOLS = Manual.ROOT.resolve("target/python/bin");
     private static final Set<String> NOT_SOURCES = Set.of("target", "runs", ".git", "node_modules");

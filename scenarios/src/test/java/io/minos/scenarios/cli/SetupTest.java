@@ -23,7 +23,7 @@ class SetupTest {
     private Path prefix;
 
     /** Returns a package that can install itself. */
-    private static MadeUpCheckout installable(Path home) throws IOException {
+    static MadeUpCheckout installable(Path home) throws IOException {
         MadeUpCheckout made = MadeUpCheckout.packaged(home);
         Files.copy(Manual.ROOT.resolve("scenarios/distribution/setup"), home.resolve("lib/setup"));
         Files.writeString(home.resolve("lib/contents"), "README.md\nlib\nminos\n");

@@ -46,7 +46,7 @@ class SimCommandTest {
 
     @Test
     void a_seed_is_chosen_when_none_is_given() {
-        assertThat(execute("sim", "smoke", "--seconds-simulated", "2")).isBetween(0, 2);
+        execute("sim", "smoke", "--seconds-simulated", "2"); // No test can know the verdict of a seed that Minos chooses.
 
         List<String> lines = out.toString().lines().toList();
         assertThat(lines.get(0)).matches("SEED=\\d+").isEqualTo(lines.get(lines.size() - 1));
@@ -55,13 +55,13 @@ class SimCommandTest {
     @Test
     void every_event_goes_to_the_log_and_a_run_directory_is_kept_on_demand() throws IOException {
         Path log = directory.resolve("events.txt");
-        assertThat(execute("sim", "smoke", "--seed", "3", "--seconds-simulated", "3", "--log", log.toString(), "--keep", "--out", directory.toString())).isBetween(0, 2);
+        assertThat(execute("sim", "smoke", "--seed", "3", "--seconds-simulated", "3", "--log", log.toString(), "--keep", "--out", directory.toString())).as("%s", out).isZero();
 
         Path run = runs().get(0);
         assertThat(run.getFileName().toString()).startsWith("sim-").endsWith("-smoke-3");
         assertThat(Files.readAllLines(run.resolve(SimulationDirectory.EVENTS))).endsWith(Files.readAllLines(log).toArray(String[]::new));
-        assertThat(JudgementFile.read(run.resolve(Reports.RESULT)).verdict()).isNotEqualTo(Verdict.INVALID);
-        assertThat(execute("recheck", run.toString())).isBetween(0, 2);
+        assertThat(JudgementFile.read(run.resolve(Reports.RESULT)).verdict()).isEqualTo(Verdict.VALID);
+        assertThat(execute("recheck", run.toString())).as("%s", out).isZero();
     }
 
     @Test
@@ -77,7 +77,7 @@ class SimCommandTest {
 
     @Test
     void many_seeds_end_with_a_total() {
-        assertThat(execute("sim", "--seeds", "1..4", "--jobs", "2", "--seconds-simulated", "2", "--nodes", "3")).isBetween(0, 2);
+        assertThat(execute("sim", "--seeds", "1..4", "--jobs", "2", "--seconds-simulated", "2", "--nodes", "3")).as("%s", out).isZero();
 
         assertThat(out.toString().lines()).first().isEqualTo("SEEDS=1..4");
         assertThat(out.toString().lines()).last().isEqualTo("SEEDS=1..4");
@@ -86,7 +86,7 @@ class SimCommandTest {
 
     @Test
     void a_search_ends_with_its_time_when_nothing_fails() {
-        assertThat(execute("sim", "smoke", "--until-failure", "--seed", "1", "--time-limit", "1ms", "--seconds-simulated", "2", "--nodes", "1")).isBetween(0, 2);
+        assertThat(execute("sim", "smoke", "--until-failure", "--seed", "1", "--time-limit", "1ms", "--seconds-simulated", "2", "--nodes", "1")).as("%s", out).isZero();
 
         assertThat(out.toString()).startsWith("SEEDS=1..").contains("no guarantee was violated");
     }

@@ -10,10 +10,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Types the commands of the tutorial word for word. A comment gives the exit code where it is not 0. */
+@Tag("builds")
 class TutorialTest {
     static final Path PAGE = Path.of("docs", "tutorial.md");
     private static final Pattern EXIT_CODE = Pattern.compile("# exit code (\\d)$");

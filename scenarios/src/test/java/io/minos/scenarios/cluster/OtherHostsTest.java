@@ -11,6 +11,7 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Nemesis;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.process.ProcFs;
+import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.cli.StoreRuns;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Scenario;
@@ -23,12 +24,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes behind prefixes of commands: an ssh server of the test's own, and stand-ins for docker and kubectl that write down what they are told. */
 @Timeout(100)
+@Tag("programs")
+@UntilEvidence
 class OtherHostsTest {
     private static final String STAND_IN = """
             #!/bin/sh

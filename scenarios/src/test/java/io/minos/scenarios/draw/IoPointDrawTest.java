@@ -15,10 +15,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("long")
 final class IoPointDrawTest {
     private static final IoPoints LEARNED = new IoPoints(List.of(new Point(IoActivity.LOAD, "write", "wal/*", 5_000),
             new Point(IoActivity.LOAD, "unlink", "snap/*", 1), new Point(IoActivity.DEFRAGMENTATION, "rename", "db.*", 1)));

@@ -29,10 +29,12 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
 class ScenarioDrawTest {
-    private static final int SEEDS = 800;
+    private static final int SEEDS = 1_500;
     /** Drawing all seeds takes seconds, and many tests look at the same subject. */
     private static final Map<String, List<Scenario>> DRAWN = new HashMap<>();
 

@@ -136,7 +136,7 @@ final class EventMomentsTest {
     /** Repeats the step until a node is killed or the time is over, and returns the faults that never came. */
     private List<FaultSpec> play(String yaml, Duration time, Step step) throws IOException, InterruptedException {
         FaultSchedule schedule =
-                new FaultSchedule(faults(yaml), Faults.of(nemesis), ClusterState.UNKNOWN, time, new Progress());
+                new FaultSchedule(faults(yaml), Faults.of(nemesis), ClusterState.UNKNOWN, time, new Progress(), RunClock.SYSTEM);
         long endNanos = System.nanoTime() + time.toNanos();
         while (kill().isEmpty() && System.nanoTime() < endNanos) {
             step.run();

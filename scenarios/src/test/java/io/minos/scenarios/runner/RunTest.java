@@ -18,6 +18,7 @@ import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.reports.Reports;
+import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.runner.MemoryCluster.Lie;
@@ -47,6 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whole runs against a store in memory, which keeps its promises or does not. */
 @Timeout(120)
+@UntilEvidence
 class RunTest {
     private static final String WORKLOADS = """
             name: memory
@@ -70,19 +72,33 @@ class RunTest {
         assertThat(judgement.verdict()).isEqualTo(Verdict.VALID);
         assertThat(judgement.checks()).extracting(CheckResult::check).contains("serializable-reads", "session", "compaction", "membership");
         assertThat(directory.resolve("run")).isDirectoryContaining(file -> file.endsWith(Reports.HTML));
+        assertMissingLogsAreTold();
     }
 
     @Test
-    void a_store_whose_answers_get_lost_is_valid() throws Exception {
+    void a_load_that_awaits_its_evidence_goes_on_after_its_duration() throws Exception {
+        Scenario brief = scenario("duration: 1ms\n", "name: brief\nworkloads: [{kind: register}, {kind: set}, {kind: txn}]\nrate: 100\n");
+
+        Judgement judgement = run(brief, new MemoryCluster(), (recorder, random) -> new Idle());
+
+        assertThat(judgement.checks()).filteredOn(check -> check.check().equals("evidence")).singleElement()
+                .satisfies(check -> assertThat(check.verdict()).as(check.reason()).isEqualTo(Verdict.VALID));
+    }
+
+    @Test
+    void a_store_whose_answers_get_lost_is_valid_and_fail_fast_lets_its_load_end() throws Exception {
+        failFast = true;
         Judgement judgement = run(new MemoryCluster(Lie.LOST_ANSWER));
+        History history = HistoryReader.read(directory.resolve("run").resolve(Reports.HISTORY));
+        assertThat(history.notes(F.FAIL_FAST)).isEmpty();
+        assertTellsPhasesAndKeepsRules(history);
 
         assertThat(judgement.counts().info()).isPositive();
         assertThat(judgement.verdict()).as(judgement.reason()).isEqualTo(Verdict.VALID);
     }
 
-    @Test
-    void a_nodes_log_that_is_missing_or_empty_when_a_run_is_judged_again_is_told_and_not_taken_for_a_good_one() throws Exception {
-        run(new MemoryCluster());
+    /** A log that is missing or empty when the run is judged again is not taken for a good one. */
+    private void assertMissingLogsAreTold() throws Exception {
         Path run = directory.resolve("run");
         Path nodes = Files.createDirectory(run.resolve(RunLogs.NODES));
         Files.writeString(nodes.resolve("n1.log"), "raft: n1 became leader at term 2\n");
@@ -179,14 +195,6 @@ class RunTest {
         assertThat(HistoryReader.read(directory.resolve("run").resolve(Reports.HISTORY)).notes(F.FAIL_FAST)).isEmpty();
     }
 
-    @Test
-    void with_fail_fast_a_load_without_violations_goes_on_to_its_end() throws Exception {
-        failFast = true;
-        Judgement judgement = run(new MemoryCluster(Lie.LOST_ANSWER));
-
-        assertThat(judgement.verdict()).as(judgement.reason()).isEqualTo(Verdict.VALID);
-        assertThat(HistoryReader.read(directory.resolve("run").resolve(Reports.HISTORY)).notes(F.FAIL_FAST)).isEmpty();
-    }
 
     @Test
     void a_nemesis_that_does_nothing_does_not_pass() throws Exception {
@@ -197,26 +205,6 @@ class RunTest {
         assertThat(judgement.reason()).contains("no fault was injected");
     }
 
-    @Test
-    void a_fault_that_was_never_due_does_not_pass() throws Exception {
-        Judgement judgement = run(scenario("faults: [{kind: pause, target: n1, afterOperations: 1000000}]"), new MemoryCluster(),
-                (recorder, random) -> new Idle());
-
-        assertThat(judgement.verdict()).isEqualTo(Verdict.UNKNOWN);
-        assertThat(judgement.reason()).contains("pause");
-        assertThat(judgement.faults()).singleElement()
-                .satisfies(fault -> assertThat(fault.evidence()).singleElement().asString().contains("the load ended before it was due"));
-    }
-
-    @Test
-    void faults_are_injected_and_healed_at_their_times() throws Exception {
-        var idle = new Idle();
-        String faults = "{kind: kill, target: n2, at: 600ms}, {kind: pause, target: n1, at: 100ms, for: 200ms}, {kind: pause, target: n3, afterOperations: 3}";
-        run(scenario("faults: [" + faults + "]"), new MemoryCluster(), (recorder, random) -> idle);
-
-        assertThat(idle.calls).containsSubsequence("inject pause [n1]", "heal pause [n1]", "inject kill [n2]", "heal all");
-        assertThat(idle.calls).contains("inject pause [n3]").doesNotContain("heal kill [n2]").endsWith("heal all");
-    }
 
     @ParameterizedTest
     @ValueSource(strings = {F.WRITE, F.READ})
@@ -245,53 +233,7 @@ class RunTest {
                 .filteredOn(operation -> "no-leader".equals(operation.error())).hasSize(5);
     }
 
-    @Test
-    void the_load_goes_on_until_every_fault_has_had_its_turn_and_says_so() throws Exception {
-        var late = new Idle() {
-            private long askedFirstNanos;
-
-            /** Beyond the planned end of the load. */
-            @Override
-            public boolean hasTarget(FaultSpec spec) {
-                askedFirstNanos = askedFirstNanos == 0 ? System.nanoTime() : askedFirstNanos;
-                return System.nanoTime() - askedFirstNanos >= Duration.ofMillis(1300).toNanos();
-            }
-        };
-        run(scenario("faults: [{kind: kill, target: n2, at: 100ms, for: 100ms}, {kind: pause, target: n1, at: 300ms, for: 100ms}]"), new MemoryCluster(), (recorder, random) -> late);
-
-        assertThat(late.calls).containsExactly("inject kill [n2]", "heal kill [n2]", "inject pause [n1]", "heal pause [n1]", "heal all");
-        History history = HistoryReader.read(directory.resolve("run").resolve(Reports.HISTORY));
-        assertThat(history.notes(F.PHASE)).extracting(event -> event.value().get("name").asText()).startsWith("setup", "load", "overtime", "heal");
-    }
-
-    @Test
-    void a_repeated_fault_comes_again_and_never_overlaps_another_that_repeats() throws Exception {
-        var idle = new Idle();
-        String faults = "{kind: kill, target: n1, at: 50ms, every: 300ms, for: 100ms}, {kind: pause, target: n2, at: 50ms, every: 300ms, for: 50ms}";
-        run(scenario("faults: [" + faults + "]"), new MemoryCluster(), (recorder, random) -> idle);
-
-        assertThat(idle.calls).filteredOn("inject kill [n1]"::equals).hasSizeGreaterThan(1);
-        assertThat(idle.calls).filteredOn("inject pause [n2]"::equals).hasSizeGreaterThan(1);
-        for (int i = 0; i + 2 < idle.calls.size(); i += 2) {
-            assertThat(idle.calls.get(i + 1)).isIn("heal all", idle.calls.get(i).replace("inject", "heal"));
-        }
-    }
-
-    @Test
-    void a_repeated_fault_is_kept_back_while_it_has_no_target() throws Exception {
-        var idle = new Idle();
-        Judgement judgement = run(scenario("faults: [{kind: pause, target: gone, at: 50ms, every: 100ms, for: 50ms}]"), new MemoryCluster(),
-                (recorder, random) -> idle);
-
-        assertThat(idle.calls).containsExactly("inject pause [gone]", "heal pause [gone]", "heal all");
-        assertThat(judgement.faults()).isEmpty();
-    }
-
-    @Test
-    void the_history_tells_the_phases_and_keeps_to_the_harness_rules() throws Exception {
-        run(new MemoryCluster(Lie.LOST_ANSWER));
-
-        History history = HistoryReader.read(directory.resolve("run").resolve(Reports.HISTORY));
+    private static void assertTellsPhasesAndKeepsRules(History history) {
         assertThat(history.notes(F.PHASE)).extracting(event -> event.value().get("name").asText())
                 .containsExactly("setup", "load", "heal", "recovery", "final", "done");
         assertThat(history.run().get("seed").asLong()).isEqualTo(42);

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.ToDoubleFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The search against a store that fails, by a seeded chance, if a scenario has the cause of its bug. */
@@ -158,6 +159,7 @@ class ShrinkSearchTest {
     }
 
     @Test
+    @Tag("long")
     void a_cut_that_makes_the_bug_much_rarer_is_mostly_taken_back() {
         int keptByLuck = 0;
         int takenBack = 0;

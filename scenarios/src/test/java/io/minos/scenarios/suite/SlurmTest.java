@@ -18,10 +18,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The example for Slurm in a real Slurm of this test's own, on loopback. In place of Minos a script takes down what it is told. */
+@Tag("programs")
 class SlurmTest {
     private static final Path EXAMPLE = Path.of("..", "examples", "slurm.sbatch").toAbsolutePath().normalize();
     private static final String MINOS = "#!/bin/sh\necho \"$@\" >>words\nenv >env.$SLURM_ARRAY_TASK_ID\n";

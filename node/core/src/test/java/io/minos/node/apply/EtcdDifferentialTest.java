@@ -32,9 +32,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The same requests, valid and invalid, to a real etcd and to this state machine: the answers must be the same, errors too. */
+@Tag("programs")
 class EtcdDifferentialTest {
     private static final String VERSION = "3.4.23";
     private static final long SEED = Long.getLong("minos.seed", 20240607);

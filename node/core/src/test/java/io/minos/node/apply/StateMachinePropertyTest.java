@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Random requests, watches with slow readers, compactions and restarts from snapshots, against a {@link DumbTwin}: all answers
  * are the same, each watcher gets what the twin says it must, and a member that never restarts ends with the same hashes.
  */
+@Tag("long")
 class StateMachinePropertyTest {
     private static final int STEPS = 700;
     private static final int STREAMS = 3;
@@ -55,7 +57,7 @@ class StateMachinePropertyTest {
     private final RecordingOutlet out = new RecordingOutlet();
     private final List<TreeMap<Long, Told>> streams = new ArrayList<>();
     private final List<View> views = new ArrayList<>();
-    private SplittableRandom random = new SplittableRandom();
+    private SplittableRandom random;
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})

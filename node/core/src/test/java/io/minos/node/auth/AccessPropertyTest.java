@@ -22,7 +22,7 @@ class AccessPropertyTest {
     /** What ranges are drawn from. */
     private static final List<ByteString> KEYS = keys();
 
-    @Property(tries = 2_000)
+    @Property(tries = 2_000, seed = "1")
     void a_set_covers_a_range_if_it_holds_all_its_keys(@ForAll long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         List<KeyRange> permitted = ranges(random, random.nextInt(5));
@@ -35,7 +35,7 @@ class AccessPropertyTest {
         assertThat(set.covers(asked)).as("%s of %s", asked, permitted).isEqualTo(holdsAll);
     }
 
-    @Property(tries = 2_000)
+    @Property(tries = 2_000, seed = "1")
     void a_nested_transaction_never_lets_through_what_its_parts_would_not(@ForAll long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         AuthState auth = AuthState.restore(true, 1, List.of(AccessTest.user("u", "r")), List.of(AccessTest.role("r",

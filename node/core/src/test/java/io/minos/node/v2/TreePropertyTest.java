@@ -16,7 +16,7 @@ class TreePropertyTest {
     private static final long SECOND = 1_000_000_000L;
     private static final long NOW = 1_700_000_000L * SECOND;
 
-    @Property(tries = 400)
+    @Property(tries = 400, seed = "1")
     void it_does_what_the_dumb_tree_does(@ForAll("requests") List<V2Request> requests) {
         Tree tree = new Tree();
         DumbTree dumb = new DumbTree();
@@ -27,7 +27,7 @@ class TreePropertyTest {
         }
     }
 
-    @Property(tries = 200)
+    @Property(tries = 200, seed = "1")
     void a_tree_restored_from_an_image_goes_on_as_the_one_it_is_of(@ForAll("requests") List<V2Request> before, @ForAll("requests") List<V2Request> after) {
         Tree tree = new Tree();
         before.forEach(tree::apply);

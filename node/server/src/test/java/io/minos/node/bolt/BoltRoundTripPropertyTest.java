@@ -58,14 +58,14 @@ class BoltRoundTripPropertyTest {
         }
     }
 
-    @Property(tries = 150)
+    @Property(tries = 150, seed = "1")
     void small_and_large(@ForAll long seed, @ForAll @IntRange(max = 300) int countA, @ForAll @IntRange(max = 40) int countB,
             @ForAll @IntRange(min = 1, max = 3000) int keyBytes, @ForAll @IntRange(max = 20_000) int valueBytes) throws IOException {
         SplittableRandom random = new SplittableRandom(seed);
         check(random(random, countA, 40, 300), random(random, countB, keyBytes, valueBytes));
     }
 
-    @Property(tries = 4)
+    @Property(tries = 4, seed = "1")
     void many(@ForAll long seed, @ForAll @IntRange(min = 10_000, max = 200_000) int count) throws IOException {
         SplittableRandom random = new SplittableRandom(seed);
         check(random(random, count, 18, 60), random(random, 10, 18, 1_572_864));

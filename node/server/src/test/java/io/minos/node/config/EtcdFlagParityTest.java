@@ -16,12 +16,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The same misuses put to real etcd. Skipped where etcd 3.4 is not on the path. */
+@Tag("programs")
 class EtcdFlagParityTest {
     private static final Pattern HELP_FLAG = Pattern.compile("^  --([a-z0-9-]+)", Pattern.MULTILINE);
 

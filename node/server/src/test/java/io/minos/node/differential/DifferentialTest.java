@@ -9,9 +9,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The same random requests to a real etcd and to the node, both over gRPC: the same answers, errors and events. */
+@Tag("programs")
 class DifferentialTest {
     private static final String VERSION = "3.4.23";
     private static final long FIXED_SEED = 20261121;

@@ -15,9 +15,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random requests, valid and invalid, of which the checker's model of etcd predicts every answer, errors too. */
+@Tag("programs")
 class EtcdModelTest {
     private static final String VERSION = "3.4.23";
     private static final long SEED = Long.getLong("minos.seed", 20261122);

@@ -20,12 +20,14 @@ import io.minos.etcd.api.MaintenanceGrpc.MaintenanceBlockingStub;
 import io.minos.etcd.api.PutRequest;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** More data than a small heap holds, and a quota that is larger still. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long")
 class FullHeapTest {
     private static final int HEAP_MIB = 128;
     /** The dearest size there is: of its last region, the collector gives nobody else the rest. */

@@ -20,12 +20,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Requests about as large as may be, at the default limits: the same answers as etcd's. Skipped where etcd is not on the path. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("programs")
 class LargeRequestsParityTest {
     private static final int REQUEST_BYTES_MAX = 1_572_864;
     private static final int MESSAGE_BYTES_MAX = REQUEST_BYTES_MAX + (512 << 10);

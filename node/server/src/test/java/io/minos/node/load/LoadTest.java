@@ -13,6 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * and nothing of them is left when they are gone. With {@code -Dminos.load=full}: 100 clients, 2,000 watches.
  */
 @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long")
 class LoadTest {
     private static final boolean FULL = "full".equals(System.getProperty("minos.load"));
     private static final int CLIENTS = FULL ? 100 : 20;

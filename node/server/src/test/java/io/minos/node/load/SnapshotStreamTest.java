@@ -26,12 +26,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The stream of a large snapshot. With {@code -Dminos.load=full}: of 256 MiB. */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("programs")
 class SnapshotStreamTest {
     private static final int STORE_MIB = "full".equals(System.getProperty("minos.load")) ? 256 : 64;
     /** The least for which the node takes that much data. */

@@ -35,6 +35,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -43,13 +44,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Clients that leave in all the ways there are, or that ask for more than they read. */
 @Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long")
 class VanishedClientsTest {
     private static final int CLIENTS = 20;
     private static final int HEAP_MIB = 192;
     private static final int STREAMS_MAX = 10_000;
     /** So small that the window of the connection holds as many puts as may be under way. */
     private static final int VALUE_BYTES = 20;
-    private static final int FLOOD = "full".equals(System.getProperty("minos.load")) ? 100_000 : 15_000;
+    private static final int FLOOD = "full".equals(System.getProperty("minos.load")) ? 100_000 : 25_000;
     private static final String PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
 
     @TempDir
@@ -144,7 +146,7 @@ class VanishedClientsTest {
     @Test
     void clients_that_cancel_in_mid_stream_leave_nothing() throws Exception {
         ManagedChannel channel = connect(node.address().getPort());
-        for (int round = 0; round < 4; round++) {
+        for (int round = 0; round < 10; round++) {
             List<Watching> watching = new ArrayList<>();
             for (int i = 0; i < 50; i++) {
                 watching.add(watch(channel));

@@ -27,6 +27,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -138,6 +139,7 @@ class BackupTest {
 
     /** The log grows, segments and snapshots come and go, while it is read. */
     @Test
+    @Tag("long")
     void a_backup_taken_under_load_holds_all_that_was_acknowledged_before_it_began() throws Exception {
         ExecutorService clients = Executors.newSingleThreadExecutor();
         AtomicInteger acknowledged = new AtomicInteger();

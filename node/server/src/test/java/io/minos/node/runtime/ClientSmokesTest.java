@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Clients in other languages: the day of each at a node and at etcd is the same, line by line. */
 @Timeout(120)
+@Tag("programs")
 class ClientSmokesTest {
     private static final Path RECORDED = Path.of("src/test/testdata/clients");
     /** {@code ./minos test} has npm put there what src/test/javascript asks for. */

@@ -13,12 +13,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Users and roles, asked by etcd's own client of etcd and of a member of ours. Skipped where they are not on the path, or of another version. */
 @Timeout(300)
+@Tag("programs")
 class EtcdctlAuthTest {
     private static final Path SCRIPT = Path.of("src/test/testdata/auth/etcdctl.txt");
     private static final String VERSION = "etcd Version: 3.4.23";

@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** etcd's own client against a member of ours. Skipped where etcdctl is not on the path. */
 @Timeout(120)
+@Tag("programs")
 class EtcdctlTest {
     private static final long PATIENCE_SECONDS = 20;
 

@@ -9,8 +9,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
 /** The etcd on the PATH, which shows that what is asked of the node is what etcd does. */
+@Tag("programs")
 class JetcdEtcdTest extends JetcdContract {
     private static RealEtcd etcd;
 

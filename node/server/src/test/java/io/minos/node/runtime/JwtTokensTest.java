@@ -22,6 +22,7 @@ import java.util.Optional;
 import org.bouncycastle.openssl.jcajce.JcaMiscPEMGenerator;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +48,7 @@ class JwtTokensTest {
     /** PKCS#8, and PKCS#1 as well. */
     @ParameterizedTest
     @CsvSource({"RS256,RSA,true", "RS512,RSA,false", "PS256,RSA,true", "ES256,secp256r1,true", "ES384,secp384r1,true"})
+    @Tag("long")
     void a_token_that_was_signed_is_believed_by_those_who_hold_the_public_key(String method, String kind, boolean pkcs8) throws Exception {
         KeyPair pair = pair(kind);
         Path privateKey = pkcs8 ? write("k.pem", new JcaPKCS8Generator(pair.getPrivate(), null)) : write("k.pem", new JcaMiscPEMGenerator(pair.getPrivate()));

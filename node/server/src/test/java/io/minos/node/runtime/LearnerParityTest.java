@@ -21,12 +21,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a learner answers and what it refuses, and how: as a learner of etcd 3.4.23, request by request. */
 @Timeout(120)
+@Tag("programs")
 class LearnerParityTest {
     private static final String VERSION = "3.4.23";
     private static final ByteString KEY = ByteString.copyFromUtf8("a");

@@ -10,12 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Locks and elections over the JSON gateway: a conversation that was recorded with etcd 3.4.23, revisions included. */
 @Timeout(120)
+@Tag("programs")
 class LockGatewayTest {
     private static final Path RECORDED = Path.of("src/test/testdata/concurrency/gateway.txt");
 

@@ -12,6 +12,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -114,6 +115,7 @@ class MembersTest {
     // ------------------------------------------------------------------ who may not join
 
     @Test
+    @Tag("long")
     void who_was_not_added_or_names_the_others_wrong_is_told_so_in_one_line() throws Exception {
         try (LocalCluster cluster = new LocalCluster(directory, 1).startAll()) {
             int stranger = cluster.joiner(directory, List.of(0));
@@ -125,6 +127,7 @@ class MembersTest {
     }
 
     @Test
+    @Tag("long")
     void nobody_to_join_is_said_after_a_while() throws Exception {
         try (LocalCluster cluster = new LocalCluster(directory, 1)) {
             int alone = cluster.joiner(directory, List.of(0));

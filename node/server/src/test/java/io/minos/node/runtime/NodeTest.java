@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,6 +91,7 @@ class NodeTest {
     }
 
     @Test
+    @Tag("long")
     void a_member_far_behind_is_caught_up_by_a_snapshot() throws Exception {
         try (LocalCluster cluster = new LocalCluster(directory, 3, "--snapshot-count=100").startAll()) {
             int follower = cluster.follower();

@@ -23,12 +23,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients that ping too often are sent away, as by etcd: HTTP/2 byte by byte, as no client of gRPC would do it. */
 @Timeout(60)
+@Tag("programs")
 class PingParityTest {
     private static final String FLAG = "--grpc-keepalive-min-time=200ms";
     private static final String AWAY = "away 11 too_many_pings";

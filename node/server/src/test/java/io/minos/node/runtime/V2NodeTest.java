@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -112,7 +113,7 @@ class V2NodeTest {
     void nothing_remains_of_a_watcher_whose_client_left() throws Exception {
         try (LocalCluster cluster = cluster(1, "--enable-v2")) {
             V2Wire wire = wire(cluster, 0);
-            for (int i = 0; i < 4; i++) {
+            for (int i = 0; i < 20; i++) {
                 try (V2Wire.Open watch = wire.open("GET", "/v2/keys/a?wait=true&stream=" + (i % 2 == 0), "")) {
                     assertThat(watch.head().status()).isEqualTo(200);
                     assertThat(watchers(wire)).isEqualTo("\"watchers\":1}");
@@ -123,6 +124,7 @@ class V2NodeTest {
     }
 
     @Test
+    @Tag("long")
     void a_client_that_does_not_read_what_it_watches_is_cut_off() throws Exception {
         try (LocalCluster cluster = cluster(1, "--enable-v2")) {
             V2Wire wire = wire(cluster, 0);

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,12 +22,13 @@ import org.junit.jupiter.api.io.TempDir;
  * own numbers, ids, times) is made equal first.
  */
 @Timeout(180)
+@Tag("programs")
 class V2ParityTest {
     static final String VERSION = "3.4.23";
     private static final Path REQUESTS = Path.of("src/test/testdata/v2/requests.txt");
     private static final Path ANSWERS = Path.of("src/test/testdata/v2/answers.txt");
     private static final long SEED = Long.getLong("minos.seed", 20261121);
-    private static final int RANDOM_REQUESTS = Integer.getInteger("minos.requests", 1_500);
+    private static final int RANDOM_REQUESTS = Integer.getInteger("minos.requests", 5_000);
 
     @TempDir
     private Path directory;

@@ -16,12 +16,14 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Users and roles of the v2 API: a member answers, byte for byte, what etcd 3.4.23 has been recorded to answer, and what it tells etcdctl. */
 @Timeout(120)
+@Tag("programs")
 class V2UsersTest {
     private static final Path REQUESTS = Path.of("src/test/testdata/v2/auth-requests.txt");
     private static final Path ANSWERS = Path.of("src/test/testdata/v2/auth-answers.txt");

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The world itself: that it works when nothing is wrong, and what lives, clocks and seeds are in it. */
@@ -29,11 +30,13 @@ class SimulatedClusterTest {
     }
 
     @Test
+    @Tag("long")
     void the_same_seed_gives_the_same_events_and_another_gives_others() {
         assertThat(EventHash.of(7)).isEqualTo(EventHash.of(7)).isNotEqualTo(EventHash.of(8));
     }
 
     @Test
+    @Tag("long")
     void the_same_seed_gives_the_same_events_in_another_jvm() throws Exception {
         List<Path> javas = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"))));
         Path installed = Path.of("/usr/lib/jvm");

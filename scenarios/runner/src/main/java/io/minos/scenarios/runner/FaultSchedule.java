@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +34,7 @@ final class FaultSchedule {
 
         Lane(List<FaultSpec> specs, Faults all, ClusterState state, Duration load) {
             faults = new StoppableFaults(all);
-            rounds = new FaultRounds(specs, faults, state, load, System::nanoTime, progress::invocations, this::show);
+            rounds = new FaultRounds(specs, faults, state, load, clock::nanos, progress::invocations, this::show);
             through = specs.isEmpty();
         }
 
@@ -48,12 +47,12 @@ final class FaultSchedule {
         void work(Duration period, Runnable afterRound) {
             try {
                 while (!ended && failure == null) {
-                    long startNanos = System.nanoTime();
+                    long startNanos = clock.nanos();
                     rounds.next(() -> ended);
                     inForce = rounds.anyInForce();
                     afterRound.run();
                     through = rounds.areThrough();
-                    TimeUnit.NANOSECONDS.sleep(startNanos + period.toNanos() - System.nanoTime());
+                    clock.sleepUntil(startNanos + period.toNanos());
                 }
             } catch (InterruptedException e) {
                 // aborted; healing is all that is left to do
@@ -63,6 +62,7 @@ final class FaultSchedule {
         }
     }
 
+    private final RunClock clock;
     private final Progress progress;
     private final Lane timed;
     private final List<Lane> lanes = new ArrayList<>();
@@ -70,7 +70,7 @@ final class FaultSchedule {
     private final Thread thread = new Thread(this::work, "nemesis");
     private volatile boolean ended;
     private volatile @Nullable Throwable failure;
-    private long observedNanos = System.nanoTime();
+    private long observedNanos;
 
     /**
      * The load begins now.
@@ -78,7 +78,9 @@ final class FaultSchedule {
      * @param state for faults that wait for a moment
      * @param load how long it is, as the scenario says
      */
-    FaultSchedule(List<FaultSpec> specs, Faults faults, ClusterState state, Duration load, Progress progress) {
+    FaultSchedule(List<FaultSpec> specs, Faults faults, ClusterState state, Duration load, Progress progress, RunClock clock) {
+        this.clock = clock;
+        observedNanos = clock.nanos();
         this.progress = progress;
         List<FaultSpec> others = new ArrayList<>();
         for (FaultSpec spec : specs) {
@@ -154,8 +156,8 @@ final class FaultSchedule {
     }
 
     private void observe() {
-        if (lanes.stream().anyMatch(lane -> lane.inForce) && System.nanoTime() - observedNanos >= OBSERVE_NANOS) {
-            observedNanos = System.nanoTime();
+        if (lanes.stream().anyMatch(lane -> lane.inForce) && clock.nanos() - observedNanos >= OBSERVE_NANOS) {
+            observedNanos = clock.nanos();
             timed.faults.observe();
         }
     }

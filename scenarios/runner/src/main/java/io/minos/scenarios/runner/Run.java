@@ -67,6 +67,7 @@ public final class Run {
     private final Progress progress;
     private final SplittableRandom random;
     private BooleanSupplier endsLoad = () -> false;
+    private RunClock clock = RunClock.SYSTEM;
     private boolean foundViolation;
 
     /**
@@ -114,6 +115,12 @@ public final class Run {
             }
             return runner.judge(options.timePerCheck(), options.keepData());
         }
+    }
+
+    /** Replaces the clock of the schedule. The load must go by the same clock. */
+    Run by(RunClock other) {
+        clock = other;
+        return this;
     }
 
     /** Adds a reason to end the load early, which is asked again and again. */
@@ -258,7 +265,8 @@ public final class Run {
 
     private boolean loadWithFaults(Runner runner, TimedLoad load, Faults injected) throws InterruptedException {
         Recorder recorder = runner.recorder();
-        var schedule = new FaultSchedule(scenario.faults(), injected, load.state(), scenario.duration(), progress);
+        var schedule = new FaultSchedule(scenario.faults(), injected, load.state(), scenario.duration(), progress, clock);
+        var evidence = new LoadEvidence(scenario, options.directory().resolve(Reports.HISTORY), progress);
         try (FailFast failFast = options.failFast() ? new FailFast(options.directory().resolve(Reports.HISTORY)) : null) {
             var brake = new Brake(scenario.experiment().abort(), system, progress, recorder, schedule, runner.notices());
             var stopped = new AtomicBoolean();
@@ -267,12 +275,15 @@ public final class Run {
                         || failFast != null && failFast.hasFoundViolation());
                 return stopped.get();
             };
-            long end = System.nanoTime() + scenario.duration().toNanos();
+            long end = clock.nanos() + scenario.duration().toNanos();
             load.workUntil(end, isOver);
             if (!isOver.getAsBoolean() && !schedule.isThrough()) {
                 runner.overtime();
                 load.workUntil(end + Math.max(scenario.duration().toNanos(), OVERTIME.toNanos()),
                         () -> isOver.getAsBoolean() || schedule.isThrough());
+            }
+            if (LoadEvidence.isAwaited()) {
+                load.workUntil(clock.nanos() + LoadEvidence.WITHIN.toNanos(), () -> isOver.getAsBoolean() || evidence.suffices());
             }
             load.drain();
             if (failFast != null) {

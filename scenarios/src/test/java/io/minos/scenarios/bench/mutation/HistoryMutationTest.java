@@ -25,9 +25,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The small, seeded form of {@code minos bench mutations}. */
+@Tag("long")
 class HistoryMutationTest {
     private static final String LOAD = """
             name: mutated

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,11 +55,13 @@ class DeterminismTest {
     }
 
     @Test
+    @Tag("long")
     void another_jvm_gives_the_same() throws Exception {
         assertSame(java(Path.of(System.getProperty("java.home"))));
     }
 
     @Test
+    @Tag("programs")
     void a_newer_jdk_gives_the_same() throws Exception {
         Optional<Path> newer = newerJdk();
         assumeThat(newer).as("a JDK newer than " + Runtime.version().feature() + " beside " + System.getProperty("java.home")).isPresent();

@@ -7,17 +7,19 @@ import io.minos.scenarios.sim.Swarm;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** That the simulator finds bugs is tested as everything else: they are planted, and it must find them. {@code ./minos sim mutants} plants all. */
+@Tag("long")
 class MutantSearchTest {
     private static final int JOBS = 2;
 
     @ParameterizedTest
     @ValueSource(strings = {"vote-is-not-durable", "older-term-is-committed-by-counting", "quorum-is-half", "conflicting-suffix-stays", "acknowledged-before-sync",
-            "entry-is-applied-again", "reads-before-the-terms-first-commit", "read-does-not-wait-to-be-applied",
+            "torn-tail-is-accepted", "entry-is-applied-again", "reads-before-the-terms-first-commit", "read-does-not-wait-to-be-applied",
             "tombstone-is-compacted-away", "watch-resumes-one-event-late", "new-leader-cuts-leases-short"})
     void a_known_bug_is_found_within_a_few_seeds(String mutant) throws Exception {
         assertThat(search(mutant, 20).caught()).isPresent();

@@ -10,11 +10,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every build simulates the same seeds. {@code ./minos sim --until-failure} tries new ones. */
+@Tag("long")
 class SeedsTest {
-    private static final int FIXED = 20;
+    private static final int FIXED = 40;
     private static final Overrides LOAD = new Overrides(Optional.empty(), Optional.empty(), Optional.of(Duration.ofSeconds(60)), Optional.empty(), Optional.empty());
     private static final int JOBS = 2;
 

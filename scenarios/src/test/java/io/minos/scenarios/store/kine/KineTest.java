@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.minos.checker.check.OmittedFields;
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.F;
+import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.KubernetesWorkload;
 import io.minos.scenarios.scenario.Scenario;
@@ -27,9 +28,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("programs")
+@UntilEvidence
 class KineTest {
     private static final StoreProgram KINE = new KineProgram(Path.of("/opt/kine"), new ApiSupport(
             List.of(F.READ, F.WRITE, F.WATCH, ApiCall.RANGE, ApiCall.TXN),

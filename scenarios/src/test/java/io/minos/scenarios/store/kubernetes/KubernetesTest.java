@@ -8,6 +8,7 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.Target;
+import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.cli.StoreRuns;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.Scenario;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(240)
+@Tag("programs")
+@UntilEvidence
 class KubernetesTest {
     @TempDir
     Path directory;

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultKind;
+import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.cli.StoreRuns;
 import io.minos.scenarios.draw.ScenarioDraw;
 import io.minos.scenarios.scenario.ScenarioFile;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +30,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(180)
+@Tag("programs")
+@UntilEvidence
 class NatsTest {
     @TempDir
     Path directory;

@@ -5,15 +5,19 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultKind;
+import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.cli.StoreRuns;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Valkey runs through the code for Redis, whose failover {@code RedisTest} covers. */
 @Timeout(120)
+@Tag("programs")
+@UntilEvidence
 class ValkeyTest {
     @Test
     void a_node_keeps_its_configuration_in_a_power_cut(@TempDir Path directory) throws IOException {

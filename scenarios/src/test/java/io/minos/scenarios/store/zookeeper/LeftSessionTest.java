@@ -11,9 +11,11 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A client that stays connected renews its session, so the keys of a lease would outlive it through no fault of the store. */
+@Tag("programs")
 class LeftSessionTest {
     private static final int ATTEMPTS = 200;
     private static final int HOUR_MILLIS = 3_600_000;

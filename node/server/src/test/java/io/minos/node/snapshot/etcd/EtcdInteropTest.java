@@ -33,12 +33,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Snapshots between this node's state machine and a real etcd 3.4.23, by its own tools. */
 @Timeout(180)
+@Tag("programs")
 class EtcdInteropTest {
     private static final String VERSION = "3.4.23";
     private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);

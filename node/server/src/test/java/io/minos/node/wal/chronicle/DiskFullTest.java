@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A real file system of 8 MiB, in a mount namespace of its own, that fills up. The log runs in child processes: a mapped
  * file without its block would kill them, and the test would see it.
  */
+@Tag("long")
 final class DiskFullTest {
     @TempDir
     private Path temp;

@@ -16,11 +16,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** SIGKILL in the middle of appending, rolling and releasing: nothing acknowledged is lost. */
+@Tag("long")
 final class KillTest {
     private static final long BLOCK_BYTES = 256 << 10;
     private static final int KILLS = 3;
@@ -78,7 +80,7 @@ final class KillTest {
                 throw new AssertionError("entry " + entry.index() + " is not as it was written");
             }
         }
-        Random random = new Random();
+        Random random = new Random(last);
         while (true) {
             int count = 1 + random.nextInt(random.nextInt(20) == 0 ? 600 : 10);
             wal.append(batch(entries(1, last + 1, last + count, DATA_BYTES)));

@@ -8,12 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the type of a file system hides. The one that shares is a btrfs in a file, below an overlay, in a mount namespace of its own. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("programs")
 final class SharedBlocksTest {
     private static final String OVERLAY = """
             mkfs.btrfs -q disk >/dev/null && mount -o loop disk upper && mkdir upper/up upper/work \
