@@ -3,7 +3,6 @@
 
     reports.py skips STAMP [--strict]   lists the skipped tests of the reports that are newer than the file STAMP;
                                         with --strict, one that expected-skips.txt does not list is an error
-    reports.py slow                     prints the content of slow-tests.txt
 """
 
 import re
@@ -14,13 +13,12 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 ROOT = Path(__file__).resolve().parent.parent
-SLOW_SECONDS = 1.0
 # Surefire records no reason for a class that is skipped in @BeforeAll.
 WHOLE_CLASS = "the whole class was skipped; its @BeforeAll says why"
 PREFIX = re.compile(r"^([\w.$]+Exception:\s*)?(Assumption failed: |assumption was not met due to: )?(skipped: )?")
 
 
-def suites(since: float = 0) -> Iterator[ElementTree.Element]:
+def suites(since: float) -> Iterator[ElementTree.Element]:
     for modules in ("*", "*/*"):
         for report in sorted(ROOT.glob(f"{modules}/target/surefire-reports/TEST-*.xml")):
             if report.stat().st_mtime >= since:
@@ -47,20 +45,7 @@ def report_skips(stamp: Path, strict: bool) -> int:
     return int(strict and bool(unexpected))
 
 
-def print_slow_tests() -> int:
-    print(f"# ./minos test --quick leaves out these classes, which took {SLOW_SECONDS:g} s or more.")
-    print("# After ./minos test: python3 .ci/reports.py slow > .ci/slow-tests.txt")
-    durations: Counter[str] = Counter()
-    for suite in suites():
-        durations[suite.attrib["name"].partition("$")[0]] += round(1000 * float(suite.attrib["time"]))
-    for name in sorted(name for name, millis in durations.items() if millis >= 1000 * SLOW_SECONDS):
-        print(name.replace(".", "/") + ".java")
-    return 0
-
-
 def main(arguments: list[str]) -> int:
-    if arguments == ["slow"]:
-        return print_slow_tests()
     if len(arguments) >= 2 and arguments[0] == "skips" and arguments[2:] in ([], ["--strict"]):
         return report_skips(Path(arguments[1]), len(arguments) == 3)
     print(__doc__, file=sys.stderr)

@@ -15,7 +15,8 @@ public final class LastWill {
             while read -r word; do heard=$word; done
             [ "$heard" != revoked ] || exit 0
             trap - INT HUP TERM
-            run() { printf '$ %s   # Minos is gone\\n' "$1"; timeout --foreground "$2" sh -c "$1" </dev/null; }
+            foreground=--foreground; timeout $foreground 9 true 2>/dev/null || foreground=   # BusyBox lacks the option
+            run() { printf '$ %s   # Minos is gone\\n' "$1"; timeout $foreground "$2" sh -c "$1" </dev/null; }
             run "$@"
             [ "$heard" = settled ] || { sleep "$2"; run "$@"; }
             """;
