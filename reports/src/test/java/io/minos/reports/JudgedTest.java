@@ -53,7 +53,7 @@ class JudgedTest {
         Document page = Xml.parse(Files.readString(Reports.write(directory, judgement).html()));
         Element cycle = Xml.all(page, "ol").stream().filter(each -> each.getAttribute("class").equals("cycle")).findFirst().orElseThrow();
         assertThat(cycle.getTextContent()).contains("before T2 because T1 read x as 1 before T2 wrote x=2", "before T1 again, which is impossible because T2 read y as 1");
-        assertThat(page.getDocumentElement().getTextContent()).as("the head of the page").contains("Transactions must behave as if they ran one after the other.");
+        assertThat(page.getDocumentElement().getTextContent()).contains("G2-item (write skew): transactions miss each other's writes");
     }
 
     private static List<Event> staleRead() {

@@ -39,7 +39,7 @@ class CorruptionTest {
     private static final Instant STARTED = Instant.parse("2026-01-01T00:00:00Z");
     private static final String DIVERGED = "0:n1 sfinal * x=2~3 @3 | 0:n2 sfinal * x=1~2 @3";
     private static final String N2_CRASHES = "nodes n1 n2 n3 | +5000 | node n2 exited | +5000 | ";
-    private static final String STALE_READ = "0 w y 1 @2 | 0 w y 2 @3 | 1:n2 r y 1~2 @2";
+    private static final String STALE_READ = "leader n1 2 | 0 w y 1 @2 | leader n3 3 | 0 w y 2 @3 | 1:n2 r y 1~2 @2";
     private static final Map<String, String> LINES = Map.of(
             "defrag", "\"msg\":\"starting defragment\"",
             "done", "\"msg\":\"finished defragment\"",

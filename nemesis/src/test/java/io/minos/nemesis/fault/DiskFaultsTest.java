@@ -127,7 +127,8 @@ final class DiskFaultsTest {
     @Test
     void a_read_only_disk_refuses_writes_until_it_is_healed() throws Exception {
         ActiveFault fault = inject(FaultKind.READ_ONLY_DISK, true);
-        assertThat(details(fault, Weight.FOR)).containsExactly("n1: a write succeeded before and fails now");
+        assertThat(details(fault, Weight.FOR)).singleElement().asString()
+                .matches("n1: a write succeeded before and fails now: (Read-only file system|Input/output error)");
         nemesis.heal(fault);
         assertThat(Files.writeString(disks.dataDirFromHere("n1").resolve("file"), "written")).exists();
         assertThat(cluster.pid("n1")).isPresent();

@@ -101,17 +101,17 @@ final class NemesisTest {
     // What is written down
 
     @Test
-    void a_fault_is_four_events_of_the_nemesis_with_the_shapes_of_the_history() {
+    void a_pause_is_five_events_of_the_nemesis_with_the_shapes_of_the_history() {
         ActiveFault fault = nemesis.inject(spec(FaultKind.PAUSE, "n2"));
         nemesis.heal(fault);
-        assertThat(history.events()).extracting(Event::f).containsExactly(F.FAULT_INJECT, F.FAULT_ACTIVE, F.FAULT_HEAL, F.FAULT_HEALED);
+        assertThat(history.events()).extracting(Event::f).containsExactly(F.FAULT_INJECT, F.FAULT_HIT, F.FAULT_ACTIVE, F.FAULT_HEAL, F.FAULT_HEALED);
         assertThat(history.events()).allMatch(event -> event.process().equals(Event.NEMESIS) && event.type() == Event.Type.INFO && event.node() == null);
         assertThat(history.events().get(0).value()).hasToString("{\"id\":\"f1\",\"kind\":\"pause\",\"target\":[\"n2\"],\"parameters\":{}}");
         JsonNode active = history.last(F.FAULT_ACTIVE).value();
         assertThat(active.path("id").textValue()).isEqualTo("f1");
         assertThat(active.path("evidence").path(0).path("what").textValue()).isEqualTo("process-state");
         assertThat(active.path("evidence").path(0).path("detail").textValue()).contains("is in state T");
-        assertThat(history.events().get(2).value()).hasToString("{\"id\":\"f1\"}");
+        assertThat(history.events().get(3).value()).hasToString("{\"id\":\"f1\"}");
         assertThat(history.last(F.FAULT_HEALED).value().path("effective").booleanValue()).isTrue();
         assertThat(fault.healed()).isTrue();
         assertThat(fault.describe()).isEqualTo("pause of n2");
@@ -123,7 +123,7 @@ final class NemesisTest {
         nemesis.heal(fault);
         nemesis.heal(fault);
         nemesis.healAll();
-        assertThat(history.events()).hasSize(4);
+        assertThat(history.events()).hasSize(5);
     }
 
     @Test

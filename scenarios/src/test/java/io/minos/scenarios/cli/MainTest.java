@@ -54,7 +54,7 @@ class MainTest {
     @Test
     void what_would_happen_to_a_running_cluster_is_told_without_asking_it() {
         assertThat(execute("run", "kills", "--attach", "http://etcd-1.invalid:2379,http://etcd-2.invalid:2379", "--dry-run")).isZero();
-        assertThat(out.toString()).contains("kills: the nodes at http://etcd-1.invalid:2379,http://etcd-2.invalid:2379; ", "Skipped faults: kill (needs nodes that Minos has started).\n")
+        assertThat(out.toString()).contains("kills: the nodes at http://etcd-1.invalid:2379,http://etcd-2.invalid:2379; ", "Skipped faults: kill (needs nodes that Minos has started). No fault is left, so the run cannot be VALID.\n")
                 .doesNotContain("kill of");
         assertThat(err.toString()).isEmpty();
     }

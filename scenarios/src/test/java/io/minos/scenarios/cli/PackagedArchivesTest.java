@@ -53,7 +53,7 @@ class PackagedArchivesTest {
     /** The directories of archives, and what is in them. */
     private List<String> kept() throws IOException {
         try (Stream<Path> files = Files.walk(cache)) {
-            return files.filter(file -> !file.equals(cache) && !file.endsWith("lock")).map(file -> cache.relativize(file).toString().replaceFirst("-\\d+(/|$)", "$1")).sorted().toList();
+            return files.filter(file -> !file.equals(cache) && !file.endsWith("lock")).map(file -> cache.relativize(file).toString().replaceFirst("-\\p{XDigit}+(/|$)", "$1")).sorted().toList();
         }
     }
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("long")
 class ScenarioDrawTest {
-    private static final int SEEDS = 1_500;
+    private static final int SEEDS = 1_504;
     /** Drawing all seeds takes seconds, and many tests look at the same subject. */
     private static final Map<String, List<Scenario>> DRAWN = new HashMap<>();
 

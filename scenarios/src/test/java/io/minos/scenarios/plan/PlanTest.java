@@ -200,7 +200,8 @@ class PlanTest {
 
         assertThat(plan.scenario().faults()).isEmpty();
         assertThat(plan.differences()).containsExactly("Skipped faults: kill (needs nodes that Minos has started);"
-                + " partition (needs the members' packet filters, which --hosts would reach).");
+                + " partition (needs the members' packet filters, which --hosts would reach)."
+                + " No fault is left, so the run cannot be VALID.");
     }
 
     @Test

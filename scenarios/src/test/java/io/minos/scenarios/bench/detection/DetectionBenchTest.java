@@ -50,7 +50,7 @@ class DetectionBenchTest {
     void results() throws IOException {
         result("valid", "set", List.of());
         result("lost", "set", List.of(new Anomaly("lost", "A write is lost.", null, List.of(), List.of())));
-        result("early", "watch", List.of(new Anomaly("progress", "Too early.", null, List.of(), List.of()).shaped(Shapes.PROGRESS_BEFORE_START)));
+        result("gap", "watch", List.of(new Anomaly("reliable", "An event is missing.", null, List.of(), List.of()).shaped(Shapes.GAP_BELOW_COMPACTION)));
     }
 
     @Test
@@ -126,9 +126,9 @@ class DetectionBenchTest {
     void a_fixed_release_is_seen_to_have_the_symptom_of_a_bug_that_its_report_does_not_name() throws Exception {
         DetectionSubject fixed = new DetectionSubject(DetectionSubject.Kind.RELEASE, "etcd", "3.5.36", "etcd:x");
 
-        HuntLedger ledger = session(launcher("result early \"$out/runs/1\""), HUNT, fixed, PATIENT, now -> now.runs().isEmpty());
+        HuntLedger ledger = session(launcher("result gap \"$out/runs/1\""), HUNT, fixed, PATIENT, now -> now.runs().isEmpty());
 
-        assertThat(ledger.runs().get(0).symptoms()).isEqualTo(Map.of("etcd issue 20221", "watch"));
+        assertThat(ledger.runs().get(0).symptoms()).isEqualTo(Map.of("etcd issue 17529", "watch"));
         assertThat(ledger.runs().get(0).unexplained()).hasSize(1);
     }
 
