@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -23,6 +24,8 @@ import java.util.OptionalLong;
 public final class FaultStates {
     /** The evidence that has the error of a heal. */
     public static final String HEAL_FAILED = "heal-failed";
+    /** The evidence that a fault still shows although its heal has succeeded. */
+    public static final String HEAL_UNCONFIRMED = "heal-unconfirmed";
     /** The evidence that has a command line with which a person heals the fault. */
     public static final String REMEDY = "remedy";
 
@@ -30,12 +33,12 @@ public final class FaultStates {
     private static final String UNHEALED = "unhealed";
 
     /** How far a fault is. */
-    public enum Stage { IN_FORCE, HEAL_FAILED, HEALED, UNHEALED }
+    public enum Stage { IN_FORCE, HEAL_FAILED, HEALED, UNCONFIRMED, UNHEALED }
 
     /**
      * The state of one fault.
      *
-     * @param error of the last heal that failed; empty if none did
+     * @param error of the last heal that failed, or why the heal is unconfirmed; else empty
      * @param remedies the command lines that heal it; empty for a built-in fault
      */
     public record State(String id, String kind, List<String> targets, Stage stage, String error,
@@ -51,7 +54,8 @@ public final class FaultStates {
 
         /** Returns the sentences for a fault whose heal has failed: the error, and what to run. */
         public String warning() {
-            return "Fault " + name() + " is NOT HEALED: " + error.replaceFirst("\\.?$", ".")
+            return "Fault " + name() + (stage == Stage.UNCONFIRMED ? " may not be healed: " : " is NOT HEALED: ")
+                    + error.replaceFirst("\\.?$", ".")
                     + (remedies.isEmpty() ? "" : " Its heal is `" + String.join("`, and `", remedies)
                     + "`: correct that if it is wrong, and run it by hand.");
         }
@@ -86,6 +90,21 @@ public final class FaultStates {
         return history.isWhole() ? History.of(events) : History.part(events);
     }
 
+    /** Returns the history in which each unconfirmed heal has failed, or nothing if it has no such heal. */
+    public static Optional<History> withUnconfirmedFailed(History history) {
+        if (of(history).all().stream().noneMatch(state -> state.stage() == Stage.UNCONFIRMED)) return Optional.empty();
+        List<Event> events = history.events().stream().map(event -> {
+            if (!event.f().equals(F.FAULT_HEALED) || !(event.value() instanceof ObjectNode value)) return event;
+            ObjectNode failed = value.deepCopy();
+            for (JsonNode seen : failed.path("evidence")) {
+                if (seen.path("what").asText().equals(HEAL_UNCONFIRMED)) ((ObjectNode) seen).put("what", HEAL_FAILED);
+            }
+            return new Event(event.index(), event.timeNanos(), event.process(), event.node(), event.type(), event.f(),
+                    failed, null, null);
+        }).toList();
+        return Optional.of(history.isWhole() ? History.of(events) : History.part(events));
+    }
+
     public synchronized void observe(Event event) {
         if (!event.f().startsWith("fault-") && !event.f().equals(F.NODE_STATE)) return;
         JsonNode value = event.value();
@@ -113,7 +132,9 @@ public final class FaultStates {
         boolean last = event.f().equals(F.FAULT_HEALED) || value.path(UNHEALED).asBoolean();
         List<String> errors = details(value, HEAL_FAILED);
         if (errors.isEmpty() || (!state.isCommand() && hasRestartedTarget(state))) {
-            return last ? new State(state.id(), state.kind(), state.targets(), Stage.HEALED, "", List.of()) : state;
+            List<String> doubts = details(value, HEAL_UNCONFIRMED);
+            return !last ? state : new State(state.id(), state.kind(), state.targets(),
+                    doubts.isEmpty() ? Stage.HEALED : Stage.UNCONFIRMED, String.join("; ", doubts), List.of());
         }
         if (overdueNanos.isEmpty()) {
             overdueNanos = OptionalLong.of(healNanos.getOrDefault(state.id(), event.timeNanos()));

@@ -124,6 +124,13 @@ public final class Judge {
      * @param notRun the checks that the caller left out although the history concerns them
      */
     public Judgement judge(History recorded, List<Check> checks, Map<String, Supplier<Stream<String>>> logs, List<SkippedCheck> notRun) {
+        Judgement judgement = judgeAsRecorded(recorded, checks, logs, notRun);
+        if (judgement.verdict() != Verdict.INVALID) return judgement;
+        // A violation must also stand if the faults whose heals are unconfirmed have stayed in force.
+        return FaultStates.withUnconfirmedFailed(recorded).map(failed -> judgeAsRecorded(failed, checks, logs, notRun)).orElse(judgement);
+    }
+
+    private Judgement judgeAsRecorded(History recorded, List<Check> checks, Map<String, Supplier<Stream<String>>> logs, List<SkippedCheck> notRun) {
         History history = FaultStates.keptInForce(recorded);
         History main = HeldBackRequests.without(history);
         List<CompletableFuture<CheckResult>> running = checks.stream()

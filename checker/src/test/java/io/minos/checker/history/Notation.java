@@ -87,8 +87,8 @@ public final class Notation {
         else if (head.equals("fault")) event(Event.NEMESIS, null, Event.Type.INFO, F.FAULT_INJECT, fault(parts), 0);
         else if (head.equals("active")) event(Event.NEMESIS, null, Event.Type.INFO, F.FAULT_ACTIVE, JSON.createObjectNode().put("id", parts[1]), 0);
         else if (head.equals("healed")) event(Event.NEMESIS, null, Event.Type.INFO, F.FAULT_HEALED, JSON.createObjectNode().put("id", parts[1]).put("effective", Boolean.parseBoolean(parts[2])), 0);
-        else if (head.equals("unhealed")) event(Event.NEMESIS, null, Event.Type.INFO, F.FAULT_HEALED, JSON.createObjectNode().put("id", parts[1]).put("effective", true)
-                .set("evidence", JSON.createArrayNode().add(JSON.createObjectNode().put("what", "heal-failed").put("detail", "heal: exit status 127"))), 0);
+        else if (head.equals("unhealed") || head.equals("unconfirmed")) event(Event.NEMESIS, null, Event.Type.INFO, F.FAULT_HEALED, JSON.createObjectNode().put("id", parts[1]).put("effective", true)
+                .set("evidence", JSON.createArrayNode().add(JSON.createObjectNode().put("what", head.equals("unhealed") ? "heal-failed" : "heal-unconfirmed").put("detail", "heal: exit status 127"))), 0);
         else if (head.equals("node")) event(Event.RUNNER, null, Event.Type.INFO, F.NODE_STATE, JSON.createObjectNode().put("node", parts[1]).put("state", parts[2]), 0);
         else if (head.equals("broken")) event(Event.RUNNER, null, Event.Type.INFO, F.BROKEN_PROMISE, JSON.createObjectNode().put("promise", parts[1]).put("detail", parts[2]), 0);
         else if (head.equals("phase")) event(Event.RUNNER, null, Event.Type.INFO, F.PHASE, JSON.createObjectNode().put("name", parts[1]), 0);

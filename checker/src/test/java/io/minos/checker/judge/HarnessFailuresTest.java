@@ -72,6 +72,16 @@ class HarnessFailuresTest {
     }
 
     @Test
+    void an_unconfirmed_heal_fails_only_a_run_whose_violation_it_may_explain() {
+        String line = "nodes n1 n2 | 0 w x 1 @2 | fault f1 command n2 | 0 w x 2 @3 | unconfirmed f1 | phase final"
+                + " | +20000 | 0 sfinal x x=2~3 @3 | 1:n2 sfinal x ";
+
+        assertThat(judge(line + "x=2~3 @3", new Convergence()).exitCode()).isZero();
+        assertThat(judge(line + "x=1~2 @2", new Convergence()).exitCode()).isEqualTo(255);
+        assertThat(judge(line + "x=2~3 @3 | 0 r x 7~4 @4", new LinearizableRegister()).exitCode()).isEqualTo(1);
+    }
+
+    @Test
     void a_node_that_was_started_and_does_not_come_up_is_no_failure_of_minos() {
         String line = "0 w x 1 | fault f1 %s n1 | node n1 started | unhealed f1";
 

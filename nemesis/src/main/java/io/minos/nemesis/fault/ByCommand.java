@@ -1,5 +1,6 @@
 package io.minos.nemesis.fault;
 
+import io.minos.checker.internal.FaultStates;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.cluster.DataFiles;
@@ -11,6 +12,7 @@ import io.minos.nemesis.process.Shell;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,6 +43,7 @@ final class ByCommand implements Fault {
     private static final Logger log = LoggerFactory.getLogger(ByCommand.class);
     /** What was done to another machine may take a while to be seen from here. */
     private static final Duration SEEN_WITHIN = Duration.ofSeconds(10);
+    private static final Duration GONE_WITHIN = Duration.ofSeconds(3);
     private static final long LOOK_AGAIN_MILLIS = 200;
     /** A heal command that fails quickly is tried again, since a connection may have dropped. */
     private static final int HEAL_ATTEMPTS = 3;
@@ -64,6 +67,8 @@ final class ByCommand implements Fault {
     private final Map<String, Evidence> afterSymptom = new LinkedHashMap<>();
     /** By node, the process that its heal command names. */
     private final Map<String, Long> healPids = new ConcurrentHashMap<>();
+    /** By node, the evidence command that has proved the fault, and so must fail again after the heal. */
+    private final Map<String, String> proofs = new ConcurrentHashMap<>();
     private boolean ending;
     private final Thread atShutdown = new Thread(this::healAtShutdown, "heal-at-shutdown");
 
@@ -124,7 +129,11 @@ final class ByCommand implements Fault {
             will.settle();
         }
         if (symptoms.isEmpty()) {
-            seen.accept(judged("evidence", node, look(node, sees)));
+            Shell.Ended looked = look(node, sees);
+            if (looked.succeeded()) {
+                proofs.put(node, sees);
+            }
+            seen.accept(judged("evidence", node, looked));
         } else if (seenBefore) {
             seen.accept(Evidence.note("evidence", node + ": it succeeded before inject, so it proves nothing; now: " + run(node, sees).words()));
         } else if (!broken.succeeded()) {
@@ -211,15 +220,18 @@ final class ByCommand implements Fault {
 
     private void mendAll(Consumer<Evidence> seen) throws IOException {
         Attempts attempts = new Attempts();
+        List<String> healed = new ArrayList<>();
         synchronized (mending) {
             for (Map.Entry<String, PendingHeal> node : List.copyOf(mending.entrySet())) {
                 if (attempts.attempt(() -> seen.accept(mend(node.getKey(), node.getValue().line())))) {
                     mending.remove(node.getKey()).revoke();
+                    healed.add(node.getKey());
                 }
                 node.getValue().lapse().ifPresent(why ->
                         seen.accept(Evidence.malfunction("heartbeat", "the fault on " + node.getKey() + " " + why)));
             }
         }
+        healed.forEach(node -> confirm(node, seen));
         attempts.finish();
         try {
             Runtime.getRuntime().removeShutdownHook(atShutdown);
@@ -242,6 +254,27 @@ final class ByCommand implements Fault {
             throw new IOException(node + ": " + mended.words());
         }
         return Evidence.note("heal", node + ": " + mended.words());
+    }
+
+    /** A heal command can succeed and heal nothing. Under another fault, the evidence may have another cause. */
+    private void confirm(String node, Consumer<Evidence> seen) {
+        String sees = proofs.remove(node);
+        if (sees == null || overlapped.getAsBoolean()) {
+            return;
+        }
+        long endNanos = System.nanoTime() + GONE_WITHIN.toNanos();
+        try {
+            Shell.Ended looked = Shell.run(host(node), sees, output(node), GONE_WITHIN);
+            while (looked.succeeded() && System.nanoTime() - endNanos < 0 && Deadline.pause(LOOK_AGAIN_MILLIS)) {
+                looked = Shell.run(host(node), sees, output(node), GONE_WITHIN);
+            }
+            if (looked.succeeded()) {
+                seen.accept(Evidence.note(FaultStates.HEAL_UNCONFIRMED,
+                        node + ": the heal command succeeded, but the evidence command still succeeds: " + looked.words()));
+            }
+        } catch (IOException e) {
+            log.warn("cannot confirm the heal of {} on {}: {}", id, node, e.getMessage());
+        }
     }
 
     /** Another fault or the end of Minos may have killed the process that the heal command was to resume. */

@@ -89,6 +89,18 @@ final class ByCommandTest {
         nemesis.healAll();
     }
 
+    @Test
+    void a_heal_is_unconfirmed_if_it_succeeds_and_the_evidence_command_still_does() {
+        String evidence = "ls " + directory + " | grep {node}.broken";
+        ActiveFault idle = nemesis.inject(breaking("n1", "evidence", evidence, "heal", "true"));
+        nemesis.healAll();
+        ActiveFault healed = nemesis.inject(breaking("n2", "evidence", evidence));
+        nemesis.healAll();
+
+        assertThat(seen(idle)).anyMatch(one -> one.matches("NOTE heal-unconfirmed n1: .*still succeeds: n1.broken"));
+        assertThat(seen(healed)).noneMatch(one -> one.contains("unconfirmed"));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", "true"})
     void a_command_that_succeeds_and_does_nothing_to_the_node_has_no_effect(String evidence) {

@@ -28,16 +28,16 @@ final class FaultNotices {
     void observe(Event event) {
         states.observe(event);
         if (event.f().equals(F.FAULT_ACTIVE) || event.f().equals(F.FAULT_HEALED)) {
-            states.all().stream().filter(FaultNotices::hasFailed).forEach(this::warnOnce);
+            states.all().stream().filter(FaultNotices::needsWarning).forEach(this::warnOnce);
         }
     }
 
-    private static boolean hasFailed(State state) {
-        return state.stage() == Stage.HEAL_FAILED || state.stage() == Stage.UNHEALED;
+    private static boolean needsWarning(State state) {
+        return state.stage() != Stage.IN_FORCE && state.stage() != Stage.HEALED;
     }
 
     private synchronized void warnOnce(State state) {
-        if (state.isCommand()) {
+        if (state.isCommand() && state.stage() != Stage.UNCONFIRMED) {
             commandFailed = true;
         }
         if (warned.add(state.id())) {
@@ -68,6 +68,6 @@ final class FaultNotices {
         }
         all.stream().filter(state -> state.stage() == Stage.IN_FORCE).forEach(state -> console.accept("Fault "
                 + state.name() + " ends with Minos, which removes its network rules and stops the nodes that it started."));
-        all.stream().filter(FaultNotices::hasFailed).map(State::warning).forEach(console);
+        all.stream().filter(FaultNotices::needsWarning).map(State::warning).forEach(console);
     }
 }
