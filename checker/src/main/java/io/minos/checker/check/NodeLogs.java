@@ -75,6 +75,7 @@ public final class NodeLogs implements Check {
             new Sign("fatal", JAVA_ERROR, "java\\.lang\\.(OutOfMemoryError|StackOverflowError|NoClassDefFoundError|NoSuchMethodError)"),
             new Sign("panic", "Exception in thread", "^Exception in thread \""),
             new Sign("panic", "variant ", "\\b[Ii]nvariant (violated|broken|failed)"),
+            new Sign(STACK_TRACE, "Traceback ", "^Traceback \\(most recent call last\\):"),
             new Sign(STACK_TRACE, "at ", "^\\s*+at [\\w.$/]+\\.[\\w$<>]++\\((\\w+\\.java:\\d+|Native Method|Unknown Source)\\)"),
             // PostgreSQL's FATAL, in its own log or quoted by a client, ends only one session.
             new Sign("fatal", "FATAL", "\\bFATAL\\b(?!:  |.*\\(SQLSTATE )"),

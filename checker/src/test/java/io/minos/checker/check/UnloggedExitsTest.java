@@ -121,6 +121,16 @@ class UnloggedExitsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"VALID, true", "INVALID, false"})
+    void a_traceback_of_python_is_a_stack_trace(Verdict expected, String routine) {
+        run.put("target", "mystore").put(NodeLogs.ROUTINE_TRACES, routine);
+
+        CheckResult result = check("wanted 143", "Traceback (most recent call last):\n  File \"store.py\", line 3");
+
+        assertThat(result.verdict()).isEqualTo(expected);
+    }
+
     /** The node logs its crash during the fault, and the history has no exit that could date it. */
     @ParameterizedTest
     @CsvSource({"'n1: a network namespace, 198.18.0.1', VALID", "'n1: ssh a, 10.0.0.1', UNKNOWN"})
