@@ -95,7 +95,7 @@ public record Headline(Verdict verdict, String sentence) {
         return "No violation was found, but there is not enough evidence for a pass: " + ended(judgement.reason());
     }
 
-    private static String ended(String sentence) {
+    static String ended(String sentence) {
         String stripped = sentence.strip();
         return stripped.isEmpty() ? "no reason given." : stripped.endsWith(".") ? stripped : stripped + ".";
     }

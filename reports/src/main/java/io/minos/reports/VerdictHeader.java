@@ -38,7 +38,7 @@ record VerdictHeader(Markup page, RunReport report) {
     /** What went wrong, what was seen and when, and what the guarantee demands: the picture follows. */
     private void happened(Exhibit exhibit) {
         page.leaf("p", ViolationHeadline.of(exhibit.check(), exhibit.anomaly()).sentence(), "class", "lead");
-        page.open("p", "class", "seen").text(Sighting.of(exhibit.anomaly()));
+        page.open("p", "class", "seen").text(Headline.ended(Sighting.of(exhibit.anomaly())));
         long nanos = report.momentNanos(exhibit);
         if (nanos >= 0 && !(report.judgement().faults().isEmpty() && report.facts().isForeign())) {
             long first = exhibit.anomaly().calls().stream().mapToLong(Call::invokedNanos).min().orElse(nanos);

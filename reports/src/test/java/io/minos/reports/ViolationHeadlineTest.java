@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,7 +66,24 @@ class ViolationHeadlineTest {
     /** This also shows that the search of the source finds the kinds that reach an anomaly indirectly. */
     @Test
     void every_headline_is_of_a_kind_that_a_check_has() throws IOException {
-        assertThat(keys().stream().map(key -> key.substring(key.indexOf('/') + 1)).filter(kind -> !kind.equals("*"))).isSubsetOf(KINDS);
+        assertThat(keys().stream().filter(key -> !key.startsWith("simulator/"))
+                .map(key -> key.substring(key.indexOf('/') + 1)).filter(kind -> !kind.equals("*"))).isSubsetOf(KINDS);
+    }
+
+    @Test
+    void every_invariant_of_the_simulator_has_its_own_headline() throws IOException {
+        Pattern named = Pattern.compile("new BrokenPromise\\((?:\\w+ \\? )?\"([a-z-]+[a-z])\"");
+        Set<String> invariants = new TreeSet<>();
+        for (String module : List.of("../node/sim", "../scenarios/sim")) {
+            try (Stream<Path> files = Files.walk(Path.of(module, "src/main/java"))) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    named.matcher(Files.readString(file)).results()
+                            .forEach(found -> invariants.add("simulator/" + found.group(1)));
+                }
+            }
+        }
+
+        assertThat(invariants).contains("simulator/log-matching").isSubsetOf(keys());
     }
 
     @Test
