@@ -23,6 +23,8 @@ public final class Caveats {
     /** The fact of a run that says which workloads and faults of its scenario were skipped, and why. */
     public static final String PLAN = "plan";
 
+    static final String STACK_TRACES = "stack traces";
+
     /** @param topic a word or two, for a column */
     public record Caveat(String topic, String sentence) {}
 
@@ -46,7 +48,7 @@ public final class Caveats {
             growth.forEach(sentence -> caveats.add(new Caveat("growth", String.valueOf(sentence))));
         }
         judgement.checks().stream().map(check -> check.facts().get(NodeLogs.HANDLED_TRACES)).filter(Objects::nonNull)
-                .forEach(sentence -> caveats.add(new Caveat("stack traces", String.valueOf(sentence))));
+                .forEach(sentence -> caveats.add(new Caveat(STACK_TRACES, String.valueOf(sentence))));
         Optional.ofNullable(judgement.run().get(IMPOSED_SETTINGS)).ifPresent(settings -> caveats.add(new Caveat("settings",
                 "Minos ran the store with these settings in place of its defaults: " + RunFacts.text(settings) + ".")));
         Optional.ofNullable(judgement.run().get(HistoryReader.CUT_OFF_LINE)).ifPresent(line -> caveats.add(new Caveat("history",

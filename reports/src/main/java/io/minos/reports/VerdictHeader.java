@@ -23,7 +23,10 @@ record VerdictHeader(Markup page, RunReport report) {
         } else {
             why();
         }
-        Caveats.of(report.judgement()).forEach(caveat -> page.leaf("p", caveat.sentence(), "class", "meaning"));
+        // Harmless stack traces would push a violation's picture off the first screen. The table of checks has them too.
+        Caveats.of(report.judgement()).stream()
+                .filter(caveat -> report.judgement().verdict() != Verdict.INVALID || !caveat.topic().equals(Caveats.STACK_TRACES))
+                .forEach(caveat -> page.leaf("p", caveat.sentence(), "class", "meaning"));
         page.close();
     }
 

@@ -191,7 +191,8 @@ public final class SetCheck implements Check {
         }
         String known = proof.action() instanceof Action.Write ? "acknowledged" : "read";
         String summary = again != null ? "A read missed " + key + ", which was " + known + " before the read began."
-                : key + " is lost: it was " + known + (last == null ? ", and no later read contains it." : " and seen by a later read, and then it disappeared.");
+                : key + " is lost: it was " + known + (last == null ? ", and no later read contains it."
+                        : (proof.action() instanceof Action.Write ? " and seen by a later read" : " more than once") + ", and then it disappeared.");
         ruling.anomaly(again != null ? "stale" : "lost", summary, key, involved, steps, new Impossible(first.index(), null, "with " + key));
     }
 
