@@ -1,0 +1,38 @@
+package io.minos.checker.internal.events;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The typed fields of a {@code fault-inject} event.
+ *
+ * @param amountsTo other kinds of fault that this one amounts to; guarantees cover it only if they also cover these
+ */
+public record FaultFacts(Set<FaultTrait> traits, List<String> amountsTo) {
+
+    private static final String AMOUNTS_TO = "amountsTo";
+
+    public FaultFacts {
+        traits = FaultTrait.copyOf(traits);
+        amountsTo = List.copyOf(amountsTo);
+    }
+
+    public static FaultFacts of(FaultTrait... traits) {
+        return new FaultFacts(Set.of(traits), List.of());
+    }
+
+    /** Always writes the traits, since that field marks a fault whose evidence is typed too. */
+    public void writeTo(ObjectNode injection) {
+        FaultTrait.write(traits, injection);
+        if (!amountsTo.isEmpty()) amountsTo.forEach(injection.putArray(AMOUNTS_TO)::add);
+    }
+
+    static FaultFacts read(JsonNode injection) {
+        List<String> kinds = new ArrayList<>();
+        injection.path(AMOUNTS_TO).forEach(kind -> kinds.add(kind.asText()));
+        return new FaultFacts(FaultTrait.read(injection), kinds);
+    }
+}
