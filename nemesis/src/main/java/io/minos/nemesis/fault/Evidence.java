@@ -37,7 +37,7 @@ public record Evidence(String what, String detail, Weight weight, List<Data> dat
     }
 
     /** Returns the same with the time at which the fault took effect, by {@link System#nanoTime}. */
-    Evidence hitAt(long nanos) {
+    public Evidence hitAt(long nanos) {
         return with(F.FAULT_HIT, List.of(JsonNodeFactory.instance.objectNode().put(FaultJournal.HIT_NANOS, nanos)));
     }
 

@@ -1,7 +1,34 @@
 package io.minos.nemesis.fault;
 
 import io.minos.nemesis.cluster.Capability;
-import io.minos.nemesis.fault.Particulars.Part;
+import io.minos.nemesis.internal.FaultDefinition;
+import io.minos.nemesis.internal.FaultDefinition.Part;
+import io.minos.nemesis.internal.clock.FalseClock;
+import io.minos.nemesis.internal.command.ByCommand;
+import io.minos.nemesis.internal.disk.BadSyncs;
+import io.minos.nemesis.internal.disk.DiskFull;
+import io.minos.nemesis.internal.disk.IoPointFault;
+import io.minos.nemesis.internal.disk.LostFiles;
+import io.minos.nemesis.internal.disk.PowerCut;
+import io.minos.nemesis.internal.disk.ReadOnlyDisk;
+import io.minos.nemesis.internal.etcd.Failpoint;
+import io.minos.nemesis.internal.members.ExtraMember;
+import io.minos.nemesis.internal.members.HandOver;
+import io.minos.nemesis.internal.members.Housekeeping;
+import io.minos.nemesis.internal.members.MemberChange;
+import io.minos.nemesis.internal.members.Restore;
+import io.minos.nemesis.internal.network.BadPackets;
+import io.minos.nemesis.internal.network.Clog;
+import io.minos.nemesis.internal.network.Cut;
+import io.minos.nemesis.internal.network.Delay;
+import io.minos.nemesis.internal.network.Flapping;
+import io.minos.nemesis.internal.network.Reset;
+import io.minos.nemesis.internal.process.CpuThrottle;
+import io.minos.nemesis.internal.process.Kill;
+import io.minos.nemesis.internal.process.Pause;
+import io.minos.nemesis.internal.process.RollingRestart;
+import io.minos.nemesis.internal.process.ThreadStall;
+import io.minos.nemesis.internal.process.Upgrade;
 import io.minos.nemesis.network.HostNetwork;
 import io.minos.nemesis.network.SlowLane;
 import io.minos.nemesis.process.Host;
@@ -32,34 +59,34 @@ public enum FaultKind {
     /** Clients cannot reach the targets; the nodes reach each other. */
     CLIENT_PARTITION(Cut.FROM_CLIENTS),
     /** What the targets send to and receive from other nodes arrives {@code latency} ± {@code jitter} late, each way. */
-    LATENCY(Delay.PARTICULARS),
+    LATENCY(Delay.DEFINITION),
     /** SIGKILL; healing starts the node again. */
-    KILL(Kill.PARTICULARS),
+    KILL(Kill.DEFINITION),
     /** SIGSTOP; healing is SIGCONT. */
-    PAUSE(Pause.PARTICULARS),
+    PAUSE(Pause.DEFINITION),
     /** The targets' file systems are full but for {@code leave} bytes; with {@code quota=true}, the store's quota is. */
-    DISK_FULL(DiskFull.PARTICULARS),
+    DISK_FULL(DiskFull.DEFINITION),
     /** The targets' wall clocks jump {@code by} ({@code -5s} is back); healing sets them right. */
     CLOCK_JUMP(FalseClock.JUMP),
     /** The targets' wall clocks gain {@code by} ({@code -10%} is too slow); healing sets them right. */
     CLOCK_DRIFT(FalseClock.DRIFT),
     /** Whatever commands of the user's do: {@code inject} and {@code heal}, and {@code evidence} that it is done. */
-    COMMAND(ByCommand.PARTICULARS),
+    COMMAND(ByCommand.DEFINITION),
 
     /** The machine loses power, and its disk what was not synced, or some of it; healing starts the node again. */
-    POWER_CUT(PowerCut.PARTICULARS),
+    POWER_CUT(PowerCut.DEFINITION),
     /** Of the messages between the targets and other nodes this part is lost: {@code rate}. */
     LOSS(BadPackets.LOSS),
     /** Of the messages between the targets and other nodes this part arrives twice: {@code rate}. */
     DUPLICATE(BadPackets.DUPLICATE),
     /** What the targets send to and receive from other nodes piles up, and arrives when the link is unclogged. */
-    CLOG(Clog.PARTICULARS),
+    CLOG(Clog.DEFINITION),
     /** Every sync of the targets' disks takes {@code factor} times as long. */
     SLOW_DISK(BadSyncs.SLOW),
     /** The targets' syncs fail with an input/output error. */
     DISK_ERROR(BadSyncs.FAILING),
     /** The targets' file systems turn read-only; healing starts the nodes again. */
-    READ_ONLY_DISK(ReadOnlyDisk.PARTICULARS),
+    READ_ONLY_DISK(ReadOnlyDisk.DEFINITION),
     /** The process ends and a bit of an old record on its disk has flipped. It must not start on that; healing replaces the member, as {@link #MEMBER_REPLACE} does. */
     BIT_FLIP(LostFiles.BIT_FLIP),
     /** The process ends and its disk is empty. It must not start as if it were new; healing replaces the member, as {@link #MEMBER_REPLACE} does. */
@@ -71,17 +98,17 @@ public enum FaultKind {
     /** An operator removes the target and adds a new member in its place; with {@code learner=true} it learns first. */
     MEMBER_REPLACE(MemberChange.REPLACE),
     /** An operator adds a learner and, unless {@code promote=false}, makes it a voter; healing removes it again. The target does not matter. */
-    MEMBER_ADD_LEARNER(ExtraMember.PARTICULARS),
+    MEMBER_ADD_LEARNER(ExtraMember.DEFINITION),
     /** An operator removes the target; healing adds a new member. */
     MEMBER_REMOVE(MemberChange.REMOVE),
     /** The leader is asked to hand over. There is nothing to heal. */
-    TRANSFER_LEADER(HandOver.PARTICULARS),
+    TRANSFER_LEADER(HandOver.DEFINITION),
     /** Only {@code rate} bytes a second pass between the targets and other nodes, on each connection and each way. */
     SLOW_LINK(Delay.BY_RATE),
     /** Between the targets and other nodes nothing passes for {@code down}, then all for {@code up}, in turns. */
-    FLAPPING(Flapping.PARTICULARS),
+    FLAPPING(Flapping.DEFINITION),
     /** Every {@code interval} the connections between the targets and other nodes are reset. */
-    RESET(Reset.PARTICULARS),
+    RESET(Reset.DEFINITION),
     /** The store forgets its old revisions, but for the last {@code keep}. */
     COMPACT(Housekeeping.COMPACT),
     /** The targets' databases give back what they have free. */
@@ -89,31 +116,31 @@ public enum FaultKind {
     /** A snapshot is taken of the targets, and checked. */
     SNAPSHOT(Housekeeping.SNAPSHOT),
     /** Each target in turn is restarted gently, and serves before the next. */
-    ROLLING_RESTART(RollingRestart.PARTICULARS),
+    ROLLING_RESTART(RollingRestart.DEFINITION),
     /** Each target in turn is restarted gently as the program {@code to}; healing is the way back, unless {@code back=false}. */
-    UPGRADE(Upgrade.PARTICULARS),
+    UPGRADE(Upgrade.DEFINITION),
     /** The targets' failpoint {@code name} does what {@code term} says. */
-    FAILPOINT(Failpoint.PARTICULARS),
+    FAILPOINT(Failpoint.DEFINITION),
     /** Of the packets between the targets and other nodes this part is overtaken by later ones: {@code rate}. */
     REORDER(BadPackets.REORDER),
     /** The targets' hosts reach no name server. */
     DNS_FAILURE(BadPackets.DNS_FAILURE),
     /** A snapshot of the targets is restored into a new node beside the cluster, and compared. */
-    RESTORE(Restore.PARTICULARS),
+    RESTORE(Restore.DEFINITION),
     /** At one system call the node is killed or loses power, or the call is torn, fails or is delayed. */
-    IO_POINT(IoPointFault.PARTICULARS),
+    IO_POINT(IoPointFault.DEFINITION),
     /** One thread of each target is stopped, and its others go on. */
-    STALL_THREAD(ThreadStall.PARTICULARS),
+    STALL_THREAD(ThreadStall.DEFINITION),
     /** The targets get only {@code percent} of one processor. */
-    CPU_THROTTLE(CpuThrottle.PARTICULARS);
+    CPU_THROTTLE(CpuThrottle.DEFINITION);
 
     /** By kind; found out once, since many runs may ask. */
     private static final Map<FaultKind, Optional<String>> MISSING = new ConcurrentHashMap<>();
 
-    private final Particulars particulars;
+    private final FaultDefinition definition;
 
-    FaultKind(Particulars particulars) {
-        this.particulars = particulars;
+    FaultKind(FaultDefinition definition) {
+        this.definition = definition;
     }
 
     public String text() {
@@ -122,7 +149,7 @@ public enum FaultKind {
 
     /** What happens, in a sentence. */
     public String deed() {
-        return particulars.deed();
+        return definition.deed();
     }
 
     /** What it breaks, as a heading for this kind and its like. */
@@ -130,7 +157,7 @@ public enum FaultKind {
         Part listed = switch (this) { // these end processes, and people look for them elsewhere
             case POWER_CUT, IO_POINT, BIT_FLIP, WIPE, TORN_END, ROLL_BACK -> Part.DISK;
             case MEMBER_REPLACE, MEMBER_REMOVE, ROLLING_RESTART, UPGRADE -> Part.MEMBERSHIP;
-            default -> particulars.part();
+            default -> definition.part();
         };
         return listed.heading();
     }
@@ -143,12 +170,12 @@ public enum FaultKind {
 
     /** What files can say of it. */
     public List<Parameter<?>> parameters() {
-        return particulars.parameters();
+        return definition.parameters();
     }
 
     /** Returns what it needs of a cluster. The plan compares that with what the cluster offers. */
     public Set<Capability> needs() {
-        return Collections.unmodifiableSet(particulars.capabilities());
+        return Collections.unmodifiableSet(definition.capabilities());
     }
 
     /** @deprecated Ask the plan, which also knows the store. */
@@ -171,38 +198,38 @@ public enum FaultKind {
 
     /** What this machine lacks for it, and what to do; empty: it can be injected here. */
     public Optional<String> missing() {
-        return MISSING.computeIfAbsent(this, kind -> HostNeed.missingHere(kind.particulars.need()));
+        return MISSING.computeIfAbsent(this, kind -> HostNeed.missingHere(kind.definition.need()));
     }
 
     /** Whether the nodes' disks have to be devices that can fail. */
     public boolean needsDevices() {
-        return particulars.devices();
+        return definition.devices();
     }
 
     /** What a host lacks for it, and what to do; empty: nodes there can be broken in this way. */
     public Optional<String> missing(Host host) throws IOException {
         HostNeed filter = needsPacketFilter() ? HostNetwork::missing : HostNeed.NONE;
-        return particulars.need().and(filter).and(this == REORDER ? SlowLane::missing : HostNeed.NONE).missing(host);
+        return definition.need().and(filter).and(this == REORDER ? SlowLane::missing : HostNeed.NONE).missing(host);
     }
 
     /** Whether, on nodes with hosts of their own, it is made by those hosts' packet filters. */
     public boolean needsPacketFilter() {
-        return isBetweenNodes() || particulars.part() == Part.NAMES;
+        return isBetweenNodes() || definition.part() == Part.NAMES;
     }
 
     /** Whether it is one of the network between nodes. */
     public boolean isBetweenNodes() {
-        return particulars.part() == Part.LINKS;
+        return definition.part() == Part.LINKS;
     }
 
     /** Returns whether it can have an effect only on a node that clients reach. */
     public boolean needsClients() {
-        return particulars.part() == Part.CLIENTS;
+        return definition.part() == Part.CLIENTS;
     }
 
     /** Returns whether it can have an effect only on a node that keeps data. */
     public boolean needsData() {
-        return particulars.part() == Part.DISK || this == POWER_CUT || this == IO_POINT || needs().contains(Capability.FILES);
+        return definition.part() == Part.DISK || this == POWER_CUT || this == IO_POINT || needs().contains(Capability.FILES);
     }
 
     public static FaultKind parse(String text) {
@@ -216,19 +243,19 @@ public enum FaultKind {
         return this == ROLLING_RESTART || this == UPGRADE ? new Target.All() : new Target.Any();
     }
 
-    Particulars particulars() {
-        return particulars;
+    public FaultDefinition definition() {
+        return definition;
     }
 
     /** @throws IllegalArgumentException a parameter is unknown or malformed; the message is for people */
     void check(Map<String, String> given) {
         given.keySet().stream().sorted().forEach(this::parameter);
-        particulars.parameters().forEach(parameter -> parameter.in(given));
+        definition.parameters().forEach(parameter -> parameter.in(given));
     }
 
     /** @throws IllegalArgumentException there is none of this name; the message is for people */
     Parameter<?> parameter(String name) {
-        List<Parameter<?>> all = particulars.parameters();
+        List<Parameter<?>> all = definition.parameters();
         return all.stream().filter(parameter -> parameter.name().equals(name)).findFirst().orElseThrow(() -> new IllegalArgumentException(
                 text() + " has no parameter " + name + (all.isEmpty() ? "" : "; it has " + all.stream().map(Parameter::name).sorted().collect(Collectors.joining(", ")))));
     }

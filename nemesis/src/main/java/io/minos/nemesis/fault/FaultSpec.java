@@ -1,5 +1,10 @@
 package io.minos.nemesis.fault;
 
+import io.minos.nemesis.internal.command.ByCommand;
+import io.minos.nemesis.internal.disk.DiskFull;
+import io.minos.nemesis.internal.disk.IoPointSpec;
+import io.minos.nemesis.internal.disk.LostFiles;
+import io.minos.nemesis.internal.network.NamedWays;
 import io.minos.nemesis.network.Way;
 import java.time.Duration;
 import java.util.Collections;
@@ -108,7 +113,7 @@ public record FaultSpec(FaultKind kind, Target target, Map<String, String> param
 
     /** The ways that a fault of the network is about. */
     public List<Way> ways(List<String> nodes, List<String> targets) {
-        return kind.particulars().reach().ways(this, nodes, targets);
+        return kind.definition().reach().ways(this, nodes, targets);
     }
 
     /** @deprecated in favour of {@link #value} */

@@ -27,15 +27,15 @@ public enum IoAction {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    Effect effect() {
+    public Effect effect() {
         return effect;
     }
 
-    boolean cutsPower() {
+    public boolean cutsPower() {
         return this == POWER_CUT || this == TORN_WRITE;
     }
 
-    boolean failsCall() {
+    public boolean failsCall() {
         return this == EIO || this == ENOSPC;
     }
 }

@@ -47,7 +47,7 @@ public record IoPoints(List<Point> points) {
         points = points.stream().sorted(ORDER).toList();
     }
 
-    static String traceName(String fault, String node, IoActivity activity) {
+    public static String traceName(String fault, String node, IoActivity activity) {
         return fault + "-" + node + traceSuffix(activity);
     }
 

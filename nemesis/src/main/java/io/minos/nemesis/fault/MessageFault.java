@@ -1,6 +1,9 @@
 package io.minos.nemesis.fault;
 
 import io.minos.nemesis.cluster.Messages;
+import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.Injection;
+import io.minos.nemesis.internal.network.Turns;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** A network fault on a cluster with {@link Messages}. Its evidence is how many of the cluster's messages it hit. */
+@SuppressWarnings("deprecation")
 public final class MessageFault implements Fault {
     /** How much longer a fault stays if no message has run into it. */
     private static final Duration FIRST_WITHIN = Duration.ofSeconds(3);

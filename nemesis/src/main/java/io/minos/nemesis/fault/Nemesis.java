@@ -4,7 +4,12 @@ import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.internal.FaultStates;
 import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.Messages;
 import io.minos.nemesis.disk.NodeDisks;
+import io.minos.nemesis.internal.Fault;
+import io.minos.nemesis.internal.Injection;
+import io.minos.nemesis.internal.disk.LastingKeys;
+import io.minos.nemesis.internal.trigger.MomentSources;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.Network;
 import io.minos.nemesis.network.Way;
@@ -105,7 +110,7 @@ public final class Nemesis {
     /** Returns a sensor for the events that begin this moment. The caller closes it. */
     public MomentSensor sensor(Moment.OnEvent moment) {
         rehearse(moment);
-        return moments.sensor(moment);
+        return new MomentSensor(moments.sensor(moment));
     }
 
     /** Runs the harmless part of an injection. The first one in a JVM takes longer than most moments last. */
@@ -116,7 +121,7 @@ public final class Nemesis {
         try {
             targets.any(kill, leaderFor(kill));
             List<String> hit = targets.choose(kill, Optional.empty(), new SplittableRandom(0));
-            new ActiveFault("", kill, hit, new Injection("", kill, hit, cluster, random, overlapOfNext()).fault())
+            new ActiveFault("", kill, hit, create(new Injection("", kill, hit, cluster, random, overlapOfNext())))
                     .describe();
             HostProcess.of(Host.HERE, ProcessHandle.current().pid());
         } catch (IOException | RuntimeException e) {
@@ -174,7 +179,7 @@ public final class Nemesis {
                 throw new IllegalStateException(spec.kind().text() + " needs nodes that Minos has started");
             }
             List<String> hit = targets.choose(spec, leader, random);
-            Fault fault = new Injection(id, spec, hit, cluster, random, overlapOfNext(), () -> cutByOthers(id)).fault();
+            Fault fault = create(new Injection(id, spec, hit, cluster, random, overlapOfNext(), () -> cutByOthers(id)));
             active = new ActiveFault(id, spec, hit, fault);
         } catch (RuntimeException e) {
             active = new ActiveFault(id, spec, List.of(), new NoFault());
@@ -183,6 +188,11 @@ public final class Nemesis {
         active.lock().lock();
         faults.add(active);
         return active;
+    }
+
+    private Fault create(Injection injection) {
+        return cluster.find(Messages.class).isPresent() && MessageFault.covers(injection.spec().kind())
+                ? new MessageFault(injection) : injection.fault();
     }
 
     private List<Way> cutByOthers(String id) {

@@ -1,7 +1,7 @@
 package io.minos.nemesis.fault;
 
 import io.minos.nemesis.cluster.Capabilities;
-import io.minos.nemesis.fault.Particulars.Part;
+import io.minos.nemesis.internal.FaultDefinition.Part;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -50,7 +50,7 @@ record Targets(Capabilities cluster, BiPredicate<FaultKind, String> inForce, Pre
             target = one.targets().get(random.nextInt(one.targets().size()));
         }
         List<String> free = free(spec.kind());
-        boolean allAreMeant = target instanceof Target.Named || target instanceof Target.All && spec.kind().particulars().part() != Part.PROCESS;
+        boolean allAreMeant = target instanceof Target.Named || target instanceof Target.All && spec.kind().definition().part() != Part.PROCESS;
         List<String> chosen = target.choose(target instanceof Target.Named ? cluster.names()
                 : allAreMeant || free.isEmpty() ? eligible(spec.kind()) : free, leader, random);
         if (!allowed.test(chosen)) {
@@ -72,8 +72,8 @@ record Targets(Capabilities cluster, BiPredicate<FaultKind, String> inForce, Pre
     }
 
     private List<String> free(FaultKind kind) {
-        Part part = kind.particulars().part();
-        List<FaultKind> inTheWay = Arrays.stream(FaultKind.values()).filter(other -> other.particulars().breaks(part) || shareTracer(kind, other)).toList();
+        Part part = kind.definition().part();
+        List<FaultKind> inTheWay = Arrays.stream(FaultKind.values()).filter(other -> other.definition().breaks(part) || shareTracer(kind, other)).toList();
         return eligible(kind).stream()
                 .filter(node -> inTheWay.stream().noneMatch(other -> inForce.test(other, node)))
                 .filter(node -> allowed.test(List.of(node)))

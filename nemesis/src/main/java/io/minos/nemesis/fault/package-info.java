@@ -1,4 +1,4 @@
-/** Faults as values, the faults at work, and the evidence that each took effect. */
+/** Faults as values, their evidence, and the nemesis that injects, heals and records them. */
 @NullMarked
 package io.minos.nemesis.fault;
 

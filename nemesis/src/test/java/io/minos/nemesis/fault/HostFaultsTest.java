@@ -13,6 +13,7 @@ import io.minos.nemesis.network.Traffic;
 import io.minos.nemesis.network.Way;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.testkit.ListRecorder;
+import io.minos.nemesis.testkit.PaperCluster;
 import io.minos.nemesis.testkit.Prerequisites;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -10,6 +10,7 @@ import io.minos.nemesis.network.PacketFilter;
 import io.minos.nemesis.network.Way;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.testkit.ListRecorder;
+import io.minos.nemesis.testkit.PaperCluster;
 import io.minos.nemesis.testkit.Prerequisites;
 import io.minos.nemesis.testkit.Vpn;
 import java.io.IOException;

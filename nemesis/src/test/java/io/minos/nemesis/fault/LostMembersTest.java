@@ -8,6 +8,7 @@ import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.HistoryWriter;
+import io.minos.nemesis.testkit.ChangingCluster;
 import io.minos.nemesis.testkit.ListRecorder;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,6 +7,8 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.nemesis.disk.NodeDisks;
 import io.minos.nemesis.fault.Evidence.Weight;
+import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.disk.DiskFull;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.NodeAddress;
 import io.minos.nemesis.process.ProcFs;

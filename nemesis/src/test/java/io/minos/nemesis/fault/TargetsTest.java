@@ -3,6 +3,7 @@ package io.minos.nemesis.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minos.nemesis.testkit.PaperCluster;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

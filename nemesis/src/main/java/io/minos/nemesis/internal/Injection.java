@@ -1,0 +1,63 @@
+package io.minos.nemesis.internal;
+
+import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.Packets;
+import io.minos.nemesis.disk.NodeDisks;
+import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.internal.network.BypassCheck;
+import io.minos.nemesis.network.Fabric;
+import io.minos.nemesis.network.Network;
+import io.minos.nemesis.network.PacketFilter;
+import io.minos.nemesis.network.Way;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * What a fault is made from: what it shall do, to whom, and what it can lay hands on.
+ *
+ * @param random for what the fault leaves to chance
+ * @param overlapped whether another fault has been in force at any time since this one was injected
+ * @param cutByOthers the ways that other faults block at the time of asking
+ */
+public record Injection(String id, FaultSpec spec, List<String> targets, Capabilities cluster, RandomGenerator random,
+        BooleanSupplier overlapped, Supplier<List<Way>> cutByOthers) {
+    /** Describes a fault on a network that no other has cut. */
+    public Injection(String id, FaultSpec spec, List<String> targets, Capabilities cluster, RandomGenerator random,
+            BooleanSupplier overlapped) {
+        this(id, spec, targets, cluster, random, overlapped, List::of);
+    }
+
+    /** Returns whether another fault cuts one of this fault's links now, so that no probe can return over it. */
+    public boolean sharesCutLink() {
+        List<Way> cut = cutByOthers.get();
+        return ways().stream().anyMatch(way -> cut.contains(way) || cut.contains(way.back()));
+    }
+
+    /** Creates the fault for a cluster of processes. */
+    public Fault fault() {
+        Fault fault = spec.kind().definition().making().fault(this);
+        return spec.kind().isBetweenNodes() ? new BypassCheck(fault, this) : fault;
+    }
+
+    public List<Way> ways() {
+        return spec.ways(cluster.names(), targets);
+    }
+
+    public Network network() {
+        return cluster.get(Network.class);
+    }
+
+    public Fabric fabric() {
+        return cluster.get(Fabric.class);
+    }
+
+    public PacketFilter packets() {
+        return cluster.get(Packets.class).filter(id, ways());
+    }
+
+    public NodeDisks disks() {
+        return cluster.get(NodeDisks.class);
+    }
+}

@@ -1,0 +1,83 @@
+package io.minos.nemesis.internal.clock;
+
+import io.minos.nemesis.clock.Lie;
+import io.minos.nemesis.clock.ProcessClocks;
+import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.Capability;
+import io.minos.nemesis.fault.Evidence;
+import io.minos.nemesis.fault.Parameter;
+import io.minos.nemesis.internal.Attempts;
+import io.minos.nemesis.internal.Fault;
+import io.minos.nemesis.internal.FaultDefinition;
+import io.minos.nemesis.internal.FaultDefinition.Part;
+import io.minos.nemesis.internal.Parameters;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+
+/** The node's wall clock jumps, or runs too fast or too slow; that for time-outs stays right. The proof is the time that the node itself shows. */
+public final class FalseClock implements Fault {
+    private static final Parameter<Duration> BY = Parameters.signedDuration("by", "5s");
+    private static final Parameter<Long> GAINING = Parameters.percent("by", "10%", -90, 900);
+    public static final FaultDefinition JUMP = FaultDefinition.breaking(Part.CLOCK, it -> new FalseClock(it.cluster(), it.targets(), BY.in(it.spec().parameters()), 0), BY)
+            .needs(Capability.CLOCKS).says("The targets' wall clocks jump, and are then corrected.")
+            .needing(ProcessClocks::missing);
+    public static final FaultDefinition DRIFT = FaultDefinition.breaking(Part.CLOCK, it -> new FalseClock(it.cluster(), it.targets(), Duration.ZERO, GAINING.in(it.spec().parameters())), GAINING)
+            .needs(Capability.CLOCKS).says("The targets' wall clocks run too fast or too slow, and are then corrected.")
+            .needing(ProcessClocks::missing);
+
+    /** How exactly a clock is known before it drifts, so that little is seen soon. */
+    private static final Duration EXACTLY = Duration.ofMillis(40);
+
+    private final Capabilities cluster;
+    private final List<String> targets;
+    private final Duration by;
+    private final long gainedPpm;
+    private final Map<String, ProcessClocks> wrong = new LinkedHashMap<>();
+
+    FalseClock(Capabilities cluster, List<String> targets, Duration by, long gainedPpm) {
+        this.cluster = cluster;
+        this.targets = List.copyOf(targets);
+        this.by = by;
+        this.gainedPpm = gainedPpm;
+    }
+
+    @Override
+    public void inject(Consumer<Evidence> seen) throws IOException {
+        Attempts attempts = new Attempts();
+        for (String node : targets) {
+            attempts.attempt(() -> seen.accept(inject(node)));
+        }
+        attempts.finish();
+    }
+
+    private Evidence inject(String node) throws IOException {
+        OptionalLong pid = cluster.pid(node);
+        if (pid.isEmpty()) {
+            return Evidence.against("clock", node + " was not running");
+        }
+        var trial = new ClockTrial(cluster, node);
+        trial.begin(gainedPpm == 0 ? by.abs().dividedBy(2) : EXACTLY);
+        var clocks = new ProcessClocks(cluster.nodes().machine(node), pid.getAsLong());
+        wrong.put(node, clocks);
+        var lie = new Lie(by, gainedPpm, ClockTrial.now());
+        clocks.tell(lie);
+        return trial.judge(lie);
+    }
+
+    @Override
+    public void heal(Consumer<Evidence> seen) throws IOException {
+        Attempts attempts = new Attempts();
+        for (Map.Entry<String, ProcessClocks> node : List.copyOf(wrong.entrySet())) {
+            if (attempts.attempt(node.getValue()::restore)) {
+                wrong.remove(node.getKey());
+                seen.accept(Evidence.note("clock", node.getKey() + ": its clock is corrected"));
+            }
+        }
+        attempts.finish();
+    }
+}

@@ -1,0 +1,155 @@
+package io.minos.nemesis.internal.disk;
+
+import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.Capability;
+import io.minos.nemesis.disk.Ballast;
+import io.minos.nemesis.disk.NodeDisks;
+import io.minos.nemesis.fault.Evidence;
+import io.minos.nemesis.fault.Parameter;
+import io.minos.nemesis.internal.Attempts;
+import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.Fault;
+import io.minos.nemesis.internal.FaultDefinition;
+import io.minos.nemesis.internal.FaultDefinition.Part;
+import io.minos.nemesis.internal.Injection;
+import io.minos.nemesis.internal.Parameters;
+import io.minos.nemesis.internal.etcd.QuotaFull;
+import io.minos.nemesis.internal.process.Kill;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/**
+ * The node's file system is full. The proof is that it refuses a write, and that the node runs into that. A store may
+ * live for a while on space that it took beforehand, as etcd does, so Minos keeps writing to it.
+ */
+public final class DiskFull implements Fault {
+    /** Bytes that it leaves free. */
+    private static final Parameter<Long> LEAVE = Parameters.bytes("leave", "0");
+    public static final Parameter<Boolean> QUOTA = Parameters.flag("quota", "false");
+    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.DISK, DiskFull::fault, LEAVE, QUOTA)
+            .needs(Capability.DISKS).says("The targets' file systems are full, or the store's quota is.");
+
+    public static final String PROBE_KEY = "minos/disk-full/probe";
+    private static final int PROBE_BYTES = 16 * 1024;
+    private static final Pattern NO_SPACE = Pattern.compile("(?i)no.space|ENOSPC|space exceeded|disk (is )?full|quota exceeded|MISCONF");
+    /** What a file system may round up. */
+    private static final long ROUNDING_BYTES = 64 * 1024;
+    /** The node may free some of its disk just when it is looked at; the ballast then grows. */
+    private static final Duration FULL_WITHIN = Duration.ofSeconds(5);
+
+    private static final long LOOK_MILLIS = 50;
+
+    private final NodeDisks disks;
+    private final Capabilities cluster;
+    private final BooleanSupplier overlapped;
+    private final List<String> targets;
+    private final long leaveBytes;
+    private final Map<String, Ballast> ballasts = new LinkedHashMap<>();
+    private final Map<String, DiskSymptoms> symptoms = new LinkedHashMap<>();
+    private final Set<String> noted = new LinkedHashSet<>();
+
+    DiskFull(NodeDisks disks, Capabilities cluster, List<String> targets, long leaveBytes,
+            BooleanSupplier overlapped) {
+        this.overlapped = overlapped;
+        this.disks = disks;
+        this.cluster = cluster;
+        this.targets = List.copyOf(targets);
+        this.leaveBytes = leaveBytes;
+    }
+
+    private static Fault fault(Injection it) {
+        if (it.spec().fillsQuota() && it.cluster().writes().hasSmallQuota()) {
+            return new QuotaFull(it.cluster(), it.targets(), it.disks().bytesEach(), Optional.of(new Kill(it.cluster(), it.targets())));
+        }
+        return it.disks().bounded()
+                ? new DiskFull(it.disks(), it.cluster(), it.targets(), LEAVE.in(it.spec().parameters()), it.overlapped())
+                : new QuotaFull(it.cluster(), it.targets(), it.disks().bytesEach(), Optional.empty());
+    }
+
+    @Override
+    public void inject(Consumer<Evidence> seen) throws IOException {
+        Attempts attempts = new Attempts();
+        for (String node : targets) {
+            attempts.attempt(() -> seen.accept(fill(node)));
+        }
+        attempts.finish();
+    }
+
+    private Evidence fill(String node) throws IOException {
+        var noticed = new DiskSymptoms(cluster, node, NO_SPACE, () -> cluster.writes().put(node, PROBE_KEY, new byte[PROBE_BYTES]), overlapped);
+        Ballast ballast = Ballast.load(disks.diskFromHere(node), leaveBytes);
+        symptoms.put(node, noticed);
+        ballasts.put(node, ballast);
+        return leaveBytes > 0 ? nearlyFull(node, ballast) : full(node, ballast);
+    }
+
+    private Evidence nearlyFull(String node, Ballast ballast) throws IOException {
+        boolean filled = Deadline.await(FULL_WITHIN, () -> ballast.usableBytes() <= leaveBytes + ROUNDING_BYTES);
+        return filled ? Evidence.proof("disk", state(node, ballast)) : Evidence.against("disk", state(node, ballast) + ", more than the " + leaveBytes + " to be left");
+    }
+
+    private static Evidence full(String node, Ballast ballast) throws IOException {
+        long endNanos = System.nanoTime() + FULL_WITHIN.toNanos();
+        Optional<String> refusal = ballast.refusal();
+        while (refusal.isEmpty() && System.nanoTime() - endNanos < 0 && Deadline.pause(LOOK_MILLIS)) {
+            refusal = ballast.refusal();
+        }
+        return refusal.isPresent()
+                ? Evidence.proof("disk", state(node, ballast) + ", a write fails: " + refusal.get())
+                : Evidence.against("disk", state(node, ballast) + ", and a write succeeds");
+    }
+
+    private static String state(String node, Ballast ballast) throws IOException {
+        return node + ": " + ballast.bytes() + " bytes of ballast, " + ballast.usableBytes() + " bytes left";
+    }
+
+    @Override
+    public void observe(Consumer<Evidence> seen) {
+        Set<String> alarms = cluster.writes().noSpaceAlarms();
+        for (String node : ballasts.keySet()) {
+            if (alarms.contains(node) && noted.add("alarm " + node)) {
+                seen.accept(Evidence.note("alarm", "NOSPACE is raised for " + node));
+                symptoms.get(node).found("has raised an alarm", seen);
+            }
+            if (cluster.pid(node).isEmpty() && noted.add("death " + node)) {
+                seen.accept(Evidence.note("process", node + "'s process has ended while its disk was full"));
+            }
+            symptoms.get(node).observe(seen);
+        }
+    }
+
+    /** A node that died of its full disk is started again; that it died stays in the record. */
+    @Override
+    public void heal(Consumer<Evidence> seen) throws IOException {
+        Attempts attempts = new Attempts();
+        attempts.attempt(() -> observe(seen));
+        symptoms.values().forEach(node -> attempts.attempt(() -> node.conclude(seen)));
+        for (Map.Entry<String, Ballast> node : ballasts.entrySet()) {
+            attempts.attempt(() -> node.getValue().release());
+        }
+        for (String node : ballasts.keySet()) {
+            attempts.attempt(() -> startIfDead(node, seen));
+        }
+        if (!ballasts.isEmpty()) {
+            attempts.attempt(() -> cluster.writes().recoverSpace(PROBE_KEY));
+        }
+        attempts.finish();
+        ballasts.clear();
+    }
+
+    private void startIfDead(String node, Consumer<Evidence> seen) throws IOException {
+        if (cluster.pid(node).isEmpty()) {
+            cluster.processes().start(node);
+            seen.accept(Evidence.note("process", node + " was started again"));
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package io.minos.nemesis.internal.disk;
+
+import io.minos.nemesis.cluster.Capability;
+import io.minos.nemesis.disk.IoTracer;
+import io.minos.nemesis.fault.Evidence;
+import io.minos.nemesis.internal.Attempts;
+import io.minos.nemesis.internal.Fault;
+import io.minos.nemesis.internal.FaultDefinition;
+import io.minos.nemesis.internal.FaultDefinition.Part;
+import io.minos.nemesis.internal.Injection;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** A crash, an error or a delay at one system call of each target, one target after the other. */
+public final class IoPointFault implements Fault {
+    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, IoPointFault::new, IoPointSpec.parameters())
+            .needing(IoTracer::missing).needs(Capability.PROCESSES, Capability.DISKS)
+            .says("At one system call a node is killed or loses power, or the call is torn, fails or is delayed.");
+
+    private final List<IoTrap> traps;
+
+    private IoPointFault(Injection it) {
+        IoPointSpec spec = IoPointSpec.of(it.spec().parameters());
+        traps = it.targets().stream().map(node -> new IoTrap(it, spec, node)).toList();
+    }
+
+    @Override
+    public void inject(Consumer<Evidence> seen) throws IOException {
+        forEach(IoTrap::inject, seen);
+    }
+
+    @Override
+    public void observe(Consumer<Evidence> seen) throws IOException {
+        forEach(IoTrap::observe, seen);
+    }
+
+    @Override
+    public void heal(Consumer<Evidence> seen) throws IOException {
+        // A node may need the others to start, so none of them may still be frozen.
+        Attempts attempts = new Attempts();
+        attempts.attempt(() -> forEach(IoTrap::disarm, seen));
+        attempts.attempt(() -> forEach(IoTrap::restart, seen));
+        attempts.finish();
+    }
+
+    private interface Step {
+        void run(IoTrap trap, Consumer<Evidence> seen) throws IOException;
+    }
+
+    private void forEach(Step step, Consumer<Evidence> seen) throws IOException {
+        Attempts attempts = new Attempts();
+        traps.forEach(trap -> attempts.attempt(() -> step.run(trap, seen)));
+        attempts.finish();
+    }
+}

@@ -1,0 +1,129 @@
+package io.minos.nemesis.internal.disk;
+
+import io.minos.nemesis.disk.IoRule;
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.fault.IoAction;
+import io.minos.nemesis.fault.IoActivity;
+import io.minos.nemesis.fault.Parameter;
+import io.minos.nemesis.internal.Parameters;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The parameters of the fault {@code io-point}, which docs/faults.md describes. */
+public record IoPointSpec(List<String> calls, String file, int count, boolean after, IoAction action, Duration delay,
+        IoActivity activity, int keep, Duration down) {
+
+    private static final String ANY = "any";
+    private static final Duration WAIT_MAX = Duration.ofSeconds(60);
+    private static final Parameter<IoAction> ACTION = choice("action", IoAction.values(), IoAction::text);
+    private static final Parameter<IoActivity> DURING = choice("during", IoActivity.values(), IoActivity::text);
+    private static final Parameter<List<String>> CALL = new Parameter<>("call", ANY,
+            "be any, or some of " + String.join(", ", IoRule.CALLS), "fdatasync", IoPointSpec::calls);
+    private static final Parameter<String> FILE = new Parameter<>("file", "*",
+            "be a path below the data directory, in which * matches any text", IoPointSpec::file);
+    private static final Parameter<Integer> COUNT = Parameters.whole("count", "1", 1, 1_000_000);
+    private static final Parameter<Boolean> POSITION = new Parameter<>("position", "before", "be before or after",
+            IoPointSpec::isAfter);
+    private static final Parameter<Duration> DELAY = new Parameter<>("delay", "",
+            "look like 200ms or 2s; it is 1s for the action delay, and else none", IoPointSpec::delay);
+    private static final Parameter<Integer> KEEP = Parameters.whole("keep", "0", 0, 1_000_000);
+    private static final Parameter<Duration> DOWN = new Parameter<>("down", "0s", "look like 200ms or 2s",
+            given -> bounded("down", "0s", given));
+
+    static Parameter<?>[] parameters() {
+        return new Parameter<?>[] {CALL, FILE, COUNT, POSITION, ACTION, DELAY, DURING, KEEP, DOWN};
+    }
+
+    public static IoPointSpec of(Map<String, String> given) {
+        return new IoPointSpec(CALL.in(given), FILE.in(given), COUNT.in(given), POSITION.in(given), ACTION.in(given),
+                DELAY.in(given), DURING.in(given), KEEP.in(given), DOWN.in(given));
+    }
+
+    /** The first value is the default. */
+    private static <T> Parameter<T> choice(String name, T[] values, Function<T, String> text) {
+        List<String> words = Stream.of(values).map(text).toList();
+        Parameter<String> word = Parameters.oneOf(name, words.get(0), words.toArray(String[]::new));
+        return new Parameter<>(name, words.get(0), word.form(), given -> values[words.indexOf(word.in(given))]);
+    }
+
+    private static List<String> calls(Map<String, String> given) {
+        boolean torn = ACTION.in(given) == IoAction.TORN_WRITE;
+        List<String> possible = torn ? IoRule.TEARABLE : IoRule.CALLS;
+        String text = given.getOrDefault("call", ANY);
+        List<String> calls = text.equals(ANY) ? possible : Stream.of(text.split(",", -1)).map(String::strip).toList();
+        if (!possible.containsAll(calls)) {
+            throw new IllegalArgumentException("call must be any, or some of " + String.join(", ", possible)
+                    + (torn ? " for a torn write" : "") + ", not: " + text);
+        }
+        return calls;
+    }
+
+    private static String file(Map<String, String> given) {
+        String text = given.getOrDefault("file", "*");
+        if (text.isBlank() || text.startsWith("/") || text.chars().anyMatch(Character::isISOControl)) {
+            throw new IllegalArgumentException("file must be a path below the data directory, such as wal/*.wal, not: "
+                    + text.replaceAll("\\p{Cntrl}", "?"));
+        }
+        return text;
+    }
+
+    private static boolean isAfter(Map<String, String> given) {
+        boolean after = Parameters.oneOf("position", "before", "before", "after").in(given).equals("after");
+        if (after && ACTION.in(given) == IoAction.TORN_WRITE) {
+            throw new IllegalArgumentException("position cannot be after for a torn write, which is inside the call");
+        }
+        return after;
+    }
+
+    private static Duration delay(Map<String, String> given) {
+        IoAction action = ACTION.in(given);
+        Duration delay = bounded("delay", action == IoAction.DELAY ? "1s" : "0s", given);
+        if (action == IoAction.DELAY && delay.isZero()) {
+            throw new IllegalArgumentException("delay must be positive for the action delay");
+        }
+        if (action == IoAction.RECORD && !delay.isZero()) {
+            throw new IllegalArgumentException("delay does not apply to the action record");
+        }
+        return delay;
+    }
+
+    private static Duration bounded(String name, String otherwise, Map<String, String> given) {
+        Duration duration = Parameters.duration(name, otherwise).in(given);
+        if (duration.compareTo(WAIT_MAX) > 0) {
+            throw new IllegalArgumentException(
+                    name + " must be at most " + WAIT_MAX.toSeconds() + "s, not: " + given.get(name));
+        }
+        return duration;
+    }
+
+    /** Returns the kinds of faults whose work this one does, and whose needs it therefore has. */
+    public List<FaultKind> includedKinds() {
+        List<FaultKind> kinds = new ArrayList<>();
+        if (action.cutsPower()) {
+            kinds.add(FaultKind.POWER_CUT);
+        }
+        switch (activity) {
+            case COMPACTION -> kinds.add(FaultKind.COMPACT);
+            case DEFRAGMENTATION -> kinds.add(FaultKind.DEFRAGMENT);
+            case SNAPSHOT -> kinds.add(FaultKind.SNAPSHOT);
+            case LOAD, START -> { }
+        }
+        return kinds;
+    }
+
+    /** @param share how much of a torn write reaches the disk */
+    IoRule rule(List<Path> directories, double share) {
+        return new IoRule(calls, directories, file, action == IoAction.RECORD ? 0 : count, after, delay,
+                action.effect(), share);
+    }
+
+    /** Returns the selected calls in words: {@code fdatasync on *.wal}. */
+    String selection() {
+        return (calls.equals(IoRule.CALLS) ? "any call" : String.join(" or ", calls)) + " on " + file;
+    }
+}

@@ -1,0 +1,191 @@
+package io.minos.nemesis.internal.disk;
+
+import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.Capability;
+import io.minos.nemesis.cluster.DataFiles;
+import io.minos.nemesis.disk.StoppedFiles;
+import io.minos.nemesis.fault.Evidence;
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.fault.Parameter;
+import io.minos.nemesis.internal.Attempts;
+import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.Fault;
+import io.minos.nemesis.internal.FaultDefinition;
+import io.minos.nemesis.internal.FaultDefinition.Part;
+import io.minos.nemesis.internal.Injection;
+import io.minos.nemesis.internal.Parameters;
+import io.minos.nemesis.internal.members.MemberChange;
+import io.minos.nemesis.internal.members.Succession;
+import io.minos.nemesis.internal.process.Kill;
+import io.minos.nemesis.process.HostNeed;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * A node is killed, its files are changed, and it is started on them. What it makes of that is noted: it may refuse, end itself, or get from the others what it lacks. To heal,
+ * a new member takes its place, since what the old one promised is lost.
+ *
+ * <p>One member's promises can be spared only while the others keep them. So its files are changed when the others have taken a write without it: then a majority that it does not
+ * belong to holds all that was acknowledged. Whatever a store loses after that is the store's fault.
+ *
+ * <p>With {@code stays}, a node that runs on its damaged files remains a member, and only one that does not is replaced.
+ */
+public final class LostFiles implements Fault {
+    /** Of a thousand, from the oldest on. */
+    private static final int OLD_RECORDS = 600;
+    private static final Parameter<Duration> BY = Parameters.duration("by", "5s");
+    private static final Parameter<Long> BYTES = Parameters.bytes("bytes", "64");
+    private static final int PATTERN_CHARACTERS_MAX = 200;
+    private static final int CHOICES = 1 << 20;
+    public static final Parameter<String> FILES = new Parameter<>("files", "",
+            "be a pattern below the data directory, such as member/snap/*.snap", LostFiles::pattern);
+    public static final Parameter<Boolean> STAYS = Parameters.flag("stays", "false");
+
+    public static final FaultDefinition BIT_FLIP = kind(LostFiles::flipBit, FILES, STAYS, MemberChange.LEARNER)
+            .needing(HostNeed.programs("find", "od", "awk", "dd"))
+            .needs(Capability.PROCESSES, Capability.FILES).says("The targets stop, a bit of an old record in their logs flips, and new members replace them.");
+    public static final FaultDefinition WIPE = kind((it, files) -> pattern(it.spec().parameters()).isEmpty() ? files.wipe() : files.deleteMatching(),
+            FILES, STAYS, MemberChange.LEARNER)
+            .needing(HostNeed.programs("find"))
+            .needs(Capability.PROCESSES, Capability.FILES).says("The targets stop, their disks are wiped, and new members replace them.");
+    public static final FaultDefinition TORN_END = kind((it, files) -> files.cutEnd(BYTES.in(it.spec().parameters())), BYTES, FILES, STAYS, MemberChange.LEARNER)
+            .needing(HostNeed.programs("find", "od", "awk", "dd"))
+            .needs(Capability.PROCESSES, Capability.FILES).says("The targets stop, their logs lose the last bytes, and new members replace them.");
+    public static final FaultDefinition ROLL_BACK = kind((it, files) -> files.rollBack(), BY, MemberChange.LEARNER)
+            .needing(HostNeed.programs("find", "tar", "gzip", "cksum"))
+            .needs(Capability.PROCESSES, Capability.FILES).says("The targets stop, their files are replaced by an older copy, and new members replace them.");
+
+    /** A node that has just started may need a leader before it answers. */
+    private static final Duration STAYING_ANSWERS_WITHIN = Duration.ofSeconds(5);
+    private static final Duration OTHERS_WRITE_WITHIN = Duration.ofSeconds(20);
+
+    /** What becomes of the files, in words; empty: nothing. */
+    private interface Change {
+        Optional<String> of(Injection it, StoppedFiles files) throws IOException;
+    }
+
+    private final Injection it;
+    private final Change change;
+    private final Capabilities cluster;
+    private final Map<String, Kill> kills = new LinkedHashMap<>();
+    private final Set<String> lost = new LinkedHashSet<>();
+
+    private LostFiles(Injection it, Change change) {
+        this.it = it;
+        this.change = change;
+        this.cluster = it.cluster();
+    }
+
+    private static FaultDefinition kind(Change change, Parameter<?>... parameters) {
+        return FaultDefinition.breaking(Part.PROCESS, it -> new LostFiles(it, change), parameters);
+    }
+
+    /** Most bytes of a log belong to values that were overwritten since, and no response shows damage to those. */
+    private static Optional<String> flipBit(Injection it, StoppedFiles files) throws IOException {
+        int where = it.random().nextInt(OLD_RECORDS);
+        Optional<String> inKey = STAYS.in(it.spec().parameters())
+                ? files.flipBitOfKey(it.cluster().find(LastingKeys.class).map(LastingKeys::newest).orElse(List.of()), where)
+                : Optional.empty();
+        return inKey.isPresent() ? inKey : files.flipBit(where);
+    }
+
+    private static String pattern(Map<String, String> given) {
+        String pattern = given.getOrDefault("files", "");
+        if (given.containsKey("files") && (pattern.isBlank() || pattern.length() > PATTERN_CHARACTERS_MAX
+                || pattern.startsWith("/") || Stream.of(pattern.split("/")).anyMatch(part -> part.matches("\\.\\.?")))) {
+            throw new IllegalArgumentException("files must be a pattern below the data directory, such as"
+                    + " member/snap/*.snap, of at most " + PATTERN_CHARACTERS_MAX + " characters, not: " + pattern);
+        }
+        return pattern;
+    }
+
+    @Override
+    public void inject(Consumer<Evidence> seen) throws IOException {
+        for (String node : it.targets()) {
+            Kill kill = new Kill(cluster, List.of(node));
+            kills.put(node, kill);
+            if (it.spec().kind() == FaultKind.ROLL_BACK) {
+                age(node, kill);
+            }
+            kill.inject(one -> Stream.of(one).filter(against -> against.weight() == Evidence.Weight.AGAINST).forEach(seen));
+            if (canSpare(node)) {
+                damage(node, seen);
+            } else {
+                seen.accept(Evidence.against("files", node + "'s files stay as they are: the others accept no write without it, so they may lack its entries"));
+            }
+            start(node, kill, seen);
+        }
+    }
+
+    /** What is saved is whole, since the node does not run meanwhile. */
+    private void age(String node, Kill kill) throws IOException {
+        kill.inject(ignored -> { });
+        cluster.get(DataFiles.class).files(node).save();
+        kill.heal(ignored -> { });
+        Deadline.pause(BY.in(it.spec().parameters()).toMillis());
+    }
+
+    /** Whether the others take a write without it. They may have to elect a leader first. */
+    private boolean canSpare(String node) {
+        List<String> others = cluster.names().stream().filter(other -> !other.equals(node) && cluster.pid(other).isPresent()).toList();
+        return others.size() > cluster.names().size() / 2 && Deadline.await(OTHERS_WRITE_WITHIN, () -> others.stream().anyMatch(cluster.writes()::takesWrites));
+    }
+
+    private void damage(String node, Consumer<Evidence> seen) throws IOException {
+        lost.add(node);
+        String pattern = pattern(it.spec().parameters());
+        StoppedFiles files = cluster.get(DataFiles.class).files(node);
+        Optional<String> changed = change.of(it, pattern.isEmpty() ? files : files.matching(pattern, it.random().nextInt(CHOICES)));
+        if (changed.isEmpty()) {
+            lost.remove(node);
+        }
+        seen.accept(changed.map(what -> Evidence.proof("files", node + ": " + what)).orElseGet(() -> Evidence.against("files", node + " has no files that this fault could change")));
+    }
+
+    private void start(String node, Kill kill, Consumer<Evidence> seen) throws IOException {
+        try {
+            kill.restart(lost.contains(node), seen);
+        } catch (IOException e) {
+            if (!lost.contains(node)) {
+                throw e;
+            }
+            it.network().refuseClients(node);
+            seen.accept(Evidence.note("start-refused", e.getMessage()));
+        }
+    }
+
+    @Override
+    public void heal(Consumer<Evidence> seen) throws IOException {
+        Attempts attempts = new Attempts();
+        for (Map.Entry<String, Kill> node : kills.entrySet()) {
+            attempts.attempt(() -> heal(node.getKey(), node.getValue(), seen));
+        }
+        attempts.finish();
+    }
+
+    private void heal(String node, Kill kill, Consumer<Evidence> seen) throws IOException {
+        if (lost.contains(node) && STAYS.in(it.spec().parameters()) && cluster.pid(node).isPresent()
+                && cluster.nodes().answers(node, STAYING_ANSWERS_WITHIN)) {
+            Kill.acceptClients(it.network(), node);
+            lost.remove(node);
+            seen.accept(Evidence.note("damage-stays", node + " stays a member, with its damaged files"));
+        } else if (lost.contains(node)) {
+            seen.accept(Evidence.note("process", node + (cluster.pid(node).isPresent() ? " runs on what is left" : " does not run on what is left")));
+            Succession succession = new Succession(cluster);
+            succession.leave(node);
+            succession.join(node, MemberChange.LEARNER.in(it.spec().parameters()));
+            lost.remove(node);
+            seen.accept(Evidence.note("members", node + " was replaced"));
+        } else {
+            kill.heal(seen);
+        }
+    }
+}

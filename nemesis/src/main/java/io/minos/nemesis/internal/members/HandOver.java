@@ -1,0 +1,53 @@
+package io.minos.nemesis.internal.members;
+
+import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.Capability;
+import io.minos.nemesis.fault.Evidence;
+import io.minos.nemesis.fault.Moment;
+import io.minos.nemesis.fault.Operators;
+import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.Fault;
+import io.minos.nemesis.internal.FaultDefinition;
+import io.minos.nemesis.internal.FaultDefinition.Part;
+import io.minos.nemesis.internal.trigger.MomentSources;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The leader is asked to hand over, to the target if that is another node. There is nothing to heal. */
+public final class HandOver implements Fault {
+    public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.MEMBERSHIP, it -> new HandOver(it.cluster(), it.targets().get(0)))
+            .needs(Capability.LEADER, Capability.OPERATORS).says("Leadership is transferred, to the target if another node leads.");
+
+    private static final Duration ANSWERS_WITHIN = Duration.ofMillis(700);
+    private static final Duration LEADS_WITHIN = Duration.ofSeconds(5);
+
+    private final Capabilities cluster;
+    private final String target;
+
+    HandOver(Capabilities cluster, String target) {
+        this.cluster = cluster;
+        this.target = target;
+    }
+
+    @Override
+    public void inject(Consumer<Evidence> seen) throws IOException {
+        String leader = cluster.leader().orElseThrow(() -> new IOException("nobody leads"));
+        String next = target.equals(leader) ? follower(leader) : target;
+        String said = MomentSources.send(cluster, Moment.Work.LEADERSHIP_TRANSFER, "move-leader", leader, next,
+                () -> cluster.get(Operators.class).handOver(leader, next));
+        boolean handedOver = Deadline.await(LEADS_WITHIN, () -> cluster.leader().filter(next::equals).isPresent());
+        Optional<String> now = cluster.leader();
+        seen.accept(handedOver ? Evidence.proof("leader-change", leader + " → " + next + ": " + said)
+                : Evidence.against("leader-change", leader + " was to hand over to " + next + ", and " + now.map(node -> node + " leads").orElse("nobody leads")));
+    }
+
+    private String follower(String leader) throws IOException {
+        return cluster.names().stream().filter(node -> !node.equals(leader) && cluster.nodes().answers(node, ANSWERS_WITHIN)).findFirst()
+                .orElseThrow(() -> new IOException("no node answers that " + leader + " could hand over to"));
+    }
+
+    @Override
+    public void heal(Consumer<Evidence> seen) {}
+}

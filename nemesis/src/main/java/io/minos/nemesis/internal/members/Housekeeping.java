@@ -1,0 +1,63 @@
+package io.minos.nemesis.internal.members;
+
+import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.Capability;
+import io.minos.nemesis.fault.Evidence;
+import io.minos.nemesis.fault.Moment;
+import io.minos.nemesis.fault.Operators;
+import io.minos.nemesis.fault.Parameter;
+import io.minos.nemesis.internal.Fault;
+import io.minos.nemesis.internal.FaultDefinition;
+import io.minos.nemesis.internal.FaultDefinition.Part;
+import io.minos.nemesis.internal.Injection;
+import io.minos.nemesis.internal.Parameters;
+import io.minos.nemesis.internal.trigger.MomentSources;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** What operators ask of a node's database now and then, and what is over when it has answered. There is nothing to heal. */
+public final class Housekeeping implements Fault {
+    private static final int KEPT_MAX = 1_000_000;
+    private static final Parameter<Integer> KEEP = Parameters.whole("keep", "200", 0, KEPT_MAX);
+    public static final FaultDefinition COMPACT = of(it -> (operators, node) -> operators.compact(node, KEEP.in(it.spec().parameters())), KEEP)
+            .needs(Capability.OPERATORS).says("The store compacts all but its latest revisions.");
+    public static final FaultDefinition DEFRAGMENT = of(it -> Operators::defragment)
+            .needs(Capability.OPERATORS).says("The targets' databases are defragmented, during which etcd does not serve.");
+    public static final FaultDefinition SNAPSHOT = of(it -> (operators, node) -> snapshot(it, operators, node))
+            .needs(Capability.OPERATORS).says("A snapshot of the targets' databases is taken, and checked by its hash.");
+
+    interface Request {
+        /** What was seen to come of it. */
+        String send(Operators operators, String node) throws IOException;
+    }
+
+    private final Capabilities cluster;
+    private final List<String> targets;
+    private final Request request;
+
+    Housekeeping(Capabilities cluster, List<String> targets, Request request) {
+        this.cluster = cluster;
+        this.targets = List.copyOf(targets);
+        this.request = request;
+    }
+
+    private static FaultDefinition of(Function<Injection, Request> request, Parameter<?>... parameters) {
+        return FaultDefinition.straining(Part.MEMBERSHIP, it -> new Housekeeping(it.cluster(), it.targets(), request.apply(it)), parameters);
+    }
+
+    private static String snapshot(Injection it, Operators operators, String node) throws IOException {
+        return MomentSources.send(it.cluster(), Moment.Work.SNAPSHOT, "snapshot", node, node, () -> operators.snapshot(node));
+    }
+
+    @Override
+    public void inject(Consumer<Evidence> seen) throws IOException {
+        for (String node : targets) {
+            seen.accept(Evidence.proof("answer", node + ": " + request.send(cluster.get(Operators.class), node)));
+        }
+    }
+
+    @Override
+    public void heal(Consumer<Evidence> seen) {}
+}

@@ -1,0 +1,119 @@
+package io.minos.nemesis.internal.network;
+
+import io.minos.nemesis.cluster.Capability;
+import io.minos.nemesis.fault.Evidence;
+import io.minos.nemesis.fault.Parameter;
+import io.minos.nemesis.internal.Attempts;
+import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.Fault;
+import io.minos.nemesis.internal.FaultDefinition;
+import io.minos.nemesis.internal.FaultDefinition.Part;
+import io.minos.nemesis.internal.Injection;
+import io.minos.nemesis.internal.Parameters;
+import io.minos.nemesis.network.PacketFilter;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** The hosts' packet filters lose, repeat, hold back or refuse packets. What the kernels count is the evidence. */
+public final class BadPackets implements Fault {
+    private static final Parameter<Double> RATE = Parameters.rate("rate", "0.2");
+    public static final FaultDefinition LOSS = betweenNodes("packets-lost", "packets were dropped", (packets, it) -> {
+        packets.lose(rate(it));
+        return packets::hit;
+    })
+            .needs(Capability.PACKETS).says("Some messages between the targets and the other nodes are dropped.");
+    public static final FaultDefinition DUPLICATE = betweenNodes("packets-duplicated", "packets were sent twice", (packets, it) -> {
+        packets.duplicate(rate(it));
+        return packets::hit;
+    })
+            .needs(Capability.PACKETS).says("Some messages between the targets and the other nodes are duplicated.");
+    public static final FaultDefinition REORDER = betweenNodes("packets-reordered", "packets arrived out of order", (packets, it) -> {
+        long before = packets.outOfOrder();
+        packets.reorder(rate(it));
+        return () -> packets.hit() == 0 ? 0 : packets.outOfOrder() - before;
+    })
+            .needs(Capability.PACKETS).says("Some packets between the targets and the other nodes are reordered.");
+    public static final FaultDefinition DNS_FAILURE = FaultDefinition.breaking(Part.NAMES, making("lookups-refused", "DNS queries were refused", (packets, it) -> {
+        packets.refuseLookups(it.targets());
+        return packets::hit;
+    })).on((spec, nodes, targets) -> List.of())
+            .needs(Capability.PACKETS, Capability.NAMES).says("DNS lookups fail on the targets' hosts.");
+
+    /** Later ones are looked for while it is in force. */
+    private static final Duration FIRST_WITHIN = Duration.ofSeconds(2);
+    private static final long LOOK_MILLIS = 100;
+
+    private interface Harm {
+        Count begin(PacketFilter packets, Injection it) throws IOException;
+    }
+
+    /** Of the packets that were harmed so far. */
+    private interface Count {
+        long now() throws IOException;
+    }
+
+    private final Injection injection;
+    private final PacketFilter filter;
+    private final String what;
+    private final String fate;
+    private final Harm harm;
+    private Count harmed = () -> 0;
+    private boolean proved;
+    private boolean counted;
+
+    private BadPackets(Injection injection, String what, String fate, Harm harm) {
+        this.injection = injection;
+        this.filter = injection.packets();
+        this.what = what;
+        this.fate = fate;
+        this.harm = harm;
+    }
+
+    private static FaultDefinition betweenNodes(String what, String fate, Harm harm) {
+        return FaultDefinition.straining(Part.LINKS, making(what, fate, harm), RATE, NamedWays.LINKS);
+    }
+
+    /** @param fate follows a number */
+    private static FaultDefinition.Making making(String what, String fate, Harm harm) {
+        return it -> new BadPackets(it, what, fate, harm);
+    }
+
+    private static double rate(Injection it) {
+        return RATE.in(it.spec().parameters());
+    }
+
+    @Override
+    public void inject(Consumer<Evidence> seen) throws IOException {
+        harmed = harm.begin(filter, injection);
+        long endNanos = System.nanoTime() + FIRST_WITHIN.toNanos();
+        do {
+            observe(seen);
+        } while (!proved && System.nanoTime() - endNanos < 0 && Deadline.pause(LOOK_MILLIS));
+    }
+
+    @Override
+    public void observe(Consumer<Evidence> seen) throws IOException {
+        long packets = proved ? 0 : harmed.now();
+        if (packets > 0) {
+            proved = true;
+            seen.accept(Evidence.proof(what, packets + " " + fate));
+        }
+    }
+
+    @Override
+    public void heal(Consumer<Evidence> seen) throws IOException {
+        Attempts attempts = new Attempts();
+        if (!counted) {
+            counted = true; // the counters go with the rules
+            attempts.attempt(() -> {
+                long packets = harmed.now();
+                seen.accept(packets > 0 ? Evidence.proof(what, packets + " " + fate + " in all") : Evidence.against(what, "no " + fate));
+            });
+        }
+        attempts.attempt(filter::lift);
+        filter.lapses().forEach(lapse -> seen.accept(Evidence.malfunction("heartbeat", lapse)));
+        attempts.finish();
+    }
+}

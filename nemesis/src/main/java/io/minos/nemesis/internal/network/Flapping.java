@@ -1,0 +1,73 @@
+package io.minos.nemesis.internal.network;
+
+import io.minos.nemesis.cluster.Capability;
+import io.minos.nemesis.fault.Evidence;
+import io.minos.nemesis.fault.Parameter;
+import io.minos.nemesis.internal.Fault;
+import io.minos.nemesis.internal.FaultDefinition;
+import io.minos.nemesis.internal.FaultDefinition.Part;
+import io.minos.nemesis.internal.Injection;
+import io.minos.nemesis.internal.Parameters;
+import io.minos.nemesis.network.Disturbance;
+import io.minos.nemesis.network.Network;
+import io.minos.nemesis.network.Passage;
+import io.minos.nemesis.network.Way;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** A cut that comes and goes. The first time it is looked at closely, when the links are down and when they are up again. */
+public final class Flapping implements Fault {
+    private static final Parameter<Duration> DOWN = Parameters.period("down", "500ms");
+    private static final Parameter<Duration> UP = Parameters.period("up", "500ms");
+    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.LINKS, Flapping::new, DOWN, UP, NamedWays.LINKS)
+            .needs(Capability.LINKS).says("Links between the targets and other nodes are cut and restored in turns.");
+    private static final Duration UP_WITHIN = Duration.ofSeconds(5);
+
+    private final Network network;
+    private final List<Way> ways;
+    private final Duration down;
+    private final Duration up;
+    private final Disturbance interference;
+    private final Cut first;
+    private Optional<Turns> turns = Optional.empty();
+
+    private Flapping(Injection it) {
+        network = it.network();
+        ways = it.ways();
+        down = DOWN.in(it.spec().parameters());
+        up = UP.in(it.spec().parameters());
+        interference = network.interference(it.id(), ways);
+        first = new Cut(it, interference, interference::blackhole);
+    }
+
+    @Override
+    public void inject(Consumer<Evidence> seen) throws IOException {
+        first.inject(seen);
+        first.lift(mended -> { });
+        List<Passage> blocked = network.probe(ways, UP_WITHIN).stream().filter(passage -> !passage.returned()).toList();
+        seen.accept(blocked.isEmpty() ? Evidence.note("probe", "when the links are up probes pass again")
+                : Evidence.against("probe", "when the links should be up no probe passes on " + blocked.size()));
+        turns = Optional.of(Turns.begin(up, down, this::goDown, this::goUp));
+    }
+
+    private void goDown() throws IOException {
+        interference.blackhole();
+        first.ownTraffic().start();
+    }
+
+    private void goUp() throws IOException {
+        first.ownTraffic().stop();
+        interference.lift();
+    }
+
+    @Override
+    public void heal(Consumer<Evidence> seen) throws IOException {
+        first.ownTraffic().conclude(seen);
+        turns.ifPresent(flapped -> flapped.end(seen));
+        turns = Optional.empty();
+        first.lift(seen);
+    }
+}

@@ -1,0 +1,84 @@
+package io.minos.nemesis.internal.network;
+
+import io.minos.nemesis.cluster.Capability;
+import io.minos.nemesis.fault.Evidence;
+import io.minos.nemesis.fault.Parameter;
+import io.minos.nemesis.internal.Fault;
+import io.minos.nemesis.internal.FaultDefinition;
+import io.minos.nemesis.internal.FaultDefinition.Part;
+import io.minos.nemesis.internal.Injection;
+import io.minos.nemesis.internal.Parameters;
+import io.minos.nemesis.network.Fabric;
+import io.minos.nemesis.network.Interference;
+import io.minos.nemesis.network.Passage;
+import io.minos.nemesis.network.Way;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Connections on these ways are reset again and again, each when something is sent on it, and work in between. The first time probes are there to be reset too. */
+public final class Reset implements Fault {
+    private static final Parameter<Duration> INTERVAL = Parameters.period("interval", "1s");
+    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.LINKS, Reset::new, INTERVAL, NamedWays.LINKS)
+            .needs(Capability.PROXIES).says("Connections between the targets and other nodes are reset, again and again.");
+
+    /** Nodes that lead or follow say something in that time. */
+    private static final Duration LASTS = Duration.ofMillis(100);
+    private static final Duration PROBE_WITHIN = Duration.ofSeconds(5);
+
+    private final Fabric fabric;
+    private final List<Way> ways;
+    private final Duration interval;
+    private final Interference interference;
+    private final OwnTraffic ownTraffic;
+    private Optional<Turns> turns = Optional.empty();
+
+    private Reset(Injection it) {
+        fabric = it.fabric();
+        ways = it.ways();
+        interval = INTERVAL.in(it.spec().parameters());
+        interference = fabric.interference(it.id(), ways);
+        ownTraffic = new OwnTraffic(fabric, ways, false);
+    }
+
+    @Override
+    public void inject(Consumer<Evidence> seen) throws IOException {
+        List<Passage> before = fabric.probe(ways, PROBE_WITHIN);
+        beginResets();
+        List<Passage> during = fabric.probe(ways, PROBE_WITHIN);
+        endResets();
+        for (int i = 0; i < during.size(); i++) {
+            seen.accept(judge(before.get(i), during.get(i)));
+        }
+        turns = Optional.of(Turns.begin(interval, LASTS, this::beginResets, this::endResets));
+    }
+
+    private void beginResets() throws IOException {
+        interference.reset(true);
+        ownTraffic.start();
+    }
+
+    private void endResets() throws IOException {
+        ownTraffic.stop();
+        interference.reset(false);
+    }
+
+    private static Evidence judge(Passage before, Passage during) {
+        String link = new Way(during.dialer(), during.dialed()) + ": ";
+        if (!during.reset()) {
+            return Evidence.against("probe", link + "the connection of a probe " + (during.returned() ? "is not reset" : "ends, or is silent, without a reset"));
+        }
+        return before.returned() ? Evidence.proof("probe", link + "the connection of a probe is reset, and was not before")
+                : Evidence.note("probe", link + "no probe passed before either");
+    }
+
+    @Override
+    public void heal(Consumer<Evidence> seen) throws IOException {
+        ownTraffic.conclude(seen);
+        turns.ifPresent(resets -> resets.end(seen));
+        turns = Optional.empty();
+        interference.lift();
+    }
+}

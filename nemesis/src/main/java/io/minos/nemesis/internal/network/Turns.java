@@ -1,0 +1,66 @@
+package io.minos.nemesis.internal.network;
+
+import io.minos.nemesis.fault.Evidence;
+import io.minos.nemesis.internal.Attempts;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Breaks something and mends it, in turns, in a thread of its own, until it is ended. It begins with a pause: what it breaks is whole now. */
+public final class Turns {
+    private final Duration whole;
+    private final Duration broken;
+    private final CountDownLatch end = new CountDownLatch(1);
+    private final Thread thread;
+    private volatile int times;
+    private volatile @Nullable IOException failure;
+
+    private Turns(Duration whole, Duration broken, Attempts.Step breaking, Attempts.Step mending) {
+        this.whole = whole;
+        this.broken = broken;
+        thread = new Thread(() -> work(breaking, mending), "fault-in-turns");
+        thread.setDaemon(true);
+    }
+
+    public static Turns begin(Duration whole, Duration broken, Attempts.Step breaking, Attempts.Step mending) {
+        Turns turns = new Turns(whole, broken, breaking, mending);
+        turns.thread.start();
+        return turns;
+    }
+
+    private void work(Attempts.Step breaking, Attempts.Step mending) {
+        try {
+            while (!end.await(whole.toNanos(), TimeUnit.NANOSECONDS)) {
+                breaking.run();
+                times++;
+                end.await(broken.toNanos(), TimeUnit.NANOSECONDS);
+                mending.run();
+            }
+        } catch (IOException e) {
+            failure = e;
+        } catch (InterruptedException e) {
+            // nobody interrupts this thread: a half-done step would go on without it
+        }
+    }
+
+    /** Returns when nothing will be broken any more, and says how often it was; after a failure what is broken may stay so. */
+    public void end(Consumer<Evidence> seen) {
+        end.countDown();
+        boolean interrupted = Thread.interrupted();
+        while (thread.isAlive()) {
+            try {
+                thread.join();
+            } catch (InterruptedException e) {
+                interrupted = true;
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+        IOException why = failure;
+        seen.accept(why == null ? Evidence.note("turns", times + " more times") : Evidence.against("exception", "after " + times + " more times it went on no more: " + why.getMessage()));
+    }
+}

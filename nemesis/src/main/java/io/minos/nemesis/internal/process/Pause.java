@@ -1,0 +1,135 @@
+package io.minos.nemesis.internal.process;
+
+import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.Capability;
+import io.minos.nemesis.fault.Evidence;
+import io.minos.nemesis.internal.Attempts;
+import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.Fault;
+import io.minos.nemesis.internal.FaultDefinition;
+import io.minos.nemesis.internal.FaultDefinition.Part;
+import io.minos.nemesis.process.HostProcess;
+import io.minos.nemesis.process.Signal;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** SIGSTOP, and SIGCONT to heal. */
+public final class Pause implements Fault {
+    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, it -> new Pause(it.cluster(), it.targets(), it.spec().trigger().event().isPresent()))
+            .needs(Capability.PROCESSES).says("The targets are paused by SIGSTOP, and resumed.");
+
+    /** A thread that waits for a slow disk stops when that has answered. */
+    private static final Duration STATE_WITHIN = Duration.ofSeconds(20);
+    /** So many times as long as its answer took before, and at least this: on a busy machine a late answer is no missing one. */
+    private static final int TIMES_AS_LONG = 4;
+    private static final Duration ANSWER_WITHIN_MIN = Duration.ofMillis(300);
+    private static final Duration ANSWER_BEFORE_WITHIN = Duration.ofSeconds(2);
+
+    private final Capabilities cluster;
+    private final List<String> targets;
+    private final boolean urgent;
+    private final Map<String, HostProcess> stopped = new LinkedHashMap<>();
+    private final Set<String> reported = new LinkedHashSet<>();
+
+    /** @param urgent whether there is no time to measure how fast a node answers before it is stopped */
+    Pause(Capabilities cluster, List<String> targets, boolean urgent) {
+        this.urgent = urgent;
+        this.cluster = cluster;
+        this.targets = List.copyOf(targets);
+    }
+
+    @Override
+    public void inject(Consumer<Evidence> seen) throws IOException {
+        Attempts attempts = new Attempts();
+        for (String node : targets) {
+            attempts.attempt(() -> stop(node, seen));
+        }
+        attempts.finish();
+    }
+
+    private void stop(String node, Consumer<Evidence> seen) throws IOException {
+        long pid = cluster.pid(node).orElse(-1);
+        if (pid < 0) {
+            seen.accept(Evidence.against("process-state", node + " was not running"));
+            return;
+        }
+        Duration within = urgent ? ANSWER_WITHIN_MIN : answerWithin(node);
+        HostProcess process = HostProcess.of(cluster.nodes().machine(node), pid);
+        stopped.put(node, process);
+        Signal.STOP.send(process.host(), pid);
+        long stoppedNanos = System.nanoTime();
+        // The state of a process is that of its first thread; another may answer one more request before it stops.
+        Deadline.await(STATE_WITHIN, () -> isIn(process, "[Tt]+"));
+        seen.accept(stateEvidence(node, process, process.states()).hitAt(stoppedNanos));
+        seen.accept(answerEvidence(node, within));
+    }
+
+    private Duration answerWithin(String node) {
+        long asked = System.nanoTime();
+        cluster.nodes().answers(node, ANSWER_BEFORE_WITHIN);
+        return Duration.ofNanos(Math.max(ANSWER_WITHIN_MIN.toNanos(), TIMES_AS_LONG * (System.nanoTime() - asked)));
+    }
+
+    private static boolean isIn(HostProcess process, String states) {
+        try {
+            return process.states().matches(states);
+        } catch (IOException e) {
+            return false; // its host does not say
+        }
+    }
+
+    /** A process that another fault traces is in state t when it is stopped. */
+    private static boolean isStopped(String states) {
+        return states.startsWith("T") || states.startsWith("t");
+    }
+
+    private static Evidence stateEvidence(String node, HostProcess process, String states) {
+        String detail = node + ": pid " + process.pid() + " is in state " + (states.isEmpty() ? "gone" : states.charAt(0));
+        return isStopped(states) ? Evidence.proof("process-state", detail) : Evidence.against("process-state", detail + ", not T");
+    }
+
+    private Evidence answerEvidence(String node, Duration within) {
+        return cluster.nodes().answers(node, within)
+                ? Evidence.malfunction("answer", node + " still answers")
+                : Evidence.proof("answer", node + " does not answer within " + within.toMillis() + " ms");
+    }
+
+    @Override
+    public void observe(Consumer<Evidence> seen) throws IOException {
+        for (Map.Entry<String, HostProcess> node : stopped.entrySet()) {
+            String states = node.getValue().states();
+            if (!isStopped(states) && reported.add(node.getKey())) {
+                seen.accept(stateEvidence(node.getKey(), node.getValue(), states));
+            }
+        }
+    }
+
+    @Override
+    public void heal(Consumer<Evidence> seen) throws IOException {
+        Attempts attempts = new Attempts();
+        attempts.attempt(() -> observe(seen));
+        for (Map.Entry<String, HostProcess> node : List.copyOf(stopped.entrySet())) {
+            if (attempts.attempt(() -> seen.accept(resume(node.getKey(), node.getValue())))) {
+                stopped.remove(node.getKey());
+            }
+        }
+        attempts.finish();
+    }
+
+    private static Evidence resume(String node, HostProcess process) throws IOException {
+        if (process.states().isEmpty()) {
+            return Evidence.note("process-state", node + ": pid " + process.pid() + " is gone");
+        }
+        Signal.CONT.send(process.host(), process.pid());
+        if (!Deadline.await(STATE_WITHIN, () -> isIn(process, "[^T].*|"))) {
+            throw new IOException(node + ": pid " + process.pid() + " stays stopped after SIGCONT");
+        }
+        return Evidence.note("process-state", node + ": pid " + process.pid() + " runs again");
+    }
+}

@@ -1,0 +1,195 @@
+package io.minos.nemesis.internal.process;
+
+import io.minos.nemesis.cluster.Capability;
+import io.minos.nemesis.fault.Evidence;
+import io.minos.nemesis.fault.Parameter;
+import io.minos.nemesis.internal.Attempts;
+import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.Fault;
+import io.minos.nemesis.internal.FaultDefinition;
+import io.minos.nemesis.internal.FaultDefinition.Part;
+import io.minos.nemesis.internal.Injection;
+import io.minos.nemesis.process.Debugging;
+import io.minos.nemesis.process.Held;
+import io.minos.nemesis.process.HostNeed;
+import io.minos.nemesis.process.NodeThreads;
+import io.minos.nemesis.process.NodeThreads.Task;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Stops one thread of each target at its next system call, while the other threads go on. strace(1) attaches to that
+ * thread alone and delays the call. The kernel lets the thread go when strace ends, however it ends.
+ */
+public final class ThreadStall implements Fault {
+    private static final Parameter<String> THREAD =
+            new Parameter<>("thread", "", "be the start of a thread's name", given -> given.getOrDefault("thread", ""));
+    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, ThreadStall::new, THREAD)
+            .needing(HostNeed.programs("strace").and(Debugging::missing)).needs(Capability.PROCESSES)
+            .says("One busy thread of each target is stalled, while its other threads keep running.");
+
+    private static final String WHAT = "thread-state";
+    /** HotSpot's compilers are the busiest threads of a young JVM, and no request waits for them. */
+    private static final Pattern COMPILER = Pattern.compile("C[12] Compiler.*");
+    private static final long SAMPLE_MILLIS = 200;
+    private static final int SAMPLES_MAX = 10;
+    private static final Duration STATE_WITHIN = Duration.ofSeconds(10);
+    /** Attaching stops a thread too, but only briefly. */
+    private static final long CONFIRM_MILLIS = 50;
+    /**
+     * The delay is in microseconds, the most that every strace takes. After it, the next call is delayed. strace would
+     * also keep a dying process from ending, so it is killed when no other thread is left.
+     */
+    private static final String ATTACH = """
+            strace -qq -o /dev/null -e inject=all:delay_enter=2000000000 -p "$1" </dev/null >/dev/null 2>&1 &
+            tracer=$!
+            while ! grep -q "^TracerPid:[[:space:]]*$tracer\\$" "/proc/$1/status"; do
+              grep -qs '^State:[[:space:]]*[^Z[:space:]]' "/proc/$tracer/status" || {
+                echo "strace cannot attach to thread $1: it has ended, or another fault traces it"; exit 1; }
+              sleep 0.005 2>/dev/null || sleep 1
+            done
+            { while grep -qs '^State:[[:space:]]*[RSDT]' "/proc/$1"/task/*/status; do sleep 0.2 || sleep 1; done
+              kill -s KILL "$tracer"; } </dev/null >/dev/null 2>&1 &
+            watcher=$!
+            """;
+    private static final String DETACH = "kill -s KILL \"$watcher\" \"$tracer\" 2>/dev/null || true";
+
+    private record Stall(NodeThreads threads, Task task, Held tracer) {
+        boolean isStopped() {
+            try {
+                return threads.task(task.id()).filter(now -> now.state() == 't').isPresent();
+            } catch (IOException e) {
+                return false;
+            }
+        }
+
+        String describe() {
+            return "thread " + task.id() + " (" + task.name() + ")";
+        }
+    }
+
+    private final Injection injection;
+    private final Map<String, Stall> stalls = new LinkedHashMap<>();
+
+    private ThreadStall(Injection injection) {
+        this.injection = injection;
+    }
+
+    @Override
+    public void inject(Consumer<Evidence> seen) throws IOException {
+        Attempts attempts = new Attempts();
+        for (String node : injection.targets()) {
+            attempts.attempt(() -> seen.accept(stall(node)));
+        }
+        attempts.finish();
+    }
+
+    private Evidence stall(String node) throws IOException {
+        OptionalLong pid = injection.cluster().pid(node);
+        if (pid.isEmpty()) {
+            return Evidence.against(WHAT, node + " was not running");
+        }
+        NodeThreads threads = NodeThreads.of(injection.cluster().nodes().machine(node), pid.getAsLong());
+        List<Task> all = threads.tasks();
+        if (all.size() < 2) {
+            return Evidence.against(WHAT, node + " has only one thread; use pause");
+        }
+        if (candidates(all).isEmpty()) {
+            return Evidence.against(WHAT, node + " has no thread whose name starts with "
+                    + THREAD.in(injection.spec().parameters()) + "; it has "
+                    + all.stream().map(Task::name).distinct().limit(30).collect(Collectors.joining(", ")));
+        }
+        Optional<Task> chosen = injection.spec().trigger().event().isPresent()
+                ? chooseAtOnce(all) : chooseRunning(threads, all);
+        if (chosen.isEmpty()) {
+            return Evidence.against(WHAT, node + ": no thread that could be stalled ran within "
+                    + SAMPLES_MAX * SAMPLE_MILLIS + " ms");
+        }
+        Stall stall = new Stall(threads, chosen.get(),
+                Held.on(threads.host(), ATTACH, DETACH, Long.toString(chosen.get().id())));
+        stalls.put(node, stall);
+        if (!Deadline.await(STATE_WITHIN,
+                () -> stall.isStopped() && Deadline.pause(CONFIRM_MILLIS) && stall.isStopped())) {
+            return Evidence.against(WHAT, node + ": " + stall.describe() + " has ended, or makes no system call");
+        }
+        long free = threads.tasks().stream().filter(task -> Character.toLowerCase(task.state()) != 't').count();
+        String detail = node + ": " + stall.describe() + " is in state t, and " + free + " others are not stopped";
+        return free > 0 ? Evidence.proof(WHAT, detail) : Evidence.against(WHAT, detail);
+    }
+
+    private List<Task> candidates(List<Task> tasks) {
+        String name = THREAD.in(injection.spec().parameters());
+        return tasks.stream().filter(task ->
+                name.isEmpty() ? !COMPILER.matcher(task.name()).matches() : task.name().startsWith(name)).toList();
+    }
+
+    /** A fault that waits for an event has no time for a sample, so it goes by all the processor time so far. */
+    private Optional<Task> chooseAtOnce(List<Task> tasks) {
+        return draw(candidates(tasks), task -> task.cpu().toMillis()).or(() -> draw(candidates(tasks), task -> 1));
+    }
+
+    /**
+     * Weighs threads by the processor time that they take now or, if that is too little to measure, by how often they
+     * run. Returns nothing if all of them only sleep, because to stall such a thread would test nothing.
+     */
+    private Optional<Task> chooseRunning(NodeThreads threads, List<Task> before) throws IOException {
+        Map<Long, Duration> cpuBefore =
+                before.stream().collect(Collectors.toMap(Task::id, Task::cpu, (one, same) -> one));
+        Map<Long, Long> switchesBefore = threads.contextSwitches();
+        Optional<Task> chosen = Optional.empty();
+        for (int sample = 0; chosen.isEmpty() && sample < SAMPLES_MAX && Deadline.pause(SAMPLE_MILLIS); sample++) {
+            List<Task> now = candidates(threads.tasks());
+            chosen = draw(now, task -> task.cpu().minus(cpuBefore.getOrDefault(task.id(), task.cpu())).toMillis());
+            if (chosen.isEmpty()) {
+                Map<Long, Long> switches = threads.contextSwitches();
+                chosen = draw(now, task -> switches.containsKey(task.id()) && switchesBefore.containsKey(task.id())
+                        ? switches.get(task.id()) - switchesBefore.get(task.id()) : 0);
+            }
+        }
+        return chosen;
+    }
+
+    private Optional<Task> draw(List<Task> tasks, ToLongFunction<Task> weight) {
+        long sum = tasks.stream().mapToLong(weight).sum();
+        long left = sum > 0 ? injection.random().nextLong(sum) : Long.MAX_VALUE;
+        for (Task task : tasks) {
+            left -= weight.applyAsLong(task);
+            if (left < 0) {
+                return Optional.of(task);
+            }
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public void heal(Consumer<Evidence> seen) throws IOException {
+        Attempts attempts = new Attempts();
+        for (Map.Entry<String, Stall> stall : List.copyOf(stalls.entrySet())) {
+            if (attempts.attempt(() -> release(stall.getKey(), stall.getValue(), seen))) {
+                stalls.remove(stall.getKey());
+            }
+        }
+        attempts.finish();
+    }
+
+    private static void release(String node, Stall stall, Consumer<Evidence> seen) throws IOException {
+        if (!stall.tracer().isRemoved()) {
+            stall.tracer().letGo();
+            stall.tracer().lapse().ifPresent(why ->
+                    seen.accept(Evidence.malfunction("heartbeat", "the stall on " + node + " " + why)));
+        }
+        if (!Deadline.await(STATE_WITHIN, () -> !stall.isStopped())) {
+            throw new IOException(node + ": " + stall.describe() + " stays stopped");
+        }
+        seen.accept(Evidence.note(WHAT, node + ": " + stall.describe() + " is no longer stopped"));
+    }
+}

@@ -1,0 +1,86 @@
+package io.minos.nemesis.internal.process;
+
+import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.Capability;
+import io.minos.nemesis.fault.Evidence;
+import io.minos.nemesis.fault.Parameter;
+import io.minos.nemesis.fault.Restarts;
+import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.Fault;
+import io.minos.nemesis.internal.FaultDefinition;
+import io.minos.nemesis.internal.FaultDefinition.Part;
+import io.minos.nemesis.internal.Parameters;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Each target in turn is stopped gently, started with another program on the same data, and serves before the next. Healing is the way back, where there is one. */
+public final class Upgrade implements Fault {
+    private static final Parameter<String> TO = new Parameter<>("to", "", "name the program that takes over, as --target does", "etcd:/opt/etcd-3.6/etcd",
+            given -> Optional.ofNullable(given.get("to")).filter(target -> !target.isBlank())
+                    .orElseThrow(() -> new IllegalArgumentException("upgrade needs to, the program that takes over, such as etcd:/opt/etcd-3.6/etcd")));
+    private static final Parameter<Boolean> BACK = Parameters.flag("back", "true");
+    public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.PROCESS, it -> new Upgrade(it.cluster(), it.targets(), TO.in(it.spec().parameters()), BACK.in(it.spec().parameters())), TO, BACK)
+            .needs(Capability.RESTARTS).says("Each target in turn is restarted with another program on the same data; healing rolls it back.");
+
+    /** Before data can go back, the store may have to write them in their old form. */
+    private static final Duration BACK_WITHIN = Duration.ofSeconds(60);
+    private static final long LOOK_MILLIS = 500;
+
+    private final Capabilities cluster;
+    private final Rollout forth;
+    private final boolean goesBack;
+    private Optional<Rollout> back = Optional.empty();
+
+    public Upgrade(Capabilities cluster, List<String> targets, String to, boolean goesBack) {
+        this.cluster = cluster;
+        this.forth = new Rollout(cluster, targets, node -> cluster.get(Restarts.class).upgrade(node, to));
+        this.goesBack = goesBack;
+    }
+
+    @Override
+    public void inject(Consumer<Evidence> seen) throws IOException {
+        observe(seen);
+    }
+
+    @Override
+    public void observe(Consumer<Evidence> seen) throws IOException {
+        forth.goOn(seen);
+    }
+
+    @Override
+    public void heal(Consumer<Evidence> seen) throws IOException {
+        forth.end(seen);
+        if (back.isEmpty()) {
+            back = Optional.of(new Rollout(cluster, goesBack ? returning(seen) : List.of(), cluster.get(Restarts.class)::goBack));
+        }
+        goBack(back.get(), seen);
+    }
+
+    /** The last first. */
+    private List<String> returning(Consumer<Evidence> seen) throws IOException {
+        List<String> returning = new ArrayList<>();
+        for (String node : forth.restarted()) {
+            Optional<String> none = cluster.get(Restarts.class).noWayBack(node);
+            none.ifPresent(why -> seen.accept(Evidence.note("no-way-back", node + " stays upgraded: " + why)));
+            if (none.isEmpty()) {
+                returning.add(node);
+            }
+        }
+        Collections.reverse(returning);
+        return returning;
+    }
+
+    private static void goBack(Rollout back, Consumer<Evidence> seen) throws IOException {
+        long endNanos = System.nanoTime() + BACK_WITHIN.toNanos();
+        while (!back.goOn(one -> seen.accept(Evidence.note("way-back", one.detail())))) {
+            if (System.nanoTime() - endNanos > 0 || !Deadline.pause(LOOK_MILLIS)) {
+                throw new IOException("the rollback is incomplete: " + back.obstacle());
+            }
+        }
+    }
+}
