@@ -20,10 +20,9 @@ ${gone}</fail>
   </target>
 
   <target name="first-list" depends="list" if="history">
-    <!-- a file may move to another module of its directory, or among the deprecated types, as long as it keeps its package and its name -->
+    <!-- a file may move within its top directory, as long as it keeps its name -->
     <filterchain id="any-module"><tokenfilter>
-      <replaceregex pattern="^([^/]+)/[^/]+/src/" replace="\1/src/"/>
-      <replacestring from="/src/main/deprecated/" to="/src/main/java/"/>
+      <replaceregex pattern="^([^/]+)/.*/" replace="\1/"/>
     </tokenfilter></filterchain>
     <resourcelist id="then"><propertyresource name="then"/><filterchain refid="any-module"/></resourcelist>
     <resourcelist id="now"><file file="${older}"/><filterchain refid="any-module"/></resourcelist>

@@ -1,7 +1,7 @@
 package io.minos.reports;
 
-import io.minos.checker.check.NodeLogs;
 import io.minos.checker.history.HistoryReader;
+import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.judge.SegmentedJudgement;
 import io.minos.checker.verdict.Judgement;

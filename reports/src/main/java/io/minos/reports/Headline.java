@@ -1,8 +1,8 @@
 package io.minos.reports;
 
-import io.minos.checker.check.DurableWrites;
-import io.minos.checker.check.FreshReads;
-import io.minos.checker.check.RecoveryCheck;
+import io.minos.checker.internal.durability.DurableWrites;
+import io.minos.checker.internal.liveness.RecoveryCheck;
+import io.minos.checker.internal.weak.FreshReads;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.SkippedCheck;

@@ -2,10 +2,10 @@ package io.minos.reports;
 
 import static java.util.Map.entry;
 
-import io.minos.checker.check.EnoughEvidence;
-import io.minos.checker.check.NodeLogs;
-import io.minos.checker.check.RevisionMonotonic;
 import io.minos.checker.history.HistoryReader;
+import io.minos.checker.internal.evidence.EnoughEvidence;
+import io.minos.checker.internal.logs.NodeLogs;
+import io.minos.checker.internal.revision.RevisionMonotonic;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.judge.SegmentedJudgement;

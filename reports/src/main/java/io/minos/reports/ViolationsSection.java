@@ -1,6 +1,6 @@
 package io.minos.reports;
 
-import io.minos.checker.check.InnerPromises;
+import io.minos.checker.internal.logs.InnerPromises;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.Prelude;

@@ -3,10 +3,10 @@ package io.minos.reports;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.minos.checker.check.LinearizableRegister;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.Event.Type;
 import io.minos.checker.history.History;
+import io.minos.checker.internal.linear.LinearizableRegister;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.TimelineTab.Pixel;

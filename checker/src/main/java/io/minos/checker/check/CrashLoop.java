@@ -31,7 +31,7 @@ public final class CrashLoop {
     }
 
     /** Returns a sentence that quotes why the node last exited by itself; empty if the history does not say. */
-    static Optional<String> lastCause(History history, String node) {
+    public static Optional<String> lastCause(History history, String node) {
         return history.notes(F.NODE_STATE).stream().map(Event::value).filter(Objects::nonNull)
                 .filter(value -> value.path("node").asText().equals(node) && value.hasNonNull(LOGGED))
                 .reduce((earlier, later) -> later).map(value -> node + " logged: " + value.path(LOGGED).asText())
@@ -39,7 +39,7 @@ public final class CrashLoop {
     }
 
     /** Returns when the node has exited by itself, from this time on. */
-    static List<Long> exitsNanos(History history, String node, long sinceNanos) {
+    public static List<Long> exitsNanos(History history, String node, long sinceNanos) {
         List<Long> exits = new ArrayList<>();
         for (Event note : history.notes(F.NODE_STATE)) {
             JsonNode value = note.value();

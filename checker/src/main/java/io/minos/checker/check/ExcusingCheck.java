@@ -2,6 +2,7 @@ package io.minos.checker.check;
 
 import io.minos.checker.history.History;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.excuse.ExcusePeriods;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.txn.Phenomenon;
 import io.minos.checker.verdict.Anomaly;
@@ -109,7 +110,7 @@ public record ExcusingCheck(Check check, Scope scope, boolean violatedByLoss) im
      * Returns whether no lost write can explain the anomaly. A lost write does not come back, so it does not explain a
      * read that missed what a later one observed. Nor does it add to a counter, or repeat an element of a list.
      */
-    static boolean isBeyondLoss(Anomaly anomaly) {
+    public static boolean isBeyondLoss(Anomaly anomaly) {
         return anomaly.kind().equals("stale") || anomaly.kind().equals(NEVER_ADDED)
                 || anomaly.kind().equals(Phenomenon.DUPLICATE_ELEMENTS.toString());
     }

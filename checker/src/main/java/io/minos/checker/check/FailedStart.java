@@ -1,6 +1,7 @@
 package io.minos.checker.check;
 
 import io.minos.checker.history.History;
+import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;

@@ -30,7 +30,7 @@ public final class FaultEffects {
      * Returns the kind by which the fault can excuse a crash of this node. An {@code io-point} excuses one only if a
      * call of the node has really failed, and then as the fault that causes the same error.
      */
-    static String excusingKind(FaultRecord fault, String node) {
+    public static String excusingKind(FaultRecord fault, String node) {
         if (!fault.kind().equals(IO_POINT)) return fault.kind();
         return KINDS_BY_ERROR.entrySet().stream()
                 .filter(error -> fault.evidence().stream().anyMatch(seen -> seen.startsWith("system-call: " + node + ": ")

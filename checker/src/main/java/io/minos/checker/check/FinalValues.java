@@ -4,6 +4,9 @@ import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
+import io.minos.checker.internal.durability.SettledReads;
+import io.minos.checker.internal.facts.FinalReads;
+import io.minos.checker.internal.watch.WatchCheck;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** What each node showed of a key in its last final read, or else what the {@link SettledReads} showed. */
 public final class FinalValues {
     /** @param value null: the key was missing */
-    record Shown(Operation read, @Nullable String value) {}
+    public record Shown(Operation read, @Nullable String value) {}
 
     private record Read(Operation operation, String prefix, Map<String, String> values) {}
 
@@ -50,16 +53,16 @@ public final class FinalValues {
         return new Read(operation, range.prefix(), values);
     }
 
-    boolean hasSettledReads() {
+    public boolean hasSettledReads() {
         return !settled.isEmpty();
     }
 
     /** Returns the keys that more than one of the settled reads show. */
-    List<String> keysReadTwice() {
+    public List<String> keysReadTwice() {
         return settled.entrySet().stream().filter(key -> key.getValue().size() > 1).map(Map.Entry::getKey).sorted().toList();
     }
 
-    List<Shown> of(String key) {
+    public List<Shown> of(String key) {
         if (hasSettledReads()) return settled.getOrDefault(key, List.of());
         return reads.stream().filter(read -> key.startsWith(read.prefix()))
                 .map(read -> new Shown(read.operation(), read.values().get(key))).toList();

@@ -2,6 +2,7 @@ package io.minos.checker.check;
 
 import io.minos.checker.history.History;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.linear.LinearJudge;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.linear.Crew;
 import io.minos.checker.linear.Engine;

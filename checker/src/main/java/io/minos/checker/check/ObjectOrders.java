@@ -1,5 +1,6 @@
 package io.minos.checker.check;
 
+import io.minos.checker.internal.linear.LongestOrder;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.linear.Engine;
 import io.minos.checker.linear.Finding;

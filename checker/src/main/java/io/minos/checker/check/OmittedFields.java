@@ -36,21 +36,21 @@ public final class OmittedFields {
         eventDetails = omitted.contains(EVENT_DETAILS);
     }
 
-    static OmittedFields of(History history) {
+    public static OmittedFields of(History history) {
         return new OmittedFields(List.of(history.run().path(FACT).asText().split(", ")));
     }
 
-    boolean hasVersion(String key) {
+    public boolean hasVersion(String key) {
         return !versions || key.equals(COMPACT_REV_KEY);
     }
 
     /** Returns a key that was shown as the model needs it, to which version 0 means that the key does not exist. */
-    KeyValue existing(KeyValue shown) {
+    public KeyValue existing(KeyValue shown) {
         return hasVersion(shown.key()) ? shown : withVersion(shown, 1);
     }
 
     /** Returns an event, observed or expected, with zero in the fields that this store does not keep to. */
-    WatchEvent removedFrom(WatchEvent event) {
+    public WatchEvent removedFrom(WatchEvent event) {
         if (!eventDetails) {
             return event;
         }
@@ -62,7 +62,7 @@ public final class OmittedFields {
     }
 
     /** Returns the model's response to a call as this store must give it. */
-    Answer removedFrom(Answer expected, ApiCall call) {
+    public Answer removedFrom(Answer expected, ApiCall call) {
         if (claimDetails && call.space().equals(COMPACT_REV_KEY) && expected instanceof Answer.Txn txn) {
             List<Answer> reads = txn.answers().stream().filter(Answer.Range.class::isInstance)
                     .map(read -> withoutRevisions((Answer.Range) read)).toList();

@@ -2,6 +2,9 @@ package io.minos.checker.check;
 
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
+import io.minos.checker.internal.evidence.MissingEvidence;
+import io.minos.checker.internal.response.FailedWrites;
+import io.minos.checker.internal.response.MalformedResponses;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;

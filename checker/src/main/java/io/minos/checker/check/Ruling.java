@@ -3,6 +3,7 @@ package io.minos.checker.check;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
+import io.minos.checker.internal.excuse.UnexcusedExamples;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Fingerprint;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** A result in the making: anomalies make it INVALID, else doubts make it UNKNOWN, else it is VALID. */
 public final class Ruling {
     /** The fact of a check whose budget ran out. */
-    static final String UNFINISHED = "unfinished";
+    public static final String UNFINISHED = "unfinished";
 
     /** The fact of an INVALID result with the reason for which it would be UNKNOWN without its violations. */
     public static final String ALSO_UNKNOWN = "alsoUnknown";
@@ -69,7 +70,7 @@ public final class Ruling {
         this.history = history;
     }
 
-    void anomaly(Anomaly anomaly) {
+    public void anomaly(Anomaly anomaly) {
         anomalyCount++;
         Anomaly known = withProbeKey(anomaly.impossible() == null ? anomaly.with(Culprits.of(anomaly, history)) : anomaly);
         alike.computeIfAbsent(Culprits.fingerprint(check, known, history), absent -> new Alike()).add(known);
@@ -97,12 +98,12 @@ public final class Ruling {
     }
 
     /** @param operations that show it, each by itself */
-    void anomaly(String kind, String summary, @Nullable String key, Operation... operations) {
+    public void anomaly(String kind, String summary, @Nullable String key, Operation... operations) {
         anomaly(kind, summary, key, Stream.of(operations).map(Operation::index).toList(), Stream.of(operations).map(operation -> operation.describe() + ".").toList());
     }
 
     /** @param impossible what of it cannot be, where more is known than that the last of the operations is wrong */
-    void anomaly(String kind, String summary, @Nullable String key, List<Long> operations, List<String> steps, Impossible impossible) {
+    public void anomaly(String kind, String summary, @Nullable String key, List<Long> operations, List<String> steps, Impossible impossible) {
         anomaly(new Anomaly(kind, summary, key, List.copyOf(new TreeSet<>(operations)), steps).with(impossible));
     }
 
@@ -125,7 +126,7 @@ public final class Ruling {
     }
 
     /** A doubt that more time or memory might have removed. */
-    void unfinished(String reason) {
+    public void unfinished(String reason) {
         doubt(reason);
         fact(UNFINISHED, reason);
     }

@@ -2,6 +2,8 @@ package io.minos.checker.check;
 
 import io.minos.checker.history.History;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.txn.ImpossibleReads;
+import io.minos.checker.internal.txn.SerializableTxn;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.interop.Transactions;
 import io.minos.checker.linear.Budget;

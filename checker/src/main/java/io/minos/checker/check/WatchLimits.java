@@ -32,7 +32,7 @@ public record WatchLimits(int history, Duration delay, boolean cancelsWithoutRea
                 Boolean.parseBoolean(fact.apply(CANCELS)));
     }
 
-    static WatchLimits of(History history) {
+    public static WatchLimits of(History history) {
         return of(name -> history.run().path(name).asText());
     }
 

@@ -1,4 +1,4 @@
-/** One class a promise. Pure: a check gets a history and a budget, and gives a result. */
+/** The interface of a check, and the types that users and earlier releases build on. The checks are in {@code internal}. */
 @NullMarked
 package io.minos.checker.check;
 

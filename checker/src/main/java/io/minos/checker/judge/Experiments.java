@@ -1,12 +1,12 @@
 package io.minos.checker.judge;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.minos.checker.check.AvailabilityCheck;
-import io.minos.checker.check.FaultsEffective;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
+import io.minos.checker.internal.evidence.FaultsEffective;
+import io.minos.checker.internal.liveness.AvailabilityCheck;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Experiment;
 import io.minos.checker.verdict.Experiment.Abort;

@@ -2,11 +2,11 @@ package io.minos.checker.judge;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.check.Check;
-import io.minos.checker.check.FaultsEffective;
 import io.minos.checker.check.SuccessfulRequests;
 import io.minos.checker.check.told.NamedCheck;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
+import io.minos.checker.internal.evidence.FaultsEffective;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.registry.CheckSelection;

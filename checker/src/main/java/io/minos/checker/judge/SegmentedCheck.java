@@ -1,9 +1,9 @@
 package io.minos.checker.judge;
 
-import io.minos.checker.check.NodeLogs;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.history.SegmentEnd;
+import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Fingerprint;

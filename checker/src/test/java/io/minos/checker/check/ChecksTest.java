@@ -3,6 +3,18 @@ package io.minos.checker.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.history.Notation;
+import io.minos.checker.internal.durability.Convergence;
+import io.minos.checker.internal.durability.Durability;
+import io.minos.checker.internal.durability.SetCheck;
+import io.minos.checker.internal.evidence.EnoughEvidence;
+import io.minos.checker.internal.evidence.FaultsEffective;
+import io.minos.checker.internal.linear.LinearizableRegister;
+import io.minos.checker.internal.linear.LinearizableTxn;
+import io.minos.checker.internal.logs.InnerPromises;
+import io.minos.checker.internal.logs.NodeLogs;
+import io.minos.checker.internal.revision.RevisionMonotonic;
+import io.minos.checker.internal.txn.SerializableTxn;
+import io.minos.checker.internal.watch.WatchCheck;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.verdict.Anomaly;
@@ -18,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Every promise, kept and broken, one line each: see {@link Notation}. The expectation is valid, unknown, or an anomaly's kind. */
-class ChecksTest {
+public class ChecksTest {
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource(delimiter = ';', textBlock = """
             valid;             0 w x 1 | 0 r x 1
@@ -486,7 +498,7 @@ class ChecksTest {
         expect(new SerializableTxn(), expected, line);
     }
 
-    static void expect(Check check, String expected, String line) {
+    public static void expect(Check check, String expected, String line) {
         CheckResult result = check.check(Notation.history(line), Budget.unlimited());
         String found = result.verdict() == Verdict.INVALID ? result.anomalies().get(0).kind() : result.verdict().name().toLowerCase(Locale.ROOT);
         assertThat(found).as("%s says: %s %s", check.name(), result.reason(), result.anomalies()).isEqualTo(expected);

@@ -4,6 +4,13 @@ import static io.minos.checker.check.ChecksTest.expect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.history.Notation;
+import io.minos.checker.internal.durability.Convergence;
+import io.minos.checker.internal.etcd.admin.Members;
+import io.minos.checker.internal.etcd.admin.Quota;
+import io.minos.checker.internal.logs.RaftLog;
+import io.minos.checker.internal.revision.Compactions;
+import io.minos.checker.internal.weak.SerializableReads;
+import io.minos.checker.internal.weak.Sessions;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.registry.CheckRegistry;
 import java.nio.charset.StandardCharsets;

@@ -17,66 +17,66 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Builds a history from actions, one event a millisecond, for calls that the one-line notation does not have. */
-final class Script {
+public final class Script {
     private final List<Event> events = new ArrayList<>();
     private long nanos;
     private long term = 2;
 
     /** Adds a call that was answered, by the member whose id is the node's number. */
-    Script ok(int node, Action request, Action response, long revision) {
+    public Script ok(int node, Action request, Action response, long revision) {
         String process = "" + events.size();
         add(process, "n" + node, Event.Type.INVOKE, request.f(), request, null, null);
         return add(process, "n" + node, Event.Type.OK, request.f(), response, null, new Event.Facts(revision, term, "" + node));
     }
 
-    Script ok(Action action, long revision) {
+    public Script ok(Action action, long revision) {
         return ok(1, action, action, revision);
     }
 
     /** Adds a call without a header, and the others while it is under way. */
-    Script during(Action action, UnaryOperator<Script> others) {
+    public Script during(Action action, UnaryOperator<Script> others) {
         String process = "" + events.size();
         return others.apply(add(process, "n1", Event.Type.INVOKE, action.f(), action, null, null))
                 .add(process, "n1", Event.Type.OK, action.f(), action, null, null);
     }
 
-    Script ended(Event.Type type, Action request, String error) {
+    public Script ended(Event.Type type, Action request, String error) {
         String process = "" + events.size();
         add(process, "n1", Event.Type.INVOKE, request.f(), request, null, null);
         return add(process, "n1", type, request.f(), request, error, null);
     }
 
-    Script failed(int node, Action request, String error) {
+    public Script failed(int node, Action request, String error) {
         String process = "" + events.size();
         add(process, "n" + node, Event.Type.INVOKE, request.f(), request, null, null);
         return add(process, "n" + node, Event.Type.FAIL, request.f(), request, error, null);
     }
 
-    Script write(long revision) {
+    public Script write(long revision) {
         return ok(new Action.Write("m/key", "v" + revision), revision);
     }
 
-    Script grant(long lease, long revision) {
+    public Script grant(long lease, long revision) {
         return ok(1, new LeaseAction.Grant(lease, 10), new LeaseAction.Grant(lease, 10, 10), revision);
     }
 
-    Script pass(long seconds) {
+    public Script pass(long seconds) {
         nanos += seconds * 1_000_000_000;
         return this;
     }
 
-    Script newTerm() {
+    public Script newTerm() {
         term++;
         return this;
     }
 
-    Script note(String process, String f, String field, String value) {
+    public Script note(String process, String f, String field, String value) {
         JsonNode json = JsonNodeFactory.instance.objectNode().put("id", "f1").put(field, value);
         return add(process, null, Event.Type.INFO, f, new Value.Json(json), null, null);
     }
 
     /** Adds the first line of a run, with names and values in turn. */
-    Script run(String... facts) {
+    public Script run(String... facts) {
         var json = JsonNodeFactory.instance.objectNode();
         for (int i = 0; i < facts.length; i += 2) {
             json.put(facts[i], facts[i + 1]);
@@ -91,22 +91,22 @@ final class Script {
         return this;
     }
 
-    Script fault(String kind) {
+    public Script fault(String kind) {
         var json = JsonNodeFactory.instance.objectNode().put("id", "f" + events.size()).put("kind", kind);
         json.putArray("target").add("n2");
         return add(Event.NEMESIS, null, Event.Type.INFO, F.FAULT_INJECT, new Value.Json(json), null, null);
     }
 
-    History history() {
+    public History history() {
         return History.of(events);
     }
 
-    CheckResult result(Check check) {
+    public CheckResult result(Check check) {
         return check.check(History.of(events), Budget.unlimited());
     }
 
     /** Returns the kinds of the anomalies that the check finds. */
-    List<String> anomalies(Check check) {
+    public List<String> anomalies(Check check) {
         return result(check).anomalies().stream().map(Anomaly::kind).distinct().toList();
     }
 }

@@ -13,6 +13,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Value;
+import io.minos.checker.internal.watch.WatchCheck;
 import io.minos.checker.known.KnownBugs;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.Anomaly;

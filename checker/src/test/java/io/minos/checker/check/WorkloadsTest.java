@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Notation;
 import io.minos.checker.history.Operation;
+import io.minos.checker.internal.facts.Workloads;
 import org.junit.jupiter.api.Test;
 
 class WorkloadsTest {

@@ -2,12 +2,12 @@ package io.minos.checker.judge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.check.AvailabilityCheck;
 import io.minos.checker.check.Check;
-import io.minos.checker.check.Convergence;
-import io.minos.checker.check.LinearizableRegister;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Notation;
+import io.minos.checker.internal.durability.Convergence;
+import io.minos.checker.internal.linear.LinearizableRegister;
+import io.minos.checker.internal.liveness.AvailabilityCheck;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.registry.CheckContext;
 import io.minos.checker.verdict.CheckResult;

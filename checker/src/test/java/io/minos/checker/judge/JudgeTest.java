@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.Check;
-import io.minos.checker.check.EnoughEvidence;
-import io.minos.checker.check.LinearizableRegister;
-import io.minos.checker.check.WatchCheck;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Notation;
+import io.minos.checker.internal.evidence.EnoughEvidence;
+import io.minos.checker.internal.linear.LinearizableRegister;
+import io.minos.checker.internal.watch.WatchCheck;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.verdict.CheckResult;

@@ -3,12 +3,12 @@ package io.minos.checker.known;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.check.Check;
-import io.minos.checker.check.LeaseCheck;
-import io.minos.checker.check.LinearizableRegister;
-import io.minos.checker.check.NodeLogs;
-import io.minos.checker.check.WatchCheck;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Notation;
+import io.minos.checker.internal.lease.LeaseCheck;
+import io.minos.checker.internal.linear.LinearizableRegister;
+import io.minos.checker.internal.logs.NodeLogs;
+import io.minos.checker.internal.watch.WatchCheck;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.Anomaly;

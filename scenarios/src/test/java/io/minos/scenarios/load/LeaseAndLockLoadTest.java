@@ -2,7 +2,6 @@ package io.minos.scenarios.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.check.LockCheck;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
@@ -10,6 +9,7 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.history.Value;
 import io.minos.checker.history.WatchStream;
+import io.minos.checker.internal.lease.LockCheck;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.verdict.CheckResult;

@@ -145,7 +145,7 @@ class SimulatedRunTest {
         "false, io.minos.node.Invariants io.minos.node.sim.Agenda io.minos.scenarios.sim.SimulatedRun",
         "false, io.minos.node.mvcc.Store io.minos.node.sim.promise.ReadPromise io.minos.node.sim.Life",
         "false, io.minos.node.raft.Membership io.minos.scenarios.sim.Survivors",
-        "false, io.minos.checker.check.Durability io.minos.scenarios.sim.HistoryChecks"})
+        "false, io.minos.checker.internal.durability.Durability io.minos.scenarios.sim.HistoryChecks"})
     void a_crash_is_the_nodes_if_its_code_threw_while_a_member_ran_it(boolean ofNode, String classes) {
         RuntimeException crash = new IllegalStateException();
         crash.setStackTrace(Stream.of(classes.split(" ")).map(type -> new StackTraceElement(type, "run", null, 1)).toArray(StackTraceElement[]::new));

@@ -1,7 +1,7 @@
 package io.minos.nemesis.internal.members;
 
-import io.minos.checker.check.Backups;
 import io.minos.checker.history.F;
+import io.minos.checker.internal.durability.Backups;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.BackupRestorer;

@@ -2,12 +2,12 @@ package io.minos.scenarios.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.BackendNodes;
-import io.minos.checker.check.NodeLogs;
 import io.minos.checker.check.OmittedFields;
-import io.minos.checker.check.RevisionMonotonic;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.history.SegmentEnd;
+import io.minos.checker.internal.logs.NodeLogs;
+import io.minos.checker.internal.revision.RevisionMonotonic;
 import io.minos.client.Outcome;
 import io.minos.client.coverage.RequestCounter;
 import io.minos.client.operation.Answer;

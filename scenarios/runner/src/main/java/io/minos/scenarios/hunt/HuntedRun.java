@@ -1,6 +1,6 @@
 package io.minos.scenarios.hunt;
 
-import io.minos.checker.check.NodeLogs;
+import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Fingerprint;

@@ -1,10 +1,10 @@
 package io.minos.scenarios.load;
 
-import io.minos.checker.check.ApiCheck;
-import io.minos.checker.check.AuthCheck;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.F;
+import io.minos.checker.internal.etcd.api.ApiCheck;
+import io.minos.checker.internal.etcd.auth.AuthCheck;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;

@@ -1,8 +1,6 @@
 package io.minos.scenarios.runner;
 
 import io.minos.checker.check.CrashLoop;
-import io.minos.checker.check.RecoveryCheck;
-import io.minos.checker.check.RevisionMonotonic;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.ElectionAction;
 import io.minos.checker.history.F;
@@ -10,6 +8,8 @@ import io.minos.checker.history.Kv;
 import io.minos.checker.history.MaintenanceAction;
 import io.minos.checker.history.MemberAttributes;
 import io.minos.checker.history.Recorder;
+import io.minos.checker.internal.liveness.RecoveryCheck;
+import io.minos.checker.internal.revision.RevisionMonotonic;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.runner;
 
-import io.minos.checker.check.EnoughEvidence;
 import io.minos.checker.history.HistoryReader;
+import io.minos.checker.internal.evidence.EnoughEvidence;
 import io.minos.scenarios.scenario.Scenario;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package io.minos.scenarios.scenario;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.minos.checker.check.ApiCheck;
-import io.minos.checker.check.AvailabilityCheck;
-import io.minos.checker.check.EnoughEvidence;
 import io.minos.checker.check.Guarantees;
-import io.minos.checker.check.LockCheck;
+import io.minos.checker.internal.etcd.api.ApiCheck;
+import io.minos.checker.internal.evidence.EnoughEvidence;
+import io.minos.checker.internal.lease.LockCheck;
+import io.minos.checker.internal.liveness.AvailabilityCheck;
 import io.minos.checker.verdict.Measure;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;

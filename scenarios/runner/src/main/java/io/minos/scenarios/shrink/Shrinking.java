@@ -1,7 +1,7 @@
 package io.minos.scenarios.shrink;
 
-import io.minos.checker.check.AvailabilityCheck;
 import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.internal.liveness.AvailabilityCheck;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Judgement;

@@ -1,9 +1,9 @@
 package io.minos.scenarios.sim;
 
 import io.minos.checker.check.Check;
-import io.minos.checker.check.InnerPromises;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.History;
+import io.minos.checker.internal.logs.InnerPromises;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.verdict.Anomaly;

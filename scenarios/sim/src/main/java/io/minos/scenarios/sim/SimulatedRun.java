@@ -2,9 +2,9 @@ package io.minos.scenarios.sim;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.minos.checker.check.Compactions;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
+import io.minos.checker.internal.revision.Compactions;
 import io.minos.node.raft.Membership;
 import io.minos.node.replica.Effects;
 import io.minos.node.sim.BrokenPromise;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Message;
-import io.minos.checker.check.ApiCheck;
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.History;
+import io.minos.checker.internal.etcd.api.ApiCheck;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.Shapes;
 import io.minos.client.operation.ApiJson;

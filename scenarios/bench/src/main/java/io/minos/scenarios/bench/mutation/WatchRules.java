@@ -2,8 +2,6 @@ package io.minos.scenarios.bench.mutation;
 
 import static io.minos.scenarios.bench.mutation.KeyValueRules.when;
 
-import io.minos.checker.check.Compactions;
-import io.minos.checker.check.RevisionMonotonic;
 import io.minos.checker.check.WatchLimits;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
@@ -12,6 +10,8 @@ import io.minos.checker.history.Kv;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.WatchStream;
 import io.minos.checker.history.WatchStream.WatchEvent;
+import io.minos.checker.internal.revision.Compactions;
+import io.minos.checker.internal.revision.RevisionMonotonic;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

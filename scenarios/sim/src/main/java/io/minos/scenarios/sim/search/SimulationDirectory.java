@@ -2,12 +2,12 @@ package io.minos.scenarios.sim.search;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.minos.checker.check.FaultsEffective;
-import io.minos.checker.check.InnerPromises;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryWriter;
+import io.minos.checker.internal.evidence.FaultsEffective;
+import io.minos.checker.internal.logs.InnerPromises;
 import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.verdict.Judgement;
 import io.minos.node.sim.EventLog;

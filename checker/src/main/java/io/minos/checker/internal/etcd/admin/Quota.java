@@ -1,0 +1,191 @@
+package io.minos.checker.internal.etcd.admin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.checker.check.Check;
+import io.minos.checker.check.Ruling;
+import io.minos.checker.history.Action;
+import io.minos.checker.history.Action.Administration;
+import io.minos.checker.history.ApiCall;
+import io.minos.checker.history.ElectionAction;
+import io.minos.checker.history.History;
+import io.minos.checker.history.LeaseAction;
+import io.minos.checker.history.LockAction;
+import io.minos.checker.history.Operation;
+import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.etcd.admin.AlarmTimeline.Standing;
+import io.minos.checker.internal.facts.Changes;
+import io.minos.checker.linear.Budget;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Impossible;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * What a full store owes: while NOSPACE stands, every member refuses writes with that error, and answers reads and deletions;
+ * once space was made and the alarm disarmed, writes work again. (That nothing acknowledged is lost is durability's.)
+ *
+ * <p>The alarm certainly stands from an answer that lists it to the next disarming, since it is raised, listed and disarmed by
+ * the log. A refusal before that is no mistake: the write that trips the quota is refused first, and raises it.
+ */
+public final class Quota implements Check {
+    private static final String NO_SPACE = AlarmTimeline.NO_SPACE;
+    /** For so long after a disarming or a full disk, a member that is cut off or down may still refuse writes. */
+    private static final long LAGS_NANOS_MAX = 60_000_000_000L;
+
+    @Override
+    public String name() {
+        return "quota";
+    }
+
+    @Override
+    public boolean concerns(History history) {
+        return wasFull(history) || history.operations(Administration.Alarms.class).stream().anyMatch(listing -> !AlarmTimeline.shown(listing).isEmpty());
+    }
+
+    private static boolean wasFull(History history) {
+        return history.operations(Administration.Alarms.class).stream().anyMatch(Quota::lists) || history.operations().stream().anyMatch(operation -> NO_SPACE.equals(operation.error()));
+    }
+
+    @Override
+    public CheckResult check(History history, Budget budget) {
+        Ruling ruling = new Ruling(name(), "While NOSPACE is raised, every member refuses writes with that error and serves reads and deletions; once it is disarmed, writes succeed again.", history);
+        AlarmTimeline timeline = new AlarmTimeline(history);
+        new AlarmAnswers(history, timeline, ruling).check();
+        if (concerns(history) && !wasFull(history)) return ruling.result("no store was full; " + Quantity.of(timeline.listings().size(), "list") + " of other alarms, each with a cause");
+        List<Standing> standings = timeline.standings().stream().filter(standing -> AlarmTimeline.isNoSpace(standing.alarm())).toList();
+        Tally refused = new Tally();
+        Tally reads = new Tally();
+        Tally deletions = new Tally();
+        for (Operation operation : history.operations()) {
+            boolean stands = standings.stream().anyMatch(standing -> standing.covers(operation));
+            boolean write = writes(operation);
+            boolean refusal = NO_SPACE.equals(operation.error());
+            if (write && stands && operation.ok()) accepted(operation, standings, ruling);
+            if (write && refusal) refused.count(operation);
+            if (write && refusal && !stands) requireAlarm(operation, timeline, ruling);
+            if (refusal) needless(operation, ruling);
+            if (stands && operation.ok() && isDeletion(operation)) deletions.count(operation);
+            else if (stands && operation.ok() && reads(operation)) reads.count(operation);
+        }
+        ruling.fact("alarmsSeen", standings.size());
+        ruling.fact("writesRefused", refused.all());
+        ruling.fact("readsMeanwhile", reads.all());
+        ruling.fact("deletionsMeanwhile", deletions.all());
+        if (standings.isEmpty()) ruling.doubt("no response showed the alarm NOSPACE");
+        if (refused.all() == 0) ruling.doubt("no write was refused for lack of space");
+        if (reads.all() == 0) ruling.doubt("no read was answered while NOSPACE was raised");
+        if (deletions.all() == 0) ruling.doubt("no deletion was answered while NOSPACE was raised");
+        reads.unlike(refused).forEach(node -> ruling.doubt(node + " answered while NOSPACE was raised, and was seen to refuse no write"));
+        worksAgain(history, ruling);
+        return ruling.result(Quantity.of(refused.all(), "write") + " refused by " + refused.nodes() + "; meanwhile " + Quantity.of(reads.all(), "read") + " and " + Quantity.of(deletions.all(), "deletion") + " answered, and writes after disarming");
+    }
+
+    private static boolean lists(Operation operation) {
+        return AlarmTimeline.shown(operation).stream().anyMatch(AlarmTimeline::isNoSpace);
+    }
+
+    /** Whether it puts anything: a comparison that fails, a deletion and what only reads need no space. */
+    static boolean writes(Operation operation) {
+        Action action = operation.action();
+        if (action instanceof ApiCall call) return takesSpace(call);
+        if (action instanceof ElectionAction.Acquire || action instanceof ElectionAction.Proclaim) return true;
+        if (action instanceof Action.Cas cas) return !Boolean.FALSE.equals(cas.succeeded());
+        if (action instanceof LockAction.Try attempt) return attempt.entered();
+        if (action instanceof LockAction.GuardedWrite write) return !Boolean.FALSE.equals(write.succeeded());
+        return action instanceof Action.Write || action instanceof LeaseAction.Grant || action instanceof LeaseAction.Put || action instanceof Action.Txn txn && txn.micros().stream().anyMatch(Action.Micro.Write.class::isInstance);
+    }
+
+    /** etcd's quota does not count a put in a nested transaction (quota.go, costTxn), so that is left undecided. */
+    private static boolean takesSpace(ApiCall call) {
+        JsonNode response = call.response();
+        Stream<JsonNode> lists = response == null ? Stream.of(call.request().path("success"), call.request().path("failure")) : Stream.of(response.path("responses"));
+        return call.f().equals(ApiCall.PUT) || call.f().equals(ApiCall.LEASE_GRANT)
+                || lists.flatMap(JsonNode::valueStream).anyMatch(part -> part.has("request_put") || part.has("response_put"));
+    }
+
+    /** A comparison that fails only reads. What is done with a lease or a lock may need space; so may what this version does not know. */
+    private static boolean reads(Operation operation) {
+        Action action = operation.action();
+        if (action instanceof ApiCall || action instanceof ElectionAction) return action.readOnly();
+        boolean other = action instanceof Action.Compact || action instanceof Action.Other || action instanceof Action.Delete || action instanceof LeaseAction || action instanceof LockAction;
+        return operation.ofLoad() && !other && !Changes.mayMakeRevision(operation);
+    }
+
+    private static boolean isDeletion(Operation operation) {
+        return operation.action() instanceof Action.Delete || operation.f().equals(ApiCall.DELETE_RANGE);
+    }
+
+    /** A refusal for want of space of what needs none. */
+    private static void needless(Operation refused, Ruling ruling) {
+        boolean deletion = isDeletion(refused);
+        if (!deletion && (writes(refused) || !reads(refused))) return;
+        String summary = refused.describe() + ": refused for lack of space, which it does not need.";
+        ruling.anomaly(deletion ? "deletion-refused" : "read-refused", summary, null, List.of(refused.index()), List.of(), new Impossible(refused.index(), null, deletion ? "done" : "an answer"));
+    }
+
+    private static void accepted(Operation write, List<Standing> standings, Ruling ruling) {
+        Standing standing = standings.stream().filter(one -> one.covers(write)).findFirst().orElseThrow();
+        ruling.anomaly("accepted", write.describe() + ": accepted while NOSPACE was raised, as #" + standing.listed().index() + " had listed it.", null, List.of(standing.listed().index(), write.index()),
+                List.of(standing.listed().describe() + ".", write.describe() + "."),
+                new Impossible(write.index(), null, "refused for lack of space"));
+    }
+
+    /** A write is refused because the alarm stands, or raises it. Either way it is there until somebody disarms it. */
+    private static void requireAlarm(Operation refused, AlarmTimeline timeline, Ruling ruling) {
+        List<Operation> later = timeline.listings().stream().filter(listing -> listing.index() > refused.index() && listing.invokedNanos() >= refused.completedNanos()).toList();
+        if (later.isEmpty()) {
+            if (timeline.disarmings().stream().noneMatch(disarm -> timeline.mayApplyAfter(disarm, refused))) ruling.doubt("no request listed the alarms after the last refused write");
+            return;
+        }
+        Operation next = later.get(0);
+        // The alarm is raised through the log, which takes a while.
+        boolean listed = lists(next) || later.stream().anyMatch(listing -> lists(listing) && !timeline.hasSettled(refused.completedNanos(), listing));
+        if (listed || timeline.disarmings().stream().anyMatch(disarm -> disarm.index() < next.completed() && timeline.mayApplyAfter(disarm, refused))) return;
+        OptionalLong freedNanos = LongStream.concat(timeline.healedNanos("disk-full", refused),
+                timeline.disarmings().stream().filter(disarm -> disarm.index() < refused.index()).mapToLong(Operation::completedNanos)).max();
+        boolean recently = freedNanos.isPresent() && refused.invokedNanos() - freedNanos.getAsLong() < LAGS_NANOS_MAX;
+        if (!timeline.mayLag(refused)) {
+            ruling.anomaly("stuck", refused.describe() + ": refused for lack of space, although #" + next.index() + " then listed no alarm and no request had disarmed one since.",
+                    null, List.of(refused.index(), next.index()), List.of(refused.describe() + ".", next.describe() + "."), new Impossible(refused.index(), null, "accepted"));
+        } else if (!recently) {
+            ruling.doubt("a write was refused for lack of space during a fault, and no alarm followed");
+        }
+    }
+
+    private static void worksAgain(History history, Ruling ruling) {
+        long disarmed = history.operations(Administration.Disarm.class).stream().filter(Operation::ok).mapToLong(Operation::completed).max().orElse(Long.MAX_VALUE);
+        long taken = history.operations().stream().filter(operation -> operation.index() > disarmed && operation.ok() && writes(operation)).count();
+        ruling.fact("writesAfterwards", taken);
+        if (disarmed == Long.MAX_VALUE) ruling.doubt("nobody disarmed NOSPACE");
+        else if (taken == 0) ruling.doubt("no write was answered after the last disarming");
+    }
+
+    /** How often, by node. */
+    private static final class Tally {
+        private final Map<String, Long> byNode = new TreeMap<>();
+
+        void count(Operation operation) {
+            byNode.merge(String.valueOf(operation.node()), 1L, Long::sum);
+        }
+
+        long all() {
+            return byNode.values().stream().mapToLong(Long::longValue).sum();
+        }
+
+        String nodes() {
+            return String.join(", ", byNode.keySet());
+        }
+
+        Set<String> unlike(Tally other) {
+            Set<String> nodes = new TreeSet<>(byNode.keySet());
+            nodes.removeAll(other.byNode.keySet());
+            return nodes;
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package io.minos.checker.internal.evidence;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.checker.availability.Faults;
+import io.minos.checker.check.Check;
+import io.minos.checker.check.Ruling;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
+import io.minos.checker.history.History;
+import io.minos.checker.linear.Budget;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Judgement.FaultRecord;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Every fault that was injected took effect, by evidence; one that did not makes the run worth less than it claims:
+ * UNKNOWN. Optional faults may miss, unless all faults of the run do.
+ */
+public final class FaultsEffective implements Check {
+    private static final String SKIPPED = "faultsLeftOut";
+
+    @Override
+    public String name() {
+        return "faults";
+    }
+
+    @Override
+    public boolean concerns(History history) {
+        return !history.notes(F.FAULT_INJECT).isEmpty() || !history.notes(F.FAULT_MISSED).isEmpty() || isPlanned(history);
+    }
+
+    /** Returns whether the run's scenario has faults, including those that its cluster cannot have. */
+    public static boolean isPlanned(History history) {
+        return !history.run().path("plannedFaults").isEmpty() || !history.run().path(SKIPPED).asText().isEmpty();
+    }
+
+    @Override
+    public CheckResult check(History history, Budget budget) {
+        Ruling ruling = new Ruling(name(), "Every fault that was injected took effect, and there is evidence of it.", history);
+        List<FaultRecord> faults = Faults.of(history);
+        Map<String, String> reasons = firstCounterEvidence(history);
+        for (FaultRecord fault : faults) {
+            if (fault.healedNanos() == null) ruling.doubt("fault " + fault.describe() + " was never healed" + (fault.effective() ? "" : ", so whether it took effect is not known"));
+            else if (!fault.effective() && !fault.missed()) ruling.doubt("fault " + fault.describe() + " has no evidence that it took effect" + reasons.getOrDefault(fault.id(), ""));
+        }
+        ruling.fact("injected", faults.size());
+        ruling.fact("effective", faults.stream().filter(FaultRecord::effective).count());
+        long met = faults.stream().filter(fault -> !fault.missed()).count();
+        long missed = faults.size() - met + Faults.neverInjected(history).size();
+        if (missed > 0) ruling.fact("missed", missed);
+        String skipped = history.run().path(SKIPPED).asText();
+        if (met == 0 && missed > 0) ruling.doubt("every fault was optional and missed, so none affected the store");
+        else if (met == 0) ruling.doubt("no fault was injected" + (skipped.isEmpty() ? "" : ", because this cluster cannot have " + skipped));
+        return ruling.result((met == 1 ? "1 fault, with evidence" : met + " faults, each with evidence")
+                + (missed == 0 ? "" : "; " + missed + " optional missed"));
+    }
+
+    /** Returns, by the id of a fault, the first observation that speaks against it, a malfunction before others. */
+    private static Map<String, String> firstCounterEvidence(History history) {
+        Map<String, String> reasons = new HashMap<>();
+        Map<String, String> malfunctions = new HashMap<>();
+        for (Event note : history.notes()) {
+            JsonNode value = note.value();
+            if (value == null || !(note.f().equals(F.FAULT_ACTIVE) || note.f().equals(F.FAULT_HEALED))) continue;
+            for (JsonNode seen : value.path("evidence")) {
+                if (seen.path("malfunction").asBoolean()) malfunctions.putIfAbsent(value.path("id").asText(), ": " + seen.path("detail").asText());
+                if (seen.path("against").asBoolean() || seen.path("what").asText().equals("not-injected")) reasons.putIfAbsent(value.path("id").asText(), ": " + seen.path("detail").asText());
+            }
+        }
+        reasons.putAll(malfunctions);
+        return reasons;
+    }
+}

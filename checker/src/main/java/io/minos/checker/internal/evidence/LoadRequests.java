@@ -1,0 +1,65 @@
+package io.minos.checker.internal.evidence;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.checker.history.Action;
+import io.minos.checker.history.ApiCall;
+import io.minos.checker.history.ElectionAction;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
+import io.minos.checker.history.History;
+import io.minos.checker.history.LockAction;
+import io.minos.checker.history.ObjectAction;
+import io.minos.checker.history.Operation;
+import io.minos.checker.internal.facts.Changes;
+import io.minos.checker.internal.facts.ForeignWrites;
+import io.minos.checker.internal.facts.RunOrigin;
+import io.minos.checker.internal.facts.Told;
+import io.minos.checker.verdict.Anomaly;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Holds the requests of the workloads, without those that Minos sends for its own purposes, grouped by workload. */
+record LoadRequests(List<Operation> all, Map<String, List<Operation>> byWorkload) {
+    private static final Set<String> OWN_PHASES = Set.of("setup", "recovery", "final", "done");
+
+    static LoadRequests of(History history) {
+        List<Event> phases = history.notes(F.PHASE);
+        boolean hasProbes = RunOrigin.of(history) != RunOrigin.FOREIGN;
+        JsonNode planned = history.run().path(EnoughEvidence.WORKLOADS);
+        LoadRequests load = new LoadRequests(new ArrayList<>(), new TreeMap<>());
+        planned.forEach(kind -> load.byWorkload.put(kind.asText(), new ArrayList<>()));
+        int entered = 0;
+        boolean own = false;
+        for (Operation operation : history.operations()) {
+            for (; entered < phases.size() && phases.get(entered).index() < operation.index(); entered++) {
+                JsonNode phase = phases.get(entered).value();
+                own = phase != null && OWN_PHASES.contains(phase.path("name").asText());
+            }
+            String key = operation.action().firstKey();
+            boolean maintenance = operation.action() instanceof Action.Compact || operation.action() instanceof Action.Other;
+            if (own || maintenance || !operation.ofLoad() || hasProbes && key.startsWith(Anomaly.PROBE_PREFIX)) continue;
+            load.all.add(operation);
+            String workload = planned.path(operation.action() instanceof ApiCall ? key : ForeignWrites.area(key)).asText();
+            if (!workload.isEmpty()) load.byWorkload.get(workload).add(operation);
+        }
+        return load;
+    }
+
+    /** Returns whether the operation was answered and changed a key. A failed comparison is answered, and changes nothing. */
+    static boolean wrote(Operation operation) {
+        return operation.ok() && (operation.action() instanceof ObjectAction object ? object.writes()
+                : operation.action() instanceof ApiCall call ? call.madeRevision()
+                : Changes.mayMakeRevision(operation));
+    }
+
+    /** Returns whether the operation was answered and shows the state of a key. */
+    static boolean read(Operation operation) {
+        Action action = operation.action();
+        return operation.ok() && (action instanceof Action.Txn txn ? txn.reads() : action instanceof ObjectAction object ? object.reads()
+                : action instanceof ApiCall || action instanceof ElectionAction ? action.readOnly()
+                : action instanceof LockAction.Try || Told.isOfKeys(action) && Changes.requested(operation).isEmpty());
+    }
+}

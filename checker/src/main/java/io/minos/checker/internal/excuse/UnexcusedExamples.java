@@ -1,0 +1,43 @@
+package io.minos.checker.internal.excuse;
+
+import io.minos.checker.check.ExcusingCheck;
+import io.minos.checker.check.Guarantees;
+import io.minos.checker.history.History;
+import io.minos.checker.verdict.Anomaly;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Picks anomalies that no fault excuses, so that a result lists one however many others came first.
+ * {@link ExcusingCheck} sees only the listed ones, and would otherwise excuse the rest unseen. Which faults excuse
+ * depends on the check, so there is one example for each case.
+ */
+public final class UnexcusedExamples {
+    private final List<Predicate<Anomaly>> wanted = new ArrayList<>();
+    private final List<Anomaly> examples = new ArrayList<>();
+
+    public UnexcusedExamples(History history) {
+        Guarantees guarantees = Guarantees.of(history);
+        if (!guarantees.allowsExcuses()) {
+            return;
+        }
+        var uncovered = new ExcusePeriods(history, kind -> !guarantees.covers(kind));
+        wanted.add(anomaly -> uncovered.excuse(anomaly).isEmpty());
+        wanted.add(anomaly -> ExcusingCheck.isBeyondLoss(anomaly) && uncovered.excuse(anomaly).isEmpty());
+        if (!guarantees.durable()) {
+            var all = new ExcusePeriods(history, kind -> true);
+            wanted.add(anomaly -> all.excuse(anomaly).isEmpty());
+        }
+    }
+
+    public void offer(Anomaly anomaly) {
+        if (wanted.removeIf(test -> test.test(anomaly))) {
+            examples.add(anomaly);
+        }
+    }
+
+    public List<Anomaly> examples() {
+        return List.copyOf(examples);
+    }
+}

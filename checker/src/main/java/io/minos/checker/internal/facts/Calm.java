@@ -1,0 +1,56 @@
+package io.minos.checker.internal.facts;
+
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
+import io.minos.checker.history.History;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Since when, at any time, no fault was active and the same leader has led, as the notes of nemesis and runner tell. */
+public final class Calm {
+    private static final long SECOND = 1_000_000_000L;
+
+    /** From this time on the value holds; {@link Long#MAX_VALUE}: a fault is active. */
+    private final TreeMap<Long, Long> sinceNanos = new TreeMap<>();
+
+    public static Calm of(History history) {
+        return history.derived(Calm.class, Calm::new);
+    }
+
+    private Calm(History history) {
+        Set<String> active = new HashSet<>();
+        for (Event note : history.notes()) {
+            String id = note.value() == null ? "" : note.value().path("id").asText();
+            switch (note.f()) {
+                case F.FAULT_INJECT -> active.add(id);
+                case F.FAULT_HEALED -> active.remove(id);
+                case F.LEADER, F.NODE_STATE -> { }
+                default -> {
+                    continue;
+                }
+            }
+            sinceNanos.put(note.timeNanos(), active.isEmpty() ? note.timeNanos() : Long.MAX_VALUE);
+        }
+    }
+
+    /**
+     * Returns for how long a lease should have been over at a time, or a negative number. A fault or a new leader may
+     * let every lease run anew.
+     *
+     * @param ttlSeconds 0 if it is not known
+     */
+    public long overdueNanos(long renewedNanos, long ttlSeconds, long nanos) {
+        long since = sinceNanos(nanos);
+        if (ttlSeconds == 0 || since == Long.MAX_VALUE) return -1;
+        return Math.max(0, nanos - Math.max(renewedNanos, since)) - Math.min(ttlSeconds, Long.MAX_VALUE / SECOND) * SECOND;
+    }
+
+    /** @return nanoseconds since the start, at most {@code nanos}; {@link Long#MAX_VALUE}: it is not calm then */
+    public long sinceNanos(long nanos) {
+        Map.Entry<Long, Long> last = sinceNanos.floorEntry(nanos);
+        return last == null ? 0 : Objects.requireNonNull(last.getValue());
+    }
+}

@@ -1,0 +1,158 @@
+package io.minos.checker.internal.facts;
+
+import io.minos.checker.history.History;
+import io.minos.checker.history.Operation;
+import io.minos.checker.history.Quantity;
+import io.minos.checker.linear.Budget;
+import io.minos.checker.linear.Counterexample;
+import io.minos.checker.linear.Finding;
+import io.minos.checker.linear.Span;
+import io.minos.checker.linear.Wgl;
+import io.minos.checker.linear.witness.Testimony;
+import io.minos.checker.model.Model;
+import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.Impasse;
+import io.minos.checker.verdict.Impossible;
+import io.minos.checker.verdict.Shapes;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** A counterexample told to a person. */
+public final class Contradiction<S, A> {
+    private static final int PREFIX_SHOWN_MAX = 12;
+    /** So many operations are taken in at a glance. */
+    private static final int GIVEN_FIRST_MAX = 8;
+    private static final int OTHERS_SHOWN_MAX = 16;
+
+    private final History history;
+    private final Model<S, A> model;
+    private final List<Span<A>> spans;
+    private final Finding.NotLinearizable finding;
+
+    private Contradiction(History history, Model<S, A> model, Counterexample<A> small) {
+        this.history = history;
+        this.model = model;
+        this.spans = small.spans();
+        this.finding = small.finding();
+    }
+
+    /**
+     * @param kind "nonlinearizable"; or "revision-order", when it takes the revisions to contradict it
+     * @param name of what was operated on
+     */
+    public static <S, A> Anomaly told(String kind, String name, Counterexample<A> small, Model<S, A> model, History history) {
+        return new Contradiction<>(history, model, small).told(kind, name);
+    }
+
+    /** @param found by the revision witness: what few operations say cannot all be, and no search is needed to see it */
+    public static Anomaly told(String kind, String name, Testimony.Contradicted found, History history) {
+        List<Long> ids = found.operations().stream().distinct().sorted().toList();
+        List<String> steps = new ArrayList<>();
+        for (long id : ids) steps.add("Given: " + describe(history, id) + ".");
+        steps.addAll(found.steps());
+        String shape = shape(ids, history);
+        return new Anomaly(kind, found.summary(), found.key() == null ? name : found.key(), ids, steps).shaped(shape == null ? found.kind() : shape).with(found.impossible());
+    }
+
+    /**
+     * A search by revisions gets stuck at an operation that has to wait for a later one with a lower revision. That
+     * later one is at fault, so this names it if there is one.
+     *
+     * @param stuck names only what could not come next
+     */
+    public static <A> Anomaly ofLateResponse(Anomaly stuck, List<Span<A>> spans, History history) {
+        for (Span<A> blocked : spans.stream().filter(span -> stuck.operations().contains(span.id())).toList()) {
+            Optional<Operation> late = spans.stream()
+                    .filter(span -> !span.optional() && span.invoked() > blocked.returned() && span.rank().high() < blocked.rank().low())
+                    .min(Comparator.comparingLong(Span::invoked)).flatMap(span -> history.operation(span.id()));
+            Optional<Operation> early = history.operation(blocked.id());
+            if (late.isEmpty() || early.isEmpty() || late.get().revision() >= early.get().revision()) continue;
+            List<Long> ids = List.of(blocked.id(), late.get().index());
+            String summary = "#" + late.get().index() + " was answered at revision " + late.get().revision() + ", but #"
+                    + blocked.id() + " had been answered at revision " + early.get().revision() + " before it was sent.";
+            return new Anomaly(stuck.kind(), summary, stuck.key(), ids, ids.stream().map(id -> "Given: " + describe(history, id) + ".").toList())
+                    .shaped(shape(ids, history))
+                    .with(new Impossible(late.get().index(), null, "revision " + early.get().revision() + " or later"));
+        }
+        return stuck;
+    }
+
+    /** A read is stale if somebody had been told a later revision before it was asked for. */
+    private static @Nullable String shape(List<Long> ids, History history) {
+        List<Operation> answered = ids.stream().map(history::operation).flatMap(Optional::stream).filter(Operation::ok).toList();
+        boolean stale = answered.stream().filter(read -> !Changes.madeRevision(read) && read.revision() > 0)
+                .anyMatch(read -> answered.stream().anyMatch(other -> other.completed() < read.index() && other.revision() > read.revision()));
+        return stale ? Shapes.STALE_READ : null;
+    }
+
+    /**
+     * Of the same spans, how far the reference engine gets and in which states it gets stuck: not every engine says, and an
+     * engine that stops at the first return that cannot be does not say what may come before it.
+     */
+    public static <S, A> Counterexample<A> retold(Counterexample<A> small, Model<S, A> model, Budget budget) {
+        Finding retold = new Wgl().check(small.spans(), model, budget);
+        return retold instanceof Finding.NotLinearizable not ? new Counterexample<>(small.spans(), not) : small;
+    }
+
+    private Anomaly told(String kind, String name) {
+        List<Long> ids = spans.stream().filter(span -> !span.optional()).map(Span::id).distinct().sorted().toList();
+        String blocked = finding.blocked().isEmpty() ? "" : "; " + finding.blocked().get(0).why();
+        String head = kind.equals("revision-order")
+                ? "The values of " + name + " could be linearizable, but not in the order the revisions give"
+                : "No order of the operations on " + name + " explains their responses";
+        return new Anomaly(kind, head + blocked + ".", name, ids, steps(), impasse(), List.of()).shaped(shape(ids, history));
+    }
+
+    private Impasse impasse() {
+        List<Impasse.Part> parts = spans.stream().sorted(Comparator.comparingLong(Span::invoked))
+                .map(span -> new Impasse.Part(span.id(), model.describeAction(span.action()), !answered(span))).toList();
+        List<Long> order = finding.prefix().subList(skipped(), finding.prefix().size());
+        return new Impasse(parts, order, finding.states(), finding.blocked().stream().map(blocked -> new Impasse.Next(blocked.id(), blocked.why())).toList());
+    }
+
+    /** Of many operations, those that decide by themselves come first, and what else it takes last. */
+    private List<String> steps() {
+        List<Long> given = spans.stream().filter(span -> !span.optional()).map(Span::id).toList();
+        List<Long> others = new ArrayList<>();
+        if (given.size() > GIVEN_FIRST_MAX) {
+            List<Long> decide = impasse().decide();
+            given.stream().filter(id -> !decide.contains(id)).forEach(others::add);
+            given = given.stream().filter(decide::contains).toList();
+        }
+        List<String> steps = new ArrayList<>();
+        given.forEach(id -> steps.add("Given: " + describe(history, id) + "."));
+        conclude(steps);
+        Collections.reverse(others);
+        others.stream().limit(OTHERS_SHOWN_MAX).forEach(id -> steps.add("It takes: " + describe(history, id) + "."));
+        if (others.size() > OTHERS_SHOWN_MAX) steps.add("It takes " + Quantity.of(others.size() - OTHERS_SHOWN_MAX, "earlier operation") + " as well.");
+        return steps;
+    }
+
+    private void conclude(List<String> steps) {
+        long optional = spans.stream().filter(Span::optional).count();
+        if (optional > 0) steps.add(Quantity.of(optional, "other change") + " may have taken effect at any time, or not at all; no choice explains the responses.");
+        int skipped = skipped();
+        if (finding.prefix().isEmpty()) steps.add("No operation can be linearized first.");
+        else steps.add("A longest linearizable prefix: " + (skipped > 0 ? "… " : "") + finding.prefix().stream().skip(skipped).map(id -> "#" + id).collect(Collectors.joining(", ")) + ".");
+        for (String state : finding.states()) steps.add("Then " + state + ".");
+        for (Finding.Blocked blocked : finding.blocked()) steps.add("Next would be #" + blocked.id() + ", but " + blocked.why() + ".");
+    }
+
+    /** A span may also end before a return that is not its own, of somebody who saw what it did. */
+    private boolean answered(Span<A> span) {
+        return history.operation(span.id()).map(operation -> operation.ok() && operation.completed() == span.returned()).orElse(false);
+    }
+
+    private int skipped() {
+        return Math.max(0, finding.prefix().size() - PREFIX_SHOWN_MAX);
+    }
+
+    private static String describe(History history, long id) {
+        return history.operation(id).map(Operation::describe).orElse("#" + id);
+    }
+}

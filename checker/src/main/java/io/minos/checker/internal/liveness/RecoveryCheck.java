@@ -1,0 +1,171 @@
+package io.minos.checker.internal.liveness;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.checker.check.Check;
+import io.minos.checker.check.CrashLoop;
+import io.minos.checker.check.Ruling;
+import io.minos.checker.history.Action;
+import io.minos.checker.history.History;
+import io.minos.checker.history.Operation;
+import io.minos.checker.internal.FaultStates;
+import io.minos.checker.internal.facts.Changes;
+import io.minos.checker.internal.facts.RunOrigin;
+import io.minos.checker.internal.facts.Told;
+import io.minos.checker.internal.watch.WatchCheck;
+import io.minos.checker.linear.Budget;
+import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.CheckResult;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Checks that the cluster comes back: once every fault is healed, every node accepts writes and answers reads again. Only an
+ * outage that lasts until the final reads is a violation; limits on passing outages belong to {@link AvailabilityCheck}.
+ */
+public final class RecoveryCheck implements Check {
+    public static final String NAME = "recovery";
+    /** How long requests must have failed, with no fault in force, before the outage counts as permanent. */
+    public static final Duration BOUND = Duration.ofSeconds(60);
+    /** A full store is right to refuse writes, and {@link Quota} judges when it must stop. */
+    private static final String NO_SPACE = "no-space";
+
+    /** The requests that failed after the last success, the first and the last of them. */
+    private record Outage(Operation first, Operation last) {
+        long nanos() {
+            return last.invokedNanos() - first.invokedNanos();
+        }
+
+        /** Returns the end of a sentence about the outage. */
+        String ending() {
+            return last.error() == null ? "." : " (last error: " + last.error() + ").";
+        }
+    }
+
+    /** A node can lose one of these and keep the other. */
+    private enum Service {
+        WRITES("node-no-writes", "accepted no write"), READS("node-no-reads", "answered no read");
+
+        private final String anomaly;
+        private final String missing;
+
+        Service(String anomaly, String missing) {
+            this.anomaly = anomaly;
+            this.missing = missing;
+        }
+
+        boolean includes(Operation operation) {
+            return this == READS ? operation.action().readOnly() : !Changes.requested(operation).isEmpty();
+        }
+    }
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public boolean concerns(History history) {
+        return history.namesNodes() && RunOrigin.of(history) != RunOrigin.SIMULATION;
+    }
+
+    @Override
+    public CheckResult check(History history, Budget budget) {
+        Ruling ruling = new Ruling(NAME, "Within " + BOUND.toSeconds() + " s after the last fault is healed, every node accepts writes "
+                + "and answers reads.", history);
+        long healed = WatchCheck.healedNanos(history);
+        Optional<String> unhealed = failedHeal(history).or(() -> Optional.of("a fault was never healed").filter(any -> healed == Long.MAX_VALUE));
+        List<Operation> since = history.operations().stream().filter(operation -> operation.invokedNanos() >= healed && needsQuorum(operation)).toList();
+        String when = healed == 0 ? "although no fault was injected" : "after the last fault was healed";
+        Map<String, List<Operation>> subjects = new LinkedHashMap<>();
+        subjects.put("", since.stream().filter(operation -> !Changes.requested(operation).isEmpty()).toList());
+        for (JsonNode node : history.run().path("nodes")) {
+            String name = node.isObject() ? node.path("name").asText() : node.asText();
+            subjects.put(name, since.stream().filter(operation -> name.equals(operation.node())).toList());
+        }
+        Set<String> looping = inCrashLoop(history, subjects, healed);
+        boolean majorityLoops = looping.size() > history.run().path("nodes").size() / 2;
+        Set<String> down = new HashSet<>();
+        subjects.forEach((node, requests) -> outage(requests).ifPresent(outage -> {
+            String what = (node.isEmpty() ? "The cluster accepted no write" : node + " answered no request") + " for "
+                    + outage.nanos() / 1_000_000_000 + " s " + when;
+            String cause = looping.contains(node) ? ": it exited whenever it was started"
+                    : majorityLoops ? ": a majority of the nodes exited whenever they were started" : "";
+            if ((outage.nanos() >= BOUND.toNanos() || !cause.isEmpty()) && unhealed.isEmpty()) {
+                down.add(node);
+                String logged = looping.stream().filter(other -> other.equals(node) || majorityLoops && !looping.contains(node))
+                        .sorted().findFirst().flatMap(other -> CrashLoop.lastCause(history, other)).map(" "::concat).orElse("");
+                ruling.anomaly(node.isEmpty() ? "no-writes" : "node-down", what + ", and did not recover" + cause + outage.ending()
+                        + logged, null, outage.first(), outage.last());
+            } else if (requests.stream().noneMatch(Operation::ok)) {
+                ruling.doubt(unhealed.orElse((node.isEmpty() ? "no write" : "no request to " + node) + " succeeded " + when
+                        + ", and the history ends too soon to call that permanent"));
+            }
+        }));
+        if (unhealed.isEmpty() && RunOrigin.of(history) != RunOrigin.FOREIGN) {
+            long finalIndex = history.phaseIndex("final").orElse(Long.MAX_VALUE);
+            subjects.forEach((node, requests) -> {
+                if (node.isEmpty() || down.contains(node)) return;
+                if (!down.contains("")) checkPartialOutage(Service.WRITES, node, requests, finalIndex, when, ruling);
+                checkPartialOutage(Service.READS, node, requests, finalIndex, when, ruling);
+            });
+        }
+        if (since.isEmpty()) ruling.doubt(unhealed.orElse("no request was sent " + when));
+        return ruling.result(healed == 0 ? "the cluster served until the end" : "the cluster served again " + when);
+    }
+
+    /**
+     * Checks a node that may still answer other requests. Only Minos's own probes oblige it, because a user's client may
+     * send a node requests that it rightly refuses, such as writes to a follower.
+     *
+     * @param finalIndex where the final reads begin. They bypass the clients' route and may wait longer than clients do, so
+     *     their success does not undo an outage that has already exceeded the bound.
+     */
+    private static void checkPartialOutage(Service service, String node, List<Operation> ofNode, long finalIndex, String when,
+            Ruling ruling) {
+        List<Operation> requests = ofNode.stream().filter(service::includes).toList();
+        Optional<Outage> beforeFinalReads = outage(requests.stream().filter(request -> request.index() < finalIndex).toList())
+                .filter(outage -> outage.nanos() >= BOUND.toNanos());
+        beforeFinalReads.or(() -> outage(requests)).filter(outage -> requests.stream().anyMatch(request -> request.index() >= outage.first().index()
+                && request.action().firstKey().startsWith(Anomaly.PROBE_PREFIX))).ifPresent(outage -> {
+            if (outage.nanos() >= BOUND.toNanos()) {
+                ruling.anomaly(service.anomaly, node + " " + service.missing + " for " + outage.nanos() / 1_000_000_000 + " s " + when
+                        + ", and did not recover" + outage.ending(), null, outage.first(), outage.last());
+            } else if (requests.stream().noneMatch(Operation::ok) && ofNode.stream().anyMatch(Operation::ok)) {
+                ruling.doubt(node + " " + service.missing + " " + when + ", and the history ends too soon to call that permanent");
+            }
+        });
+    }
+
+    /** Returns the nodes that have been in a crash loop since the heal and since their last success. */
+    private static Set<String> inCrashLoop(History history, Map<String, List<Operation>> requests, long healedNanos) {
+        Set<String> looping = new HashSet<>();
+        requests.forEach((node, ofNode) -> {
+            long servedNanos = ofNode.stream().filter(Operation::ok).mapToLong(Operation::invokedNanos).max()
+                    .orElse(healedNanos);
+            if (CrashLoop.isShownBy(CrashLoop.exitsNanos(history, node, servedNanos))) looping.add(node);
+        });
+        return looping;
+    }
+
+    private static boolean needsQuorum(Operation operation) {
+        Action action = operation.action();
+        return Told.isOfKeys(action) && !action.serializable() && !NO_SPACE.equals(operation.error());
+    }
+
+    private static Optional<Outage> outage(List<Operation> requests) {
+        int first = requests.size();
+        while (first > 0 && !requests.get(first - 1).ok()) {
+            first--;
+        }
+        return first == requests.size() ? Optional.empty() : Optional.of(new Outage(requests.get(first), requests.get(requests.size() - 1)));
+    }
+
+    private static Optional<String> failedHeal(History history) {
+        return FaultStates.of(history).unhealed().stream().findFirst().map(fault -> "fault " + fault.id() + " could not be healed");
+    }
+}

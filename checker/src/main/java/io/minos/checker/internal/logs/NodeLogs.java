@@ -1,0 +1,338 @@
+package io.minos.checker.internal.logs;
+
+import io.minos.checker.check.Check;
+import io.minos.checker.check.Ruling;
+import io.minos.checker.history.History;
+import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.excuse.CrashExcuses;
+import io.minos.checker.internal.excuse.UnloggedExits;
+import io.minos.checker.linear.Budget;
+import io.minos.checker.logs.LogClock;
+import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Prelude;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * No node panics or dies of a fatal error, unless {@link CrashExcuses} finds a fault that made it. A stack trace outside
+ * a crash is a note, unless the store declares that it logs none.
+ */
+public final class NodeLogs implements Check {
+    public static final String NAME = "node-logs";
+    /** The fact that lists the excused crashes, one clause each. */
+    public static final String EXCUSED = "excused";
+    /** The kind of anomaly for a line of a stack trace. */
+    public static final String STACK_TRACE = "stack-trace";
+    /** The fact that says how many stack traces belong to no crash, and quotes the first. */
+    public static final String HANDLED_TRACES = "handledStackTraces";
+    /** The field of the run event that is false if the store declares that every stack trace in its log is a bug. */
+    public static final String ROUTINE_TRACES = "routineStackTraces";
+    /** The reference node logs this for an exception that ends it, such as a broken invariant. */
+    public static final String REFERENCE_PANIC = " cannot go on, it stops at once: ";
+    private static final String GO_PANIC = "panic: ";
+    /** Such a panic says nothing about its cause, so its anomaly quotes the entries before it. */
+    private static final String GO_RUNTIME_ERROR = GO_PANIC + "runtime error: ";
+    private static final int ENTRIES_QUOTED = 5;
+    private static final String JAVA_ERROR = "java.lang.";
+    /** The level of an entry below ERROR, near its beginning. */
+    private static final Pattern HARMLESS_LEVEL = Pattern.compile("^.{0,100}?\\b(TRACE|DEBUG|INFO|WARN|WARNING)\\b");
+
+    /** @param word a part of every line that matches, which is much quicker to look for */
+    record Sign(String kind, String word, Pattern pattern) {
+        Sign(String kind, String word, String regex) {
+            this(kind, word, Pattern.compile(regex));
+        }
+
+        boolean isIn(String line) {
+            return line.contains(word) && pattern.matcher(line).find();
+        }
+    }
+
+    static final List<Sign> SIGNS = List.of(
+            // Go's runtime, and etcd's two loggers
+            new Sign("panic", GO_PANIC, "^panic: "),
+            new Sign("panic", "panic serving", "http2?: panic serving "),
+            new Sign("panic", "panic\"", "\"level\":\"(panic|dpanic)\""),
+            new Sign("fatal", "fatal error: ", "^fatal error: "),
+            new Sign("fatal", "SIG", "^SIG(SEGV|BUS|ABRT|ILL|FPE): "),
+            new Sign("fatal", "fatal\"", "\"level\":\"fatal\""),
+            new Sign("fatal", "C | ", "^\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d\\.\\d+ C \\| "),
+            new Sign("race", "DATA RACE", "^WARNING: DATA RACE"),
+            new Sign(STACK_TRACE, "goroutine ", "^goroutine \\d+ (\\[|gp=0x)"),
+            // the JVM's
+            new Sign("fatal", "# A fatal", "^# A fatal error has been detected by the Java Runtime Environment"),
+            new Sign("fatal", JAVA_ERROR, "java\\.lang\\.(OutOfMemoryError|StackOverflowError|NoClassDefFoundError|NoSuchMethodError)"),
+            new Sign("panic", "Exception in thread", "^Exception in thread \""),
+            new Sign("panic", "variant ", "\\b[Ii]nvariant (violated|broken|failed)"),
+            new Sign(STACK_TRACE, "Traceback ", "^Traceback \\(most recent call last\\):"),
+            new Sign(STACK_TRACE, "at ", "^\\s*+at [\\w.$/]+\\.[\\w$<>]++\\((\\w+\\.java:\\d+|Native Method|Unknown Source)\\)"),
+            // PostgreSQL's FATAL, in its own log or quoted by a client, ends only one session.
+            new Sign("fatal", "FATAL", "\\bFATAL\\b(?!:  |.*\\(SQLSTATE )"),
+            new Sign("panic", "PANIC:  ", "\\] PANIC:  "),
+            new Sign("fatal", "terminated by signal", "\\] LOG:  .* was terminated by signal (4|6|7|8|11)\\b"),
+            new Sign("fatal", "cannot go on", " ERROR .*" + REFERENCE_PANIC)); // the reference node's
+
+    /** With this an entry of a log begins. What Go prints of a panic and Java of an exception, after the entry about it, has no such lines. */
+    private static final Pattern ENTRY = Pattern.compile("^(\\{|\\d{4}-\\d\\d-\\d\\d[ T]|\\+ )");
+    /** Of an entry of etcd's, after which it panics with these words alone. */
+    private static final Pattern PANIC_MESSAGE = Pattern.compile("^\\{\"level\":\"panic\".*?\"msg\":\"([^\"]+)\"");
+    /** PostgreSQL's server process logs its panic, and the postmaster then logs that this process has aborted. */
+    private static final Pattern POSTGRES_PANIC = Pattern.compile("\\[(\\d+)\\] PANIC:  ");
+    private static final Pattern POSTGRES_ABORT = Pattern.compile("\\(PID (\\d+)\\) was terminated by signal 6\\b");
+    /** How many lines may stand between a crash and the first line of its stack trace. */
+    private static final int TRACE_BEGINS_WITHIN = 10;
+    private static final int LINE_SHOWN_MAX = 300;
+    private static final int EXCUSED_SHOWN_MAX = 3;
+    /** Times, indexes, addresses and the ids of members. */
+    private static final Pattern NUMBER = Pattern.compile("\\b(?=[a-fx]*\\d)[\\da-fx]+\\b|\\d+");
+    private static final int REMEMBERED_MAX = 1_000;
+
+    private final Map<String, Supplier<Stream<String>>> logs;
+
+    /** @param logs each node's log, line by line; a stream is closed after use */
+    public NodeLogs(Map<String, Supplier<Stream<String>>> logs) {
+        this.logs = new TreeMap<>(logs);
+    }
+
+    /** Returns a line of a log with {@code #} in place of each number, so that its repetitions are equal. */
+    public static String withoutNumbers(String line) {
+        return NUMBER.matcher(line).replaceAll("#");
+    }
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public boolean concerns(History history) {
+        return !logs.isEmpty();
+    }
+
+    @Override
+    public CheckResult check(History history, Budget budget) {
+        boolean routine = hasRoutineTraces(history);
+        Ruling ruling = new Ruling(name(), routine ? "No node panics or dies of a fatal error."
+                : "No node panics, dies of a fatal error or prints a stack trace.", history);
+        long lines = 0;
+        List<String> excused = new ArrayList<>();
+        Set<String> crashed = new HashSet<>();
+        Map<String, List<Long>> excusedNanos = new HashMap<>();
+        long handled = 0;
+        String firstHandled = "";
+        for (Map.Entry<String, Supplier<Stream<String>>> log : logs.entrySet()) {
+            Reader reader = new Reader(log.getKey(), history, excused, ruling);
+            try (Stream<String> all = log.getValue().get()) {
+                Iterator<String> rest = all.iterator();
+                for (; rest.hasNext() && budget.spend(0); lines++) reader.judge(rest.next());
+                if (rest.hasNext()) ruling.doubt("the time for this check ran out before the end of " + log.getKey() + "'s log");
+            }
+            if (reader.foundCrash) crashed.add(log.getKey());
+            excusedNanos.put(log.getKey(), reader.excusedNanos);
+            if (handled == 0) firstHandled = reader.firstHandled;
+            handled += reader.handled;
+        }
+        excused.addAll(UnloggedExits.check(history, crashed, excusedNanos, ruling));
+        if (handled > 0) {
+            ruling.fact(HANDLED_TRACES, "The logs have " + Quantity.of(handled, "stack trace") + " without a crash, which is no violation. "
+                    + firstHandled);
+        }
+        ruling.fact("lines", lines);
+        if (!excused.isEmpty()) ruling.fact(EXCUSED, excused);
+        if (lines == 0) ruling.doubt("no node's log was given, or all are empty");
+        String read = Quantity.of(lines, "line") + " of " + Quantity.of(logs.size(), "node")
+                + (routine ? " without a panic or fatal error" : " without a panic, fatal error or stack trace");
+        if (excused.isEmpty()) return ruling.result(read);
+        String more = excused.size() > EXCUSED_SHOWN_MAX ? "; and " + (excused.size() - EXCUSED_SHOWN_MAX) + " more" : "";
+        return ruling.result(read + ", except for what is excused: "
+                + String.join("; ", excused.stream().limit(EXCUSED_SHOWN_MAX).toList()) + more);
+    }
+
+    private static boolean hasRoutineTraces(History history) {
+        // A history that does not say is from before 0.3.0, when only the reference node logged none.
+        return history.run().path(ROUTINE_TRACES).asBoolean(!history.run().path("target").asText("reference").equals("reference"));
+    }
+
+    /** Of one node's log, in order. */
+    private static final class Reader {
+        private final String node;
+        private final LogClock clock;
+        private final CrashExcuses excuses;
+        private final List<String> excused;
+        private final Ruling ruling;
+        private final boolean routineTraces;
+        private OptionalLong previous = OptionalLong.empty();
+        private final Deque<String> lastEntries = new ArrayDeque<>();
+        private final Set<String> panickedPids = new HashSet<>();
+        /** The lines that were reported, without their numbers. */
+        private final Set<String> reported = new HashSet<>();
+        /** Whether a new crash was reported last, so that its stack trace is reported too. */
+        private boolean awaitsTrace;
+        private boolean foundCrash;
+        /** Whether the lines belong to a crash that is an anomaly. */
+        private boolean inAnomaly;
+        private final List<Long> excusedNanos = new ArrayList<>();
+        /** The last line that began an entry or had a timestamp. */
+        private String entry = "";
+        /** Whether that entry's stack trace has been counted. */
+        private boolean inHandledTrace;
+        private long handled;
+        private String firstHandled = "";
+        /** The crash whose output goes on; null if there is none, or if it is an anomaly. */
+        private @Nullable Crash crash;
+        /** Of the last panic that was excused, until Go has printed it. */
+        private Optional<String> lastWords = Optional.empty();
+
+        Reader(String node, History history, List<String> excused, Ruling ruling) {
+            this.node = node;
+            this.clock = LogClock.of(history, node);
+            this.excuses = new CrashExcuses(history, node);
+            this.excused = excused;
+            this.ruling = ruling;
+            this.routineTraces = hasRoutineTraces(history);
+        }
+
+        void judge(String line) {
+            OptionalLong stamp = clock.nanos(line);
+            Sign sign = sign(line);
+            if (crash != null && (stamp.isPresent() || !crash.goesOnWith(line, sign))) crash = null;
+            if (stamp.isPresent() || ENTRY.matcher(line).lookingAt() || HARMLESS_LEVEL.matcher(line).lookingAt()) {
+                entry = line;
+                inAnomaly = false;
+                inHandledTrace = false;
+            }
+            if (sign != null && !reportsEarlierPanic(line) && !belongsToLastCrash(line, sign)) {
+                if (isHandled(line, sign)) noteHandled(line);
+                else judge(line, sign, stamp);
+            }
+            if (line.startsWith(GO_PANIC)) lastWords = Optional.empty();
+            if (stamp.isPresent()) previous = stamp;
+            if (ENTRY.matcher(line).lookingAt()) {
+                lastEntries.addLast(line);
+                if (lastEntries.size() > ENTRIES_QUOTED) lastEntries.removeFirst();
+            }
+        }
+
+        private static String shortened(String line) {
+            return line.length() > LINE_SHOWN_MAX ? line.substring(0, LINE_SHOWN_MAX) + "…" : line;
+        }
+
+        private List<String> steps(String line, CrashExcuses.Decision decision) {
+            List<String> steps = new ArrayList<>(List.of(shortened(line)));
+            if (line.startsWith(GO_RUNTIME_ERROR)) {
+                lastEntries.forEach(entry -> steps.add("Logged before it: " + shortened(entry)));
+            }
+            if (!decision.why().isEmpty()) steps.add("This is not excused: " + decision.why() + ".");
+            return steps;
+        }
+
+        private @Nullable Sign sign(String line) {
+            for (Sign sign : SIGNS) {
+                if (sign.isIn(line)) return sign;
+            }
+            return null;
+        }
+
+        /** A library that probes for an optional class logs a NoClassDefFoundError, below the level ERROR. */
+        private boolean isHandled(String line, Sign sign) {
+            return routineTraces && !inAnomaly && (sign.kind().equals(STACK_TRACE)
+                    || sign.word().equals(JAVA_ERROR) && line.contains("NoClassDefFoundError") && !line.startsWith("Exception in thread")
+                            && HARMLESS_LEVEL.matcher(entry).lookingAt());
+        }
+
+        private void noteHandled(String line) {
+            if (!inHandledTrace && handled++ == 0) {
+                firstHandled = "The first is in " + node + "'s, at: " + shortened(entry.isEmpty() ? line : entry).strip();
+            }
+            inHandledTrace = true;
+        }
+
+        /** The panic itself is excused or reported, so its abort is no second crash. */
+        private boolean reportsEarlierPanic(String line) {
+            POSTGRES_PANIC.matcher(line).results().forEach(panic -> panickedPids.add(panic.group(1)));
+            return POSTGRES_ABORT.matcher(line).results().anyMatch(abort -> panickedPids.remove(abort.group(1)));
+        }
+
+        private boolean belongsToLastCrash(String line, Sign sign) {
+            // Other entries may come between the one about a panic and Go's words of it; and etcd 3.6 catches it, logs it again without its cause, and panics anew.
+            boolean repeats = lastWords.filter(words -> line.startsWith(GO_PANIC + words) || line.contains("\"panic\":\"" + words + "\"")).isPresent();
+            // etcd's older logger panics with the line that it has just logged.
+            if (repeats || crash != null && !crash.panicked && line.startsWith(GO_PANIC) && excuses.mayExplain(line)) {
+                crash = new Crash(line);
+                return true;
+            }
+            return crash != null && sign.kind().equals(STACK_TRACE);
+        }
+
+        /** A result lists few anomalies, and a node that crashes at every start must not push out those of other causes. */
+        private boolean isRepetition(String line, Sign sign) {
+            String words = withoutNumbers(line.substring(0, Math.min(line.length(), LINE_SHOWN_MAX * 2)));
+            // At a crash, Go may print every goroutine, each with its state.
+            words = line.startsWith("goroutine ") ? "goroutine" : words.substring(0, Math.min(words.length(), LINE_SHOWN_MAX));
+            boolean isTrace = sign.kind().equals(STACK_TRACE);
+            boolean repeats = reported.contains(words) && !(isTrace && awaitsTrace);
+            if (reported.size() < REMEMBERED_MAX) reported.add(words);
+            awaitsTrace = !repeats && !isTrace;
+            return repeats;
+        }
+
+        private void judge(String line, Sign sign, OptionalLong stamp) {
+            CrashExcuses.Decision decision = excuses.decide(line, stamp, previous);
+            String shown = shortened(line);
+            if (decision.outcome() == CrashExcuses.Outcome.NOT_EXCUSED) {
+                crash = null;
+                foundCrash = true;
+                inAnomaly = true;
+                if (isRepetition(line, sign)) return;
+                Anomaly anomaly = new Anomaly(sign.kind(), node + " logged: " + shown.strip(), null, List.of(),
+                        steps(line, decision));
+                ruling.anomaly(decision.nanos().isEmpty() ? anomaly : anomaly.after(new Prelude(decision.nanos().getAsLong(), List.of())));
+                return;
+            }
+            if (decision.outcome() == CrashExcuses.Outcome.EXCUSED) excused.add(decision.why());
+            else ruling.doubt(node + " logged \"" + shown.strip() + "\", and " + decision.why());
+            decision.nanos().ifPresent(excusedNanos::add);
+            crash = new Crash(line);
+            lastWords = PANIC_MESSAGE.matcher(line).results().findFirst().map(found -> found.group(1));
+        }
+    }
+
+    /** Finds the end of what a process prints as it dies, also in a log without timestamps. */
+    private static final class Crash {
+        private final boolean panicked;
+        private int linesBeforeTrace;
+        private boolean inGoTrace;
+        private boolean inJavaTrace;
+
+        Crash(String firstLine) {
+            panicked = firstLine.startsWith(GO_PANIC);
+        }
+
+        boolean goesOnWith(String line, @Nullable Sign sign) {
+            if (ENTRY.matcher(line).find()) return false;
+            if (sign != null && sign.kind().equals(STACK_TRACE)) {
+                inGoTrace |= line.startsWith("goroutine ");
+                inJavaTrace = !inGoTrace;
+                return true;
+            }
+            inGoTrace |= line.equals("runtime stack:"); // the first trace of a fatal error, before those of the goroutines
+            if (inJavaTrace) return line.startsWith("Caused by: ") || !line.equals(line.stripLeading());
+            return inGoTrace ? sign == null : ++linesBeforeTrace <= TRACE_BEGINS_WITHIN;
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package io.minos.checker.internal.response;
+
+import io.minos.checker.check.Check;
+import io.minos.checker.check.Ruling;
+import io.minos.checker.history.Action;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.History;
+import io.minos.checker.history.Operation;
+import io.minos.checker.history.Quantity;
+import io.minos.checker.history.RequestFields;
+import io.minos.checker.history.Values;
+import io.minos.checker.history.WatchStream;
+import io.minos.checker.internal.etcd.admin.MaintenanceResponses;
+import io.minos.checker.linear.Budget;
+import io.minos.checker.verdict.CheckResult;
+import java.util.Iterator;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Checks what must hold of every response under any consistency model: it answers its own request, agrees with itself, shows
+ * only values that were written, and has a header that follows the member's earlier headers.
+ */
+public final class Responses implements Check {
+    public static final String NAME = "responses";
+    private static final int KINDS_SHOWN = 5;
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public CheckResult check(History history, Budget budget) {
+        Ruling ruling = new Ruling(NAME, "Every response answers its request, agrees with itself, shows only values that were written, "
+                + "and follows the member's earlier responses in id, term and revision.", history);
+        ResponseContents contents = new ResponseContents(history, ruling);
+        long responses = 0;
+        for (Operation operation : history.operations()) {
+            if (!operation.ok() || operation.action() instanceof Action.Other) continue;
+            contents.check(operation);
+            responses++;
+        }
+        for (WatchStream stream : history.watches()) {
+            contents.check(stream);
+            responses += stream.responses().size();
+        }
+        repeatRequests(history, ruling);
+        ImpossibleErrors.check(history, ruling);
+        RevisionErrors.check(history, ruling);
+        new ResponseHeaders(history, ruling).check();
+        new ListedElements(history, ruling).check();
+        new ListedAttributes(history, ruling).check();
+        new MaintenanceResponses(history, ruling).check();
+        ruling.fact("responses", responses);
+        List<Operation> unknown = history.operations(Action.Other.class);
+        String kinds = unknown.stream().map(Operation::f).distinct().limit(KINDS_SHOWN).collect(Collectors.joining(", "));
+        if (responses == 0) ruling.doubt("no request was answered");
+        else if (unknown.stream().filter(Operation::ok).count() > responses) ruling.doubt("most answered operations are of kinds that Minos does not know: " + kinds);
+        return ruling.result(Quantity.of(responses, "response") + ", each consistent with its request and with itself"
+                + (unknown.isEmpty() ? "" : "; " + Quantity.of(unknown.size(), "operation") + " of other kinds not checked: " + kinds));
+    }
+
+    /** An operation holds its arguments as the response repeats them, so they are compared with the invocation here. */
+    private static void repeatRequests(History history, Ruling ruling) {
+        Values values = new Values();
+        Iterator<Operation> operations = history.operations().iterator();
+        Operation next = operations.hasNext() ? operations.next() : null;
+        for (Event event : history.events()) {
+            if (next == null) return;
+            if (event.index() != next.index()) continue;
+            if (next.ok()) {
+                Operation operation = next;
+                Action request = values.action(event, null);
+                RequestFields.difference(request, operation.action()).ifPresent(field -> ruling.anomaly("other-request",
+                        "The response to #" + operation.index() + " differs from the request in \"" + field + "\": the request was "
+                                + request.says() + ", and the response is " + operation.says() + ".", null, operation));
+            }
+            next = operations.hasNext() ? operations.next() : null;
+        }
+    }
+}

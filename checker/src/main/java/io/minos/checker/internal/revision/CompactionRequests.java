@@ -1,0 +1,72 @@
+package io.minos.checker.internal.revision;
+
+import io.minos.checker.history.Action;
+import io.minos.checker.history.History;
+import io.minos.checker.history.Operation;
+import io.minos.checker.history.Sorted;
+import io.minos.checker.internal.facts.RunOrigin;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/** Says which revisions the store may have compacted by a given event of the history. */
+public final class CompactionRequests {
+    /** The compactions that did not certainly fail, in the order of their invocations. */
+    private final List<Operation> requests;
+    private final long[] greatestSoFar;
+    private final Map<Long, Long> firstInvocations = new HashMap<>();
+    /** By the index of the response. */
+    private final NavigableMap<Long, Long> greatestAcknowledged = new TreeMap<>();
+    private final boolean unrecorded;
+
+    public static CompactionRequests of(History history) {
+        return history.derived(CompactionRequests.class, CompactionRequests::new);
+    }
+
+    private CompactionRequests(History history) {
+        unrecorded = RevisionMonotonic.isShared(history.run()) || history.run().path(Compactions.COMPACTS_ITSELF).asBoolean();
+        requests = history.operations(Action.Compact.class).stream().filter(operation -> !operation.failed()).toList();
+        greatestSoFar = new long[requests.size() + 1];
+        // Another program need not record compactions. If it records none, a canceled watch proves one, at an unknown time.
+        if (requests.isEmpty() && !RunOrigin.of(history).recordsEveryField()) {
+            history.watches().stream().flatMap(stream -> stream.responses().stream()).forEach(response -> {
+                greatestSoFar[0] = Math.max(greatestSoFar[0], response.compactRevision());
+                firstInvocations.put(response.compactRevision(), -1L);
+            });
+        }
+        for (int i = 0; i < requests.size(); i++) {
+            long revision = ((Action.Compact) requests.get(i).action()).revision();
+            greatestSoFar[i + 1] = Math.max(greatestSoFar[i], revision);
+            firstInvocations.putIfAbsent(revision, requests.get(i).index());
+            if (requests.get(i).ok()) greatestAcknowledged.put(requests.get(i).completed(), revision);
+        }
+        long greatest = 0;
+        for (Map.Entry<Long, Long> acknowledged : greatestAcknowledged.entrySet()) {
+            greatest = Math.max(greatest, acknowledged.getValue());
+            acknowledged.setValue(greatest);
+        }
+    }
+
+    /** Returns whether the store or its other users compact it without a request in the history. */
+    public boolean areUnrecorded() {
+        return unrecorded;
+    }
+
+    /** Returns whether a compaction that was requested before the event removes the state at this revision. */
+    public boolean removed(long revision, long index) {
+        return greatestSoFar[Sorted.firstNotBelow(index, requests, Operation::index)] > revision;
+    }
+
+    /** Returns the greatest revision whose compaction was acknowledged before the event; 0 if there is none. */
+    public long acknowledgedBefore(long index) {
+        Map.Entry<Long, Long> last = greatestAcknowledged.lowerEntry(index);
+        return last == null ? 0 : last.getValue();
+    }
+
+    /** Returns whether the store may have been compacted at exactly this revision before the event. */
+    public boolean mayBeAt(long revision, long index) {
+        return unrecorded || firstInvocations.getOrDefault(revision, Operation.NEVER) < index;
+    }
+}

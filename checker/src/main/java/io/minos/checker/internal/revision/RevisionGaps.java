@@ -1,0 +1,82 @@
+package io.minos.checker.internal.revision;
+
+import io.minos.checker.check.Ruling;
+import io.minos.checker.history.ElectionAction;
+import io.minos.checker.history.History;
+import io.minos.checker.history.LeaseAction;
+import io.minos.checker.history.Operation;
+import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.facts.Changes;
+import io.minos.checker.internal.facts.Contradiction;
+import io.minos.checker.internal.facts.ForeignWrites;
+import io.minos.checker.internal.facts.RevisionOwners;
+import io.minos.checker.internal.facts.Told;
+import io.minos.checker.internal.linear.RevisionTestimony;
+import io.minos.checker.linear.Budget;
+import io.minos.checker.linear.witness.Testimony;
+import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.Impossible;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Checks that every revision has a cause. A revision that no known write made needs an indeterminate write or the end of a
+ * lease, each of which explains one revision, and only one that was first reported after its request was sent.
+ */
+final class RevisionGaps {
+    private RevisionGaps() {}
+
+    static void check(History history, Budget budget, Ruling ruling) {
+        ForeignWrites foreign = ForeignWrites.of(history);
+        if (!history.isWhole() || foreign.areAlwaysPossible() || history.run().path(RevisionMonotonic.SPARSE).asBoolean()) return;
+        RevisionOwners owners = RevisionOwners.of(history);
+        long[] causes = Stream.concat(
+                Changes.operations(history).stream().filter(operation -> owners.of(operation).isEmpty() && mayHaveMadeOne(operation, owners)),
+                history.operations(LeaseAction.Grant.class).stream().filter(operation -> !operation.failed()))
+                // A lock or a campaign that gives up deletes its key again.
+                .flatMap(cause -> cause.indefinite() && cause.action() instanceof ElectionAction.Acquire ? Stream.of(cause, cause) : Stream.of(cause))
+                .mapToLong(Operation::index).sorted().toArray();
+        List<Operation> responses = new ArrayList<>(Told.of(history).answers());
+        responses.sort(Comparator.comparingLong(Operation::revision));
+        int available = 0;
+        long unexplained = 0;
+        long ofOthers = 0;
+        // The revisions after this event of the history are newer than the one reached so far.
+        long since = -1;
+        for (int i = 1; i < responses.size(); i++) {
+            Operation before = responses.get(i - 1);
+            Operation response = responses.get(i);
+            if (!before.action().serializable()) since = Math.max(since, before.index());
+            long gaps = owners.freeBetween(before.revision(), response.revision() + 1);
+            if (gaps == 0) continue;
+            long deadline = owners.deadline(response.revision());
+            if (foreign.mayHaveWritten(since, deadline)) {
+                ofOthers += gaps;
+                continue;
+            }
+            unexplained += gaps;
+            while (available < causes.length && causes[available] < deadline) {
+                available++;
+            }
+            if (unexplained > available) {
+                ruling.anomaly(new Anomaly("gap", "The revision rose from " + before.revision() + " to " + response.revision() + " without a cause: by then "
+                        + Quantity.of(unexplained, "revision") + " belonged to no known write, and only " + Quantity.of(available, "indeterminate write")
+                        + " or ends of leases could have made them.", null, Stream.of(before.index(), response.index()).sorted().toList(),
+                        List.of(before.describe() + ".", response.describe() + ".")).with(new Impossible(response.index(), null, null)));
+                return;
+            }
+        }
+        if (unexplained > 0 && RevisionTestimony.of(history, budget) instanceof Testimony.Contradicted found && found.kind().equals(Testimony.Contradicted.UNEXPLAINED)) {
+            ruling.anomaly(Contradiction.told("gap", "the store", found, history).shaped(found.kind()).about(null));
+        }
+        ruling.fact("revisionsOfUnknownChanges", unexplained);
+        if (ofOthers > 0) ruling.fact("revisionsWhileAFaultFilledTheStore", ofOthers);
+    }
+
+    /** An answered transaction that only deletes can have made no revision but the one in its header. A lock's header is that of its last read. */
+    private static boolean mayHaveMadeOne(Operation operation, RevisionOwners owners) {
+        return !operation.ok() || operation.action() instanceof ElectionAction.Lock || operation.revision() == 0 || owners.isFree(operation.revision());
+    }
+}

@@ -1,0 +1,198 @@
+package io.minos.checker.internal.excuse;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.check.BackendNodes;
+import io.minos.checker.check.CrashLoop;
+import io.minos.checker.check.Guarantees;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
+import io.minos.checker.history.History;
+import io.minos.checker.internal.logs.NodeLogs;
+import io.minos.checker.linear.Budget;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Verdict;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The events of a run are ten seconds apart. Only n1 starts and exits, and its log shows no crash. */
+class UnloggedExitsTest {
+    private final List<Event> events = new ArrayList<>();
+    private final ObjectNode run = note(F.RUN);
+
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(delimiter = ';', textBlock = """
+            VALID;   kill n1, wanted 137, started
+            VALID;   kill n1, unexpected 137, started
+            INVALID; kill n1, wanted 137, started, unexpected 139
+            INVALID; kill n1, wanted 137, started, unexpected 134
+            UNKNOWN; kill n1, wanted 137, started, unexpected 3
+            VALID;   power-cut n1, unexpected 135, started
+            INVALID; power-cut n1, wanted 137, started, unexpected 135
+            UNKNOWN; upgrade n1, wanted 0, started, unexpected 1
+            INVALID; rolling-restart n1, wanted 139, started
+            VALID;   wanted 143
+            INVALID; wanted 139
+            VALID;   disk-full n1, unexpected 1, started, unexpected 134, started, unexpected 135
+            INVALID; disk-full n1, unexpected 139
+            UNKNOWN; disk-full n2, unexpected 1
+            VALID;   disk-full n1, kill n1, wanted 137, started, unexpected 1
+            VALID;   member-remove n1, unexpected 0
+            UNKNOWN; member-add-learner n1, unexpected 1
+            INVALID; member-add-learner n2, unexpected 134
+            VALID;   bit-flip n1, wanted 137, started, unexpected 134
+            INVALID; bit-flip n1, wanted 137, started, unexpected 139
+            VALID;   failpoint n1, unexpected 2
+            INVALID; failpoint n1, unexpected 139
+            VALID;   command n1, unexpected 139
+            """)
+    void a_fault_excuses_only_the_exits_that_it_can_cause(Verdict expected, String happened) {
+        run.putArray("nodes").add("n1").add("n2");
+        assertThat(check(happened).verdict()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(delimiter = ';', textBlock = """
+            VALID;   kill b1, kill n1, wanted 137, started, unexpected 1
+            VALID;   partition b1, kill n1, wanted 137, started, unexpected 1
+            VALID;   partition n1, kill n1, wanted 137, started, unexpected 1
+            VALID;   pause b1, kill n1, wanted 137, started, unexpected 1
+            UNKNOWN; pause n2, kill n1, wanted 137, started, unexpected 1
+            UNKNOWN; client-partition n1, kill n1, wanted 137, started, unexpected 1
+            UNKNOWN; kill n1, wanted 137, started, unexpected 1
+            INVALID; kill b1, kill n1, wanted 137, started, unexpected 134
+            """)
+    void a_node_may_give_up_a_start_without_its_backend(Verdict expected, String happened) {
+        run.put(BackendNodes.FACT, "b1");
+
+        assertThat(check(happened).verdict()).isEqualTo(expected);
+    }
+
+    @Test
+    void the_learner_that_a_fault_has_added_may_exit() {
+        run.putArray("nodes").add("n2").add("n3");
+        assertThat(check("member-add-learner n2, unexpected 1").verdict()).isEqualTo(Verdict.VALID);
+    }
+
+    @Test
+    void a_fault_that_found_no_target_excuses_nothing() {
+        note(F.FAULT_INJECT).put("id", "f0").put("kind", "disk-full").putArray("target");
+        assertThat(check("unexpected 134").verdict()).isEqualTo(Verdict.INVALID);
+    }
+
+    @Test
+    void an_excused_exit_is_listed() {
+        assertThat(check("disk-full n1, unexpected 134").facts()).containsEntry(NodeLogs.EXCUSED,
+                List.of("n1 at 30.0 s under f3 (disk-full of n1), because that fault may end it (SIGABRT)"));
+    }
+
+    @Test
+    void an_exit_after_an_excused_crash_in_the_log_is_listed_once() {
+        assertThat((List<?>) check("disk-full n1, unexpected 2", "panic: no space left on device").facts().get(NodeLogs.EXCUSED))
+                .singleElement().asString().contains("full disk");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"input/output error, VALID", "read-only file system, VALID", "no space left on device, INVALID"})
+    void a_read_only_disk_excuses_the_errors_that_kernels_give_for_it(String error, Verdict expected) {
+        assertThat(check("read-only-disk n1, unexpected 2", "panic: write wal: " + error).verdict()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest(name = "{0}: {1} declares {2}, {3}")
+    @CsvSource(delimiter = ';', textBlock = """
+            VALID;   mystore;   ;      java.net.ConnectException: refused
+            VALID;   mystore;   ;      java.lang.NoClassDefFoundError: io/netty/Epoll
+            INVALID; mystore;   false; java.net.ConnectException: refused
+            INVALID; reference; ;      java.net.ConnectException: refused
+            INVALID; etcd;      ;      2026/01/01 10:00:01 http: panic serving 127.0.0.1:4000: nil map
+            """)
+    void a_stack_trace_in_a_warning_is_a_note_unless_the_store_declares_otherwise(Verdict expected, String store,
+            String routine, String logged) {
+        run.put("target", store).put(NodeLogs.ROUTINE_TRACES, routine);
+        String warning = "2026-01-01 10:00:00,000 WARN cannot reach n2";
+        CheckResult result = check("wanted 143", warning + "\n" + logged + "\n\tat org.example.Peer.run(Peer.java:12)"
+                + "\n\tat java.base/java.lang.Thread.run(Thread.java:840)");
+
+        assertThat(result.verdict()).isEqualTo(expected);
+        if (expected == Verdict.VALID) {
+            assertThat(result.facts().get(NodeLogs.HANDLED_TRACES)).asString().contains("1 stack trace ", warning);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"VALID, true", "INVALID, false"})
+    void a_traceback_of_python_is_a_stack_trace(Verdict expected, String routine) {
+        run.put("target", "mystore").put(NodeLogs.ROUTINE_TRACES, routine);
+
+        CheckResult result = check("wanted 143", "Traceback (most recent call last):\n  File \"store.py\", line 3");
+
+        assertThat(result.verdict()).isEqualTo(expected);
+    }
+
+    /** The node logs its crash during the fault, and the history has no exit that could date it. */
+    @ParameterizedTest
+    @CsvSource({"'n1: a network namespace, 198.18.0.1', VALID", "'n1: ssh a, 10.0.0.1', UNKNOWN"})
+    void a_network_namespace_has_the_clock_of_this_machine(String hosts, Verdict expected) {
+        run.put("hosts", hosts).put("started", "2026-01-01T10:00:00Z");
+        assertThat(check("disk-full n1", "{\"level\":\"fatal\",\"ts\":\"2026-01-01T10:00:25Z\",\"error\":\"no space left on device\"}")
+                .verdict()).isEqualTo(expected);
+    }
+
+    @Test
+    void damage_outside_the_guarantees_excuses_any_exit() {
+        Guarantees.UNSTATED.without("bit-flip").writeTo(run);
+
+        assertThat(check("bit-flip n1, wanted 137, started, unexpected 139").verdict()).isEqualTo(Verdict.VALID);
+    }
+
+    @ParameterizedTest(name = "{0}: {1}, {2}")
+    @CsvSource(delimiter = ';', textBlock = """
+            VALID;   wanted 143;     java.io.IOException: Broken pipe
+            UNKNOWN; unexpected 1;   java.io.IOException: Broken pipe
+            INVALID; unexpected 139; java.io.IOException: Broken pipe
+            INVALID; wanted 143;     Exception in thread "main" java.lang.NullPointerException
+            INVALID; wanted 143;     java.lang.OutOfMemoryError: Java heap space
+            """)
+    void routine_stack_traces_hide_neither_an_exit_nor_a_crash(Verdict expected, String happened, String logged) {
+        run.put(NodeLogs.ROUTINE_TRACES, "true");
+
+        assertThat(check(happened, logged + "\n\tat org.example.Peer.run(Peer.java:12)").verdict()).isEqualTo(expected);
+    }
+
+    @Test
+    void the_reason_quotes_the_last_error() {
+        assertThat(check("kill n1, wanted 137, started, unexpected 3").reason()).isEqualTo(
+                "n1 exited with status 3 at 50.0 s, under no fault that can end it, after it logged: cannot recover");
+    }
+
+    private CheckResult check(String happened) {
+        return check(happened, "cannot recover");
+    }
+
+    private CheckResult check(String happened, String log) {
+        for (String event : ("started, " + happened).split(", ", -1)) {
+            String[] words = event.split(" ", -1);
+            switch (words[0]) {
+                case "started" -> note(F.NODE_STATE).put("node", "n1").put("state", "started");
+                case "wanted", "unexpected" -> note(F.NODE_STATE).put("node", "n1").put("state", "exited")
+                        .put("detail", words[0] + ", exit status " + words[1]).put(CrashLoop.LOGGED, "cannot recover");
+                default -> note(F.FAULT_INJECT).put("id", "f" + events.size()).put("kind", words[0])
+                        .putArray("target").add(words[1]);
+            }
+        }
+        return new NodeLogs(Map.of("n1", log::lines)).check(History.of(events), Budget.unlimited());
+    }
+
+    private ObjectNode note(String f) {
+        ObjectNode value = JsonNodeFactory.instance.objectNode();
+        long nanos = events.size() * 10_000_000_000L;
+        events.add(new Event(events.size(), nanos, Event.RUNNER, null, Event.Type.INFO, f, value, null, null));
+        return value;
+    }
+}

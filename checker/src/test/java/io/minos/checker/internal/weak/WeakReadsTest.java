@@ -1,0 +1,162 @@
+package io.minos.checker.internal.weak;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minos.checker.check.Guarantees.Reads;
+import io.minos.checker.check.Ruling;
+import io.minos.checker.history.History;
+import io.minos.checker.history.Notation;
+import io.minos.checker.internal.facts.RegisterAccess;
+import io.minos.checker.internal.facts.RegisterAccess.Condition;
+import io.minos.checker.linear.Budget;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Verdict;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Holds the checks of weak reads against enumeration, and against long histories of a store with lagging replicas. */
+class WeakReadsTest {
+    private static CheckResult check(Reads level, History history) {
+        return new WeakReads(level).check(history, Budget.ofSteps(200_000_000, 32L << 20));
+    }
+
+    private static CheckResult order(History history) {
+        Ruling ruling = new Ruling("sequential-reads", "", history);
+        SequentialOrder.judge(List.copyOf(RegisterAccess.byKey(history).values()), ruling,
+                Budget.ofSteps(200_000_000, 32L << 20));
+        return ruling.result("");
+    }
+
+    @Test
+    void sequential_consistency_agrees_with_enumeration_and_implies_read_your_writes() {
+        var random = new SplittableRandom(1);
+        int histories = Integer.getInteger("minos.histories", 1000);
+        int valid = 0;
+        for (int i = 0; i < histories; i++) {
+            String line = arbitrary(random);
+            History history = Notation.history(line);
+            List<RegisterAccess> accesses =
+                    history.operations().stream().map(RegisterAccess::of).flatMap(Optional::stream).toList();
+            boolean ordered = hasOrder(accesses, new HashMap<>());
+
+            assertThat(order(history).verdict()).as(line).isEqualTo(ordered ? Verdict.VALID : Verdict.INVALID);
+            assertThat(new SequentialSearch(accesses, false).run(Budget.unlimited())).as(line)
+                    .isEqualTo(ordered ? SequentialSearch.Outcome.ORDERED : SequentialSearch.Outcome.CONTRADICTORY);
+            if (ordered) valid++;
+            if (ordered && !line.contains("del")) { // enumeration lets a read see a delete from the future
+                assertThat(check(Reads.READ_YOUR_WRITES, history).verdict()).as(line).isNotEqualTo(Verdict.INVALID);
+            }
+        }
+        assertThat(valid).isBetween(histories / 10, histories * 9 / 10);
+    }
+
+    /** Returns up to eight operations on two keys, whose responses are any values that were written before. */
+    private static String arbitrary(SplittableRandom random) {
+        List<String> words = new ArrayList<>();
+        List<List<String>> values = List.of(new ArrayList<>(List.of("-")), new ArrayList<>(List.of("-")));
+        int[] process = {0, 1, 2};
+        for (int i = 0; i < 8; i++) {
+            int key = random.nextInt(3) / 2;
+            String some = values.get(key).get(random.nextInt(values.get(key).size()));
+            int kind = random.nextInt(8);
+            String operation = switch (kind) {
+                case 0, 1 -> "w k" + key + " v" + i;
+                case 2 -> "cas k" + key + " " + some + " v" + i;
+                case 3 -> "cas k" + key + " " + some + " !v" + i;
+                case 4 -> "del k" + key + List.of("", " 0", " 1").get(random.nextInt(3));
+                default -> "r k" + key + " " + some;
+            };
+            if (kind <= 2) values.get(key).add("v" + i);
+            int client = random.nextInt(process.length);
+            boolean indeterminate = random.nextInt(4) == 0;
+            words.add(process[client] + (indeterminate ? "? " : " ") + operation);
+            if (indeterminate) process[client] += process.length;
+        }
+        return String.join(" | ", words);
+    }
+
+    private static boolean hasOrder(List<RegisterAccess> left, Map<String, String> state) {
+        if (left.stream().noneMatch(access -> access.operation().ok())) return true;
+        Set<String> processes = new HashSet<>();
+        for (RegisterAccess access : left) {
+            boolean equal = Objects.equals(state.get(access.key()), access.expected());
+            boolean fits = access.condition() == Condition.NONE || equal == (access.condition() == Condition.EQUAL);
+            if (!processes.add(access.operation().process()) || !fits) continue;
+            Map<String, String> after = new HashMap<>(state);
+            if (access.writes()) after.put(access.key(), access.written());
+            if (hasOrder(left.stream().filter(other -> other != access).toList(), after)) return true;
+        }
+        return false;
+    }
+
+    @Test
+    void a_long_history_of_lagging_replicas_is_sequential() {
+        for (int seed = 0; seed < Integer.getInteger("minos.seeds", 1); seed++) {
+            CheckResult result = check(Reads.SEQUENTIAL, Notation.history(lagging(new SplittableRandom(seed), false)));
+
+            assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.VALID);
+            assertThat((long) result.facts().get("staleReads")).isGreaterThan(100);
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void a_replica_that_goes_back_in_time_is_found_and_shown_in_a_few_operations() {
+        CheckResult result = order(Notation.history(lagging(new SplittableRandom(1), true)));
+
+        assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.INVALID);
+        assertThat(result.anomalies().get(0).operations()).hasSizeLessThan(12);
+    }
+
+    /**
+     * Simulates a store such as ZooKeeper: six clients send overlapping requests, writes go through one log, and each
+     * client reads from a prefix of it that includes its own writes.
+     */
+    private static String lagging(SplittableRandom random, boolean goesBack) {
+        List<Map<String, String>> log = new ArrayList<>(List.of(Map.of()));
+        int[] applied = new int[6];
+        int[] process = IntStream.range(0, applied.length).toArray();
+        List<String> words = new ArrayList<>();
+        for (int round = 0; round < 1000; round++) {
+            List<String> invocations = new ArrayList<>();
+            List<String> completions = new ArrayList<>();
+            for (int turn = 0, client = random.nextInt(6); turn < 6; turn++, client = (client + 1) % 6) {
+                String key = "k" + (round / 60 * 4 + random.nextInt(4));
+                int kind = random.nextInt(100);
+                boolean indeterminate = kind >= 60 && random.nextInt(25) == 0;
+                String operation;
+                if (kind < 60) {
+                    applied[client] = Math.min(log.size() - 1, applied[client] + random.nextInt(3));
+                    int at = goesBack && round > 900 ? Math.max(0, applied[client] - random.nextInt(9))
+                            : applied[client];
+                    operation = "r " + key + " " + log.get(at).getOrDefault(key, "-");
+                } else {
+                    Map<String, String> state = new HashMap<>(log.get(log.size() - 1));
+                    String value = "v" + round + "_" + turn;
+                    String before = kind < 93 ? state.put(key, value) : state.remove(key);
+                    operation = kind < 80 ? "w " + key + " " + value
+                            : kind < 93 ? "cas " + key + " " + (before == null ? "-" : before) + " " + value
+                            : "del " + key + (before == null ? " 0" : " 1");
+                    if (!indeterminate || random.nextBoolean()) log.add(state);
+                    applied[client] = log.size() - 1;
+                }
+                invocations.add(random.nextInt(turn + 1), "(" + process[client] + " " + operation);
+                completions.add(random.nextInt(turn + 1), process[client] + (indeterminate ? "?" : ")"));
+                if (indeterminate) process[client] += process.length;
+            }
+            words.addAll(invocations);
+            words.addAll(completions);
+        }
+        return String.join(" | ", words);
+    }
+}
