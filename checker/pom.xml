@@ -6,10 +6,19 @@
 
   <dependencies>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
   </dependencies>
-  <build><plugins>
+  <build><resources>
+    <resource><directory>src/main/resources</directory></resource>
+    <!-- An older history has no copy of its store's profile, and this jar alone must still judge it. -->
+    <resource>
+      <directory>../scenarios/stores/src/main/resources/io/minos/scenarios/store</directory>
+      <includes><include>**/profile.yaml</include></includes>
+      <targetPath>io/minos/checker/internal/profile/bundled</targetPath>
+    </resource>
+  </resources><plugins>
     <plugin><artifactId>maven-surefire-plugin</artifactId><configuration><forkCount>2</forkCount></configuration></plugin>
     <!-- BridgeTest loads Clojure as users do, apart from its own class path. -->
     <plugin><artifactId>maven-dependency-plugin</artifactId>
