@@ -3,6 +3,7 @@ package io.minos.nemesis.fault;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.F;
+import io.minos.checker.internal.events.EvidenceFacts;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
@@ -14,13 +15,19 @@ import java.util.stream.Stream;
  * @param detail what was seen, with figures
  * @param data what the fault has read from the store, for a check to judge
  * @param malfunction whether it shows that the fault's mechanism does not work, and not only that it hit nothing
+ * @param facts what it means to the checks, which read neither {@code what} nor {@code detail}
  */
-public record Evidence(String what, String detail, Weight weight, List<Data> data, boolean malfunction) {
+public record Evidence(String what, String detail, Weight weight, List<Data> data, boolean malfunction,
+        EvidenceFacts facts) {
     /** An event for the history, from which a check makes its verdict. It gets the fault's {@code id}. */
     public record Data(String f, ObjectNode value) {}
 
     public Evidence {
         data = List.copyOf(data);
+    }
+
+    public Evidence(String what, String detail, Weight weight, List<Data> data, boolean malfunction) {
+        this(what, detail, weight, data, malfunction, EvidenceFacts.NONE);
     }
 
     public Evidence(String what, String detail, Weight weight, List<Data> data) {
@@ -33,7 +40,13 @@ public record Evidence(String what, String detail, Weight weight, List<Data> dat
 
     /** Returns the same with events of this name, which are recorded before it. */
     public Evidence with(String f, List<ObjectNode> values) {
-        return new Evidence(what, detail, weight, Stream.concat(data.stream(), values.stream().map(value -> new Data(f, value))).toList(), malfunction);
+        return new Evidence(what, detail, weight, Stream.concat(data.stream(), values.stream().map(value -> new Data(f, value))).toList(),
+                malfunction, facts);
+    }
+
+    /** Returns the same with a meaning for the checks. */
+    public Evidence stating(EvidenceFacts meaning) {
+        return new Evidence(what, detail, weight, data, malfunction, meaning);
     }
 
     /** Returns the same with the time at which the fault took effect, by {@link System#nanoTime}. */

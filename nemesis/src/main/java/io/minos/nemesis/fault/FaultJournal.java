@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
+import io.minos.checker.internal.events.EvidenceFacts;
+import io.minos.checker.internal.events.EvidenceKind;
 import java.util.Collection;
 import java.util.List;
 
@@ -24,6 +26,7 @@ public record FaultJournal(Recorder recorder) {
         targets.forEach(nodes::add);
         ObjectNode parameters = value.putObject("parameters");
         spec.parameters().forEach(parameters::put);
+        spec.facts().writeTo(value);
         spec.trigger().moment().ifPresent(moment -> value.put("when", moment.name()));
         return spec.optional() ? value.put("optional", true) : value;
     }
@@ -55,7 +58,8 @@ public record FaultJournal(Recorder recorder) {
             return;
         }
         injecting(id, spec, List.of());
-        healed(id, List.of(Evidence.note("not-injected", why)), false);
+        Evidence note = Evidence.note("not-injected", why).stating(EvidenceFacts.of(EvidenceKind.NOT_INJECTED));
+        healed(id, List.of(note), false);
     }
 
     private static ObjectNode head(String id) {
@@ -69,6 +73,7 @@ public record FaultJournal(Recorder recorder) {
         ArrayNode array = value.putArray("evidence");
         for (Evidence one : seen) {
             ObjectNode written = array.addObject().put("what", one.what()).put("detail", one.detail());
+            one.facts().writeTo(written);
             if (one.weight() == Evidence.Weight.AGAINST) {
                 written.put("against", true);
             }

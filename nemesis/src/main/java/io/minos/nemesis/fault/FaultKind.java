@@ -2,6 +2,7 @@ package io.minos.nemesis.fault;
 
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.internal.FaultDefinition;
+import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.clock.FalseClock;
 import io.minos.nemesis.internal.command.ByCommand;
@@ -36,7 +37,6 @@ import io.minos.nemesis.process.HostNeed;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -154,12 +154,9 @@ public enum FaultKind {
 
     /** What it breaks, as a heading for this kind and its like. */
     public String heading() {
-        Part listed = switch (this) { // these end processes, and people look for them elsewhere
-            case POWER_CUT, IO_POINT, BIT_FLIP, WIPE, TORN_END, ROLL_BACK -> Part.DISK;
-            case MEMBER_REPLACE, MEMBER_REMOVE, ROLLING_RESTART, UPGRADE -> Part.MEMBERSHIP;
-            default -> definition.part();
-        };
-        return listed.heading();
+        // Some faults end a process, and yet people look for them under members or disks.
+        boolean ofMembers = needs().contains(Capability.MEMBERS) || needs().contains(Capability.RESTARTS);
+        return (ofMembers ? Part.MEMBERSHIP : needsData() ? Part.DISK : definition.part()).heading();
     }
 
     /** One that can be injected as it is. */
@@ -175,7 +172,7 @@ public enum FaultKind {
 
     /** Returns what it needs of a cluster. The plan compares that with what the cluster offers. */
     public Set<Capability> needs() {
-        return Collections.unmodifiableSet(definition.capabilities());
+        return definition.capabilities();
     }
 
     /** @deprecated Ask the plan, which also knows the store. */
@@ -203,13 +200,14 @@ public enum FaultKind {
 
     /** Whether the nodes' disks have to be devices that can fail. */
     public boolean needsDevices() {
-        return definition.devices();
+        return definition.uses(Mechanism.DEVICES);
     }
 
     /** What a host lacks for it, and what to do; empty: nodes there can be broken in this way. */
     public Optional<String> missing(Host host) throws IOException {
         HostNeed filter = needsPacketFilter() ? HostNetwork::missing : HostNeed.NONE;
-        return definition.need().and(filter).and(this == REORDER ? SlowLane::missing : HostNeed.NONE).missing(host);
+        HostNeed tc = definition.uses(Mechanism.TRAFFIC_CONTROL) ? SlowLane::missing : HostNeed.NONE;
+        return definition.need().and(filter).and(tc).missing(host);
     }
 
     /** Whether, on nodes with hosts of their own, it is made by those hosts' packet filters. */
@@ -229,7 +227,7 @@ public enum FaultKind {
 
     /** Returns whether it can have an effect only on a node that keeps data. */
     public boolean needsData() {
-        return definition.part() == Part.DISK || this == POWER_CUT || this == IO_POINT || needs().contains(Capability.FILES);
+        return needs().contains(Capability.DISKS) || needs().contains(Capability.FILES);
     }
 
     public static FaultKind parse(String text) {
@@ -240,9 +238,10 @@ public enum FaultKind {
 
     /** Whom it is for if nobody says: any node, or all where one after the other has its turn. */
     public Target usualTarget() {
-        return this == ROLLING_RESTART || this == UPGRADE ? new Target.All() : new Target.Any();
+        return needs().contains(Capability.RESTARTS) ? new Target.All() : new Target.Any();
     }
 
+    /** Returns all that Minos's own code knows of this kind. The type is internal and may change. */
     public FaultDefinition definition() {
         return definition;
     }

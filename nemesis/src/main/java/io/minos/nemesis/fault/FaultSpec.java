@@ -1,16 +1,19 @@
 package io.minos.nemesis.fault;
 
+import io.minos.checker.internal.events.FaultFacts;
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.internal.command.ByCommand;
 import io.minos.nemesis.internal.disk.DiskFull;
 import io.minos.nemesis.internal.disk.IoPointSpec;
-import io.minos.nemesis.internal.disk.LostFiles;
 import io.minos.nemesis.internal.network.NamedWays;
 import io.minos.nemesis.network.Way;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A fault as a value.
@@ -80,6 +83,16 @@ public record FaultSpec(FaultKind kind, Target target, Map<String, String> param
         return type.cast(owner.parameter(parameter).in(parameters));
     }
 
+    /** Returns what it does to a store, as the history states it. */
+    public FaultFacts facts() {
+        return kind.definition().facts(parameters);
+    }
+
+    /** Returns its own kind and those that it amounts to. Guarantees cover it only if they cover them all. */
+    public List<FaultKind> kindsToCover() {
+        return Stream.concat(Stream.of(kind), facts().amountsTo().stream().map(FaultKind::parse)).toList();
+    }
+
     /** Returns the other kinds whose work it does and whose needs it has, as a torn write has those of a power cut. */
     public List<FaultKind> includedKinds() {
         return kind == FaultKind.IO_POINT ? IoPointSpec.of(parameters).includedKinds() : List.of();
@@ -92,8 +105,8 @@ public record FaultSpec(FaultKind kind, Target target, Map<String, String> param
 
     /** Returns whether it damages files by a pattern or leaves the damage, which only some stores promise to bear. */
     public boolean needsDetection() {
-        return kind.parameters().contains(LostFiles.STAYS)
-                && (LostFiles.STAYS.in(parameters) || !LostFiles.FILES.in(parameters).isEmpty());
+        Set<FaultTrait> traits = facts().traits();
+        return traits.contains(FaultTrait.DAMAGES_CHOSEN_FILES) || traits.contains(FaultTrait.LEAVES_DAMAGE);
     }
 
     /** Returns whether it is a command that is run on the target's host, and not on this machine. */

@@ -2,11 +2,14 @@ package io.minos.nemesis.fault;
 
 import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.history.Recorder;
-import io.minos.checker.internal.FaultStates;
+import io.minos.checker.internal.events.EvidenceFacts;
+import io.minos.checker.internal.events.EvidenceKind;
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Messages;
 import io.minos.nemesis.disk.NodeDisks;
 import io.minos.nemesis.internal.Fault;
+import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.disk.LastingKeys;
 import io.minos.nemesis.internal.trigger.MomentSources;
@@ -19,11 +22,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -183,7 +184,7 @@ public final class Nemesis {
             active = new ActiveFault(id, spec, hit, fault);
         } catch (RuntimeException e) {
             active = new ActiveFault(id, spec, List.of(), new NoFault());
-            seen.add(exception("no target", e));
+            seen.add(Evidence.against("exception", "no target: " + message(e)));
         }
         active.lock().lock();
         faults.add(active);
@@ -196,9 +197,9 @@ public final class Nemesis {
     }
 
     private List<Way> cutByOthers(String id) {
-        Set<FaultKind> cuts = EnumSet.of(FaultKind.PARTITION, FaultKind.PARTITION_ONE_WAY, FaultKind.CLOG);
         return unhealed().stream()
-                .filter(active -> !active.id().equals(id) && !active.targets().isEmpty() && cuts.contains(active.spec().kind()))
+                .filter(active -> !active.id().equals(id) && !active.targets().isEmpty())
+                .filter(active -> active.spec().kind().definition().uses(Mechanism.BLOCKED_LINKS))
                 .flatMap(active -> active.spec().ways(cluster.names(), active.targets()).stream()).toList();
     }
 
@@ -270,15 +271,16 @@ public final class Nemesis {
 
     private void heal(ActiveFault active, Step heal, boolean last) {
         List<Evidence> seen = new ArrayList<>();
-        boolean mended = guarded("heal", heal, seen);
-        if (!mended) {
+        Optional<String> error = attempt("heal", heal, seen);
+        if (error.isPresent()) {
             // That it stays broken says nothing against its having been at work.
-            Evidence failure = seen.remove(seen.size() - 1);
-            seen.add(Evidence.note(FaultStates.HEAL_FAILED, failure.detail()));
-            active.fault().remedies().forEach(line -> seen.add(Evidence.note(FaultStates.REMEDY, line)));
+            seen.add(Evidence.note("heal-failed", "heal: " + error.get())
+                    .stating(EvidenceFacts.healFailed(error.get())));
+            active.fault().remedies().forEach(line ->
+                    seen.add(Evidence.note("remedy", line).stating(EvidenceFacts.of(EvidenceKind.REMEDY))));
         }
         active.add(seen);
-        if (mended || last) {
+        if (error.isEmpty() || last) {
             active.markHealed();
             journal.healed(active.id(), seen, active.effective());
         } else {
@@ -324,10 +326,9 @@ public final class Nemesis {
     public boolean maySeparateNodes() {
         // A node that reaches its I/O point is frozen until this thread, which may be healing another fault, kills it.
         boolean mayBeFrozen = unhealed().size() > 1
-                && unhealed().stream().anyMatch(active -> active.spec().kind() == FaultKind.IO_POINT);
+                && unhealed().stream().anyMatch(active -> active.spec().kind().definition().has(FaultTrait.CONDITIONAL));
         return mayBeFrozen || unhealed().stream().map(active -> active.spec().kind())
-                .anyMatch(kind -> kind.needsPacketFilter() || kind == FaultKind.PAUSE || kind == FaultKind.STALL_THREAD
-                        || kind == FaultKind.CPU_THROTTLE);
+                .anyMatch(kind -> kind.needsPacketFilter() || kind.definition().freezesProcess());
     }
 
     private List<ActiveFault> unhealed() {
@@ -338,22 +339,25 @@ public final class Nemesis {
         void run(Consumer<Evidence> seen) throws IOException;
     }
 
-    /** The interpreter's catch-all: a fault that goes wrong must not end the run. A failure is the last evidence, against the fault. */
-    private static boolean guarded(String what, Step step, List<Evidence> seen) {
+    /** A failure is the last evidence, against the fault. */
+    private static void guarded(String what, Step step, List<Evidence> seen) {
+        attempt(what, step, seen).ifPresent(error -> seen.add(Evidence.against("exception", what + ": " + error)));
+    }
+
+    /** Returns the step's error. This is the interpreter's catch-all: a fault that goes wrong must not end the run. */
+    private static Optional<String> attempt(String what, Step step, List<Evidence> seen) {
         try {
             step.run(seen::add);
-            return true;
+            return Optional.empty();
         } catch (IOException | RuntimeException e) {
-            seen.add(exception(what, e));
             log.warn("{} failed: {}", what, e.getMessage());
             log.debug("{} failed", what, e);
-            return false;
+            return Optional.of(message(e));
         }
     }
 
-    private static Evidence exception(String what, Exception e) {
-        String message = e.getMessage() == null ? e.toString() : e.getMessage();
-        return Evidence.against("exception", what + ": " + message);
+    private static String message(Exception e) {
+        return e.getMessage() == null ? e.toString() : e.getMessage();
     }
 
     /** Aimed at nothing, because no target was found. */

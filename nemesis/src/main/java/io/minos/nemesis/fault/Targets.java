@@ -1,6 +1,7 @@
 package io.minos.nemesis.fault;
 
 import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import java.util.Arrays;
 import java.util.Collection;
@@ -18,9 +19,6 @@ import java.util.random.RandomGenerator;
  * @param allowed whether these nodes may all be under faults, besides those that are
  */
 record Targets(Capabilities cluster, BiPredicate<FaultKind, String> inForce, Predicate<Collection<String>> allowed) {
-    private static final List<FaultKind> TRACING =
-            List.of(FaultKind.SLOW_DISK, FaultKind.DISK_ERROR, FaultKind.IO_POINT, FaultKind.STALL_THREAD);
-
     Targets(Capabilities cluster, BiPredicate<FaultKind, String> inForce) {
         this(cluster, inForce, nodes -> true);
     }
@@ -68,7 +66,7 @@ record Targets(Capabilities cluster, BiPredicate<FaultKind, String> inForce, Pre
 
     /** A process can have only one tracer. */
     private static boolean shareTracer(FaultKind kind, FaultKind other) {
-        return TRACING.contains(kind) && TRACING.contains(other);
+        return kind.definition().uses(Mechanism.TRACER) && other.definition().uses(Mechanism.TRACER);
     }
 
     private List<String> free(FaultKind kind) {

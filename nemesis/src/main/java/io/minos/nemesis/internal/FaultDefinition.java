@@ -1,5 +1,7 @@
 package io.minos.nemesis.internal;
 
+import io.minos.checker.internal.events.FaultFacts;
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.Devices;
 import io.minos.nemesis.fault.FaultSpec;
@@ -7,21 +9,20 @@ import io.minos.nemesis.fault.Parameter;
 import io.minos.nemesis.internal.network.NamedWays;
 import io.minos.nemesis.network.Way;
 import io.minos.nemesis.process.HostNeed;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
- * All that is particular to a kind of fault. It stands in the class that injects it, and {@link FaultKind} has a line for it.
- *
- * @param part of a node that it is about
- * @param breaks whether it leaves nothing of that part for another fault to hit
- * @param making in real runs
- * @param capabilities what it needs of the cluster
- * @param deed what happens, in a sentence for {@code minos faults}
- * @param devices whether the nodes' disks have to be devices that can fail
+ * Everything that the plan, the hunt, the shrinker and the checks know of a kind of fault. It stands in the class that
+ * injects the fault, and {@link io.minos.nemesis.fault.FaultKind} has a line for it.
  */
-public record FaultDefinition(Part part, boolean breaks, Making making, Reach reach, List<Parameter<?>> parameters, Set<Capability> capabilities, String deed, HostNeed need, boolean devices) {
+public final class FaultDefinition {
+    /** The part of a node that a fault hits. */
     public enum Part {
         PROCESS("Processes"),
         DISK("Disks and files"),
@@ -59,42 +60,154 @@ public record FaultDefinition(Part part, boolean breaks, Making making, Reach re
         List<Way> ways(FaultSpec spec, List<String> nodes, List<String> targets);
     }
 
-    /** While it is in force no other fault can hit that part of the node. */
-    public static FaultDefinition breaking(Part part, Making making, Parameter<?>... parameters) {
-        return new FaultDefinition(part, true, making, FaultDefinition::links, List.of(parameters), Set.of(), "", HostNeed.NONE, false);
+    /** How a fault is injected, as far as other faults or the cluster's set-up depend on that. */
+    public enum Mechanism {
+        /** It attaches to the process, which can have only one tracer. */
+        TRACER,
+        /** It lets nothing pass its links for as long as it is in force. */
+        BLOCKED_LINKS,
+        /** It needs tc(8) on the nodes' hosts. */
+        TRAFFIC_CONTROL,
+        /** It needs disks that are devices which can fail. */
+        DEVICES
     }
 
-    /** It hits that part of the node, and leaves it to others as well. */
-    public static FaultDefinition straining(Part part, Making making, Parameter<?>... parameters) {
-        return new FaultDefinition(part, false, making, FaultDefinition::links, List.of(parameters), Set.of(), "", HostNeed.NONE, false);
+    /** Collects a definition, which {@link #says} completes. */
+    public static final class Builder {
+        private final Part part;
+        private final boolean breaks;
+        private final Making making;
+        private final List<Parameter<?>> parameters;
+        private final Set<Capability> capabilities = EnumSet.noneOf(Capability.class);
+        private final Set<FaultTrait> traits = EnumSet.noneOf(FaultTrait.class);
+        private final Set<Mechanism> mechanisms = EnumSet.noneOf(Mechanism.class);
+        private Function<Map<String, String>, FaultFacts> byParameters = given -> FaultFacts.of();
+        private Reach reach = FaultDefinition::links;
+        private HostNeed need = HostNeed.NONE;
+
+        private Builder(Part part, boolean breaks, Making making, List<Parameter<?>> parameters) {
+            this.part = part;
+            this.breaks = breaks;
+            this.making = making;
+            this.parameters = parameters;
+        }
+
+        /** States what every fault of this kind does to a store. */
+        public Builder traits(FaultTrait... all) {
+            Collections.addAll(traits, all);
+            return this;
+        }
+
+        /** States what a fault does besides, depending on its parameters. */
+        public Builder traitsBy(Function<Map<String, String>, FaultFacts> facts) {
+            byParameters = facts;
+            return this;
+        }
+
+        /** Declares what the fault needs of the cluster. */
+        public Builder needs(Capability... all) {
+            Collections.addAll(capabilities, all);
+            return this;
+        }
+
+        /** Declares the programs and privileges that it needs on the nodes' hosts. */
+        public Builder needing(HostNeed what) {
+            need = what;
+            return this;
+        }
+
+        public Builder by(Mechanism mechanism) {
+            mechanisms.add(mechanism);
+            return mechanism == Mechanism.DEVICES ? needing(here -> Devices.missing()) : this;
+        }
+
+        /** Puts it on other ways than those between the targets and the other nodes. */
+        public Builder on(Reach ways) {
+            reach = ways;
+            return this;
+        }
+
+        /** @param deed what happens, in a sentence for {@code minos faults} */
+        public FaultDefinition says(String deed) {
+            return new FaultDefinition(this, deed);
+        }
+    }
+
+    private final Builder stated;
+    private final String deed;
+
+    private FaultDefinition(Builder stated, String deed) {
+        this.stated = stated;
+        this.deed = deed;
+    }
+
+    /** Begins the definition of a fault that leaves nothing of this part of a node for another fault to hit. */
+    public static Builder breaking(Part part, Making making, Parameter<?>... parameters) {
+        return new Builder(part, true, making, List.of(parameters));
+    }
+
+    /** Begins the definition of a fault that other faults of this part of a node may overlap with. */
+    public static Builder straining(Part part, Making making, Parameter<?>... parameters) {
+        return new Builder(part, false, making, List.of(parameters));
+    }
+
+    public Part part() {
+        return stated.part;
     }
 
     public boolean breaks(Part which) {
-        return breaks && part == which;
+        return stated.breaks && stated.part == which;
     }
 
-    /** Other ways than those between the targets and the other nodes. */
-    public FaultDefinition on(Reach ways) {
-        return new FaultDefinition(part, breaks, making, ways, parameters, capabilities, deed, need, devices);
+    /** Returns whether every fault of this kind has at least one of the traits. */
+    public boolean has(FaultTrait... any) {
+        return Stream.of(any).anyMatch(stated.traits::contains);
     }
 
-    /** Declares what the fault needs of the cluster. */
-    public FaultDefinition needs(Capability first, Capability... others) {
-        return new FaultDefinition(part, breaks, making, reach, parameters, EnumSet.of(first, others), deed, need, devices);
+    /** Returns what the history says of a fault with these parameters. */
+    public FaultFacts facts(Map<String, String> parameters) {
+        FaultFacts more = stated.byParameters.apply(parameters);
+        Set<FaultTrait> traits = EnumSet.copyOf(stated.traits);
+        traits.addAll(more.traits());
+        return new FaultFacts(traits, more.amountsTo());
     }
 
-    /** What {@code minos faults} says of it. */
-    public FaultDefinition says(String sentence) {
-        return new FaultDefinition(part, breaks, making, reach, parameters, capabilities, sentence, need, devices);
+    public boolean uses(Mechanism mechanism) {
+        return stated.mechanisms.contains(mechanism);
     }
 
-    public FaultDefinition needing(HostNeed what) {
-        return new FaultDefinition(part, breaks, making, reach, parameters, capabilities, deed, what, devices);
+    /** Returns whether it keeps a process that lives on from running. */
+    public boolean freezesProcess() {
+        return breaks(Part.PROCESS) && has(FaultTrait.STALLS);
     }
 
-    /** On disks that are made to fail. */
-    public FaultDefinition onDevices() {
-        return new FaultDefinition(part, breaks, making, reach, parameters, capabilities, deed, here -> Devices.missing(), true);
+    /** Returns whether it can have an effect only in a cluster of several nodes. */
+    public boolean needsPeers() {
+        return stated.part == Part.LINKS || stated.capabilities.contains(Capability.LEADER);
+    }
+
+    public Making making() {
+        return stated.making;
+    }
+
+    public Reach reach() {
+        return stated.reach;
+    }
+
+    public List<Parameter<?>> parameters() {
+        return stated.parameters;
+    }
+
+    public Set<Capability> capabilities() {
+        return Collections.unmodifiableSet(stated.capabilities);
+    }
+
+    public HostNeed need() {
+        return stated.need;
+    }
+
+    public String deed() {
+        return deed;
     }
 
     private static List<Way> links(FaultSpec spec, List<String> nodes, List<String> targets) {

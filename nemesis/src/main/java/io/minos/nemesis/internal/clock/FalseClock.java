@@ -1,5 +1,6 @@
 package io.minos.nemesis.internal.clock;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.clock.Lie;
 import io.minos.nemesis.clock.ProcessClocks;
 import io.minos.nemesis.cluster.Capabilities;
@@ -24,11 +25,13 @@ public final class FalseClock implements Fault {
     private static final Parameter<Duration> BY = Parameters.signedDuration("by", "5s");
     private static final Parameter<Long> GAINING = Parameters.percent("by", "10%", -90, 900);
     public static final FaultDefinition JUMP = FaultDefinition.breaking(Part.CLOCK, it -> new FalseClock(it.cluster(), it.targets(), BY.in(it.spec().parameters()), 0), BY)
-            .needs(Capability.CLOCKS).says("The targets' wall clocks jump, and are then corrected.")
-            .needing(ProcessClocks::missing);
+            .needs(Capability.CLOCKS).needing(ProcessClocks::missing)
+            .traits(FaultTrait.SKEWS_CLOCK)
+            .says("The targets' wall clocks jump, and are then corrected.");
     public static final FaultDefinition DRIFT = FaultDefinition.breaking(Part.CLOCK, it -> new FalseClock(it.cluster(), it.targets(), Duration.ZERO, GAINING.in(it.spec().parameters())), GAINING)
-            .needs(Capability.CLOCKS).says("The targets' wall clocks run too fast or too slow, and are then corrected.")
-            .needing(ProcessClocks::missing);
+            .needs(Capability.CLOCKS).needing(ProcessClocks::missing)
+            .traits(FaultTrait.SKEWS_CLOCK)
+            .says("The targets' wall clocks run too fast or too slow, and are then corrected.");
 
     /** How exactly a clock is known before it drifts, so that little is seen soon. */
     private static final Duration EXACTLY = Duration.ofMillis(40);

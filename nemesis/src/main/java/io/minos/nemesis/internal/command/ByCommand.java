@@ -1,6 +1,8 @@
 package io.minos.nemesis.internal.command;
 
-import io.minos.checker.internal.FaultStates;
+import io.minos.checker.internal.events.EvidenceFacts;
+import io.minos.checker.internal.events.EvidenceKind;
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.cluster.DataFiles;
@@ -46,7 +48,8 @@ public final class ByCommand implements Fault {
     public static final FaultDefinition DEFINITION =
             FaultDefinition.breaking(Part.COMMANDS, it -> new ByCommand(it.id(), it.spec(), it.targets(), it.cluster(), it.overlapped()),
                     INJECT, HEAL, EVIDENCE, TIMEOUT, WHERE)
-            .needs(Capability.COMMANDS).says("Your own commands inject a fault and heal it.");
+            .needs(Capability.COMMANDS).traits(FaultTrait.RUNS_COMMAND)
+            .says("Your own commands inject a fault and heal it.");
 
     private static final Logger log = LoggerFactory.getLogger(ByCommand.class);
     /** What was done to another machine may take a while to be seen from here. */
@@ -277,8 +280,9 @@ public final class ByCommand implements Fault {
                 looked = Shell.run(host(node), sees, output(node), GONE_WITHIN);
             }
             if (looked.succeeded()) {
-                seen.accept(Evidence.note(FaultStates.HEAL_UNCONFIRMED,
-                        node + ": the heal command succeeded, but the evidence command still succeeds: " + looked.words()));
+                seen.accept(Evidence.note("heal-unconfirmed",
+                        node + ": the heal command succeeded, but the evidence command still succeeds: " + looked.words())
+                        .stating(EvidenceFacts.of(EvidenceKind.HEAL_UNCONFIRMED)));
             }
         } catch (IOException e) {
             log.warn("cannot confirm the heal of {} on {}: {}", id, node, e.getMessage());

@@ -1,5 +1,6 @@
 package io.minos.nemesis.internal.disk;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.IoRule;
@@ -12,6 +13,7 @@ import io.minos.nemesis.internal.Attempts;
 import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
+import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.Parameters;
@@ -34,10 +36,14 @@ public final class BadSyncs implements Fault {
     private static final Parameter<Integer> FACTOR = Parameters.whole("factor", "20", 2, 10_000);
     public static final FaultDefinition SLOW = FaultDefinition.breaking(Part.DISK, it -> new BadSyncs(it, FACTOR.in(it.spec().parameters())), FACTOR)
             .needing(IoTracer::missing)
-            .needs(Capability.DISKS).says("Syncs of the targets' disks take many times as long.");
+            .needs(Capability.DISKS)
+            .traits(FaultTrait.STALLS).by(Mechanism.TRACER)
+            .says("Syncs of the targets' disks take many times as long.");
     public static final FaultDefinition FAILING = FaultDefinition.breaking(Part.DISK, it -> new BadSyncs(it, 0))
             .needing(IoTracer::missing)
-            .needs(Capability.DISKS).says("Syncs of the targets' disks fail with an input/output error.");
+            .needs(Capability.DISKS)
+            .traits(FaultTrait.FAILS_DISK).by(Mechanism.TRACER)
+            .says("Syncs of the targets' disks fail with an input/output error.");
 
     /** Of a good disk. In memory, where the nodes' disks are, a sync takes no time, and many times as long would be none either. */
     private static final Duration USUAL_MIN = Duration.ofMillis(1);

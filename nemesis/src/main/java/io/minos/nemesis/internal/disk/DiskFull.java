@@ -1,5 +1,6 @@
 package io.minos.nemesis.internal.disk;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.Ballast;
@@ -36,7 +37,9 @@ public final class DiskFull implements Fault {
     private static final Parameter<Long> LEAVE = Parameters.bytes("leave", "0");
     public static final Parameter<Boolean> QUOTA = Parameters.flag("quota", "false");
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.DISK, DiskFull::fault, LEAVE, QUOTA)
-            .needs(Capability.DISKS).says("The targets' file systems are full, or the store's quota is.");
+            .needs(Capability.DISKS)
+            .traits(FaultTrait.FILLS_DISK)
+            .says("The targets' file systems are full, or the store's quota is.");
 
     public static final String PROBE_KEY = "minos/disk-full/probe";
     private static final int PROBE_BYTES = 16 * 1024;

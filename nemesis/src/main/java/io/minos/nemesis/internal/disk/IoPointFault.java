@@ -1,11 +1,13 @@
 package io.minos.nemesis.internal.disk;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.IoTracer;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.internal.Attempts;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
+import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
 import java.io.IOException;
@@ -16,6 +18,7 @@ import java.util.function.Consumer;
 public final class IoPointFault implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, IoPointFault::new, IoPointSpec.parameters())
             .needing(IoTracer::missing).needs(Capability.PROCESSES, Capability.DISKS)
+            .traits(FaultTrait.CONDITIONAL).traitsBy(given -> IoPointSpec.of(given).facts()).by(Mechanism.TRACER)
             .says("At one system call a node is killed or loses power, or the call is torn, fails or is delayed.");
 
     private final List<IoTrap> traps;

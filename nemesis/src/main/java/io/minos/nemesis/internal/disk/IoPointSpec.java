@@ -1,5 +1,7 @@
 package io.minos.nemesis.internal.disk;
 
+import io.minos.checker.internal.events.FaultFacts;
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.disk.IoRule;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.IoAction;
@@ -9,8 +11,11 @@ import io.minos.nemesis.internal.Parameters;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -114,6 +119,25 @@ public record IoPointSpec(List<String> calls, String file, int count, boolean af
             case LOAD, START -> { }
         }
         return kinds;
+    }
+
+    /** Returns the kinds that this fault amounts to, with their traits. */
+    FaultFacts facts() {
+        Set<FaultKind> kinds = new LinkedHashSet<>(switch (action) {
+            case KILL -> List.of(FaultKind.KILL);
+            case POWER_CUT, TORN_WRITE -> List.of(FaultKind.POWER_CUT);
+            case EIO -> List.of(FaultKind.DISK_ERROR);
+            case ENOSPC -> List.of(FaultKind.DISK_FULL);
+            case DELAY -> List.of(FaultKind.SLOW_DISK);
+            case RECORD -> List.<FaultKind>of();
+        });
+        if (activity == IoActivity.START || action.failsCall()) {
+            kinds.add(FaultKind.KILL); // The node is killed for its start, and to heal a failed call.
+        }
+        Set<FaultTrait> traits = EnumSet.noneOf(FaultTrait.class);
+        kinds.forEach(kind -> traits.addAll(kind.definition().facts(Map.of()).traits()));
+        traits.remove(FaultTrait.CRASHES); // It takes effect at its call, which need not be the first exit.
+        return new FaultFacts(traits, kinds.stream().map(FaultKind::text).toList());
     }
 
     /** @param share how much of a torn write reaches the disk */

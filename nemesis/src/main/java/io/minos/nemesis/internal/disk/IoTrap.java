@@ -1,5 +1,8 @@
 package io.minos.nemesis.internal.disk;
 
+import io.minos.checker.internal.events.EvidenceFacts;
+import io.minos.checker.internal.events.EvidenceKind;
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.disk.IoRule;
 import io.minos.nemesis.disk.IoTrace;
@@ -189,11 +192,18 @@ final class IoTrap {
         }
         decided = true;
         callFailed = spec.action().failsCall();
-        seen.accept(Evidence.proof("system-call", describe(hit.get())).hitAt(Objects.requireNonNull(tracer).hitNanos().orElseThrow()));
+        EvidenceFacts facts = !callFailed ? aboutCall()
+                : aboutCall(spec.action() == IoAction.EIO ? FaultTrait.FAILS_DISK : FaultTrait.FILLS_DISK);
+        seen.accept(Evidence.proof("system-call", describe(hit.get())).stating(facts)
+                .hitAt(Objects.requireNonNull(tracer).hitNanos().orElseThrow()));
         if (powerCut != null || spec.action() == IoAction.KILL) {
             crash = powerCut != null ? powerCut : new Kill(cluster, List.of(node));
             crash.inject(seen);
         }
+    }
+
+    private EvidenceFacts aboutCall(FaultTrait... done) {
+        return EvidenceFacts.of(EvidenceKind.SYSTEM_CALL, node, done);
     }
 
     private String describe(IoTrace.Hit hit) {
@@ -232,13 +242,15 @@ final class IoTrap {
     private Evidence withoutHit(IoTrace trace) {
         String counted = trace.calls().size() + " of " + spec.selection() + " during " + spec.activity().text();
         if (!trace.errors().isEmpty()) {
-            return Evidence.malfunction("system-call", node + ": " + String.join("; ", trace.errors()));
+            return Evidence.malfunction("system-call", node + ": " + String.join("; ", trace.errors()))
+                    .stating(aboutCall());
         }
         if (spec.action() == IoAction.RECORD) {
-            return Evidence.note("system-call", node + ": calls were only recorded, " + counted);
+            return Evidence.note("system-call", node + ": calls were only recorded, " + counted).stating(aboutCall());
         }
         return Evidence.against("system-call", node + " did not reach call " + spec.count() + ": it made " + counted
-                + (spec.action() == IoAction.TORN_WRITE ? " that span sectors" : ""));
+                + (spec.action() == IoAction.TORN_WRITE ? " that span sectors" : ""))
+                .stating(EvidenceFacts.of(EvidenceKind.SYSTEM_CALL));
     }
 
     /** A store may keep an error and fail of it much later, so a node whose call has failed starts anew. */

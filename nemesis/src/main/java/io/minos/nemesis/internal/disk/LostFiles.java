@@ -1,5 +1,9 @@
 package io.minos.nemesis.internal.disk;
 
+import io.minos.checker.internal.events.EvidenceFacts;
+import io.minos.checker.internal.events.EvidenceKind;
+import io.minos.checker.internal.events.FaultFacts;
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.cluster.DataFiles;
@@ -20,6 +24,7 @@ import io.minos.nemesis.internal.process.Kill;
 import io.minos.nemesis.process.HostNeed;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -47,15 +52,19 @@ public final class LostFiles implements Fault {
     private static final int CHOICES = 1 << 20;
     public static final Parameter<String> FILES = new Parameter<>("files", "",
             "be a pattern below the data directory, such as member/snap/*.snap", LostFiles::pattern);
-    public static final Parameter<Boolean> STAYS = Parameters.flag("stays", "false");
+    private static final Parameter<Boolean> STAYS = Parameters.flag("stays", "false");
 
     public static final FaultDefinition BIT_FLIP = kind(LostFiles::flipBit, FILES, STAYS, MemberChange.LEARNER)
             .needing(HostNeed.programs("find", "od", "awk", "dd"))
-            .needs(Capability.PROCESSES, Capability.FILES).says("The targets stop, a bit of an old record in their logs flips, and new members replace them.");
+            .needs(Capability.PROCESSES, Capability.FILES)
+            .traits(FaultTrait.CORRUPTS_FILES)
+            .says("The targets stop, a bit of an old record in their logs flips, and new members replace them.");
     public static final FaultDefinition WIPE = kind((it, files) -> pattern(it.spec().parameters()).isEmpty() ? files.wipe() : files.deleteMatching(),
             FILES, STAYS, MemberChange.LEARNER)
             .needing(HostNeed.programs("find"))
-            .needs(Capability.PROCESSES, Capability.FILES).says("The targets stop, their disks are wiped, and new members replace them.");
+            .needs(Capability.PROCESSES, Capability.FILES)
+            .traits(FaultTrait.ERASES_FILES)
+            .says("The targets stop, their disks are wiped, and new members replace them.");
     public static final FaultDefinition TORN_END = kind((it, files) -> files.cutEnd(BYTES.in(it.spec().parameters())), BYTES, FILES, STAYS, MemberChange.LEARNER)
             .needing(HostNeed.programs("find", "od", "awk", "dd"))
             .needs(Capability.PROCESSES, Capability.FILES).says("The targets stop, their logs lose the last bytes, and new members replace them.");
@@ -84,8 +93,16 @@ public final class LostFiles implements Fault {
         this.cluster = it.cluster();
     }
 
-    private static FaultDefinition kind(Change change, Parameter<?>... parameters) {
-        return FaultDefinition.breaking(Part.PROCESS, it -> new LostFiles(it, change), parameters);
+    private static FaultDefinition.Builder kind(Change change, Parameter<?>... parameters) {
+        return FaultDefinition.breaking(Part.PROCESS, it -> new LostFiles(it, change), parameters)
+                .traits(FaultTrait.ENDS_PROCESS, FaultTrait.DAMAGES_FILES).traitsBy(LostFiles::facts);
+    }
+
+    private static FaultFacts facts(Map<String, String> given) {
+        Set<FaultTrait> traits = EnumSet.noneOf(FaultTrait.class);
+        if (!FILES.in(given).isEmpty()) traits.add(FaultTrait.DAMAGES_CHOSEN_FILES);
+        if (STAYS.in(given)) traits.add(FaultTrait.LEAVES_DAMAGE);
+        return new FaultFacts(traits, List.of());
     }
 
     /** Most bytes of a log belong to values that were overwritten since, and no response shows damage to those. */
@@ -176,7 +193,8 @@ public final class LostFiles implements Fault {
                 && cluster.nodes().answers(node, STAYING_ANSWERS_WITHIN)) {
             Kill.acceptClients(it.network(), node);
             lost.remove(node);
-            seen.accept(Evidence.note("damage-stays", node + " stays a member, with its damaged files"));
+            seen.accept(Evidence.note("damage-stays", node + " stays a member, with its damaged files")
+                    .stating(EvidenceFacts.of(EvidenceKind.DAMAGE_STAYS, node)));
         } else if (lost.contains(node)) {
             seen.accept(Evidence.note("process", node + (cluster.pid(node).isPresent() ? " runs on what is left" : " does not run on what is left")));
             Succession succession = new Succession(cluster);

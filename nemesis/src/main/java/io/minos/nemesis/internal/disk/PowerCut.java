@@ -1,5 +1,6 @@
 package io.minos.nemesis.internal.disk;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.Devices;
@@ -8,6 +9,7 @@ import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.internal.Attempts;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
+import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.process.Kill;
@@ -29,8 +31,10 @@ import java.util.stream.Stream;
  * the system still writes it. Healing starts the nodes on what they have.
  */
 public final class PowerCut implements Fault {
-    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, PowerCut::new).onDevices()
-            .needs(Capability.PROCESSES, Capability.DISKS).says("The targets lose power: they are killed, and unsynced data is lost.");
+    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, PowerCut::new)
+            .needs(Capability.PROCESSES, Capability.DISKS)
+            .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CRASHES, FaultTrait.LOSES_UNSYNCED_DATA).by(Mechanism.DEVICES)
+            .says("The targets lose power: they are killed, and unsynced data is lost.");
 
     private static final String WRITTEN = "power-cut-written";
 

@@ -1,5 +1,6 @@
 package io.minos.nemesis.internal.disk;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.NodeDisks;
@@ -7,6 +8,7 @@ import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.internal.Attempts;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
+import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
 import java.io.IOException;
@@ -28,8 +30,10 @@ import java.util.regex.Pattern;
  * repairs its disk and starts it.
  */
 public final class ReadOnlyDisk implements Fault {
-    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.DISK, ReadOnlyDisk::new).onDevices()
-            .needs(Capability.DISKS).says("The targets' file systems turn read-only and lose what was not synced, until a repair and a restart.");
+    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.DISK, ReadOnlyDisk::new)
+            .needs(Capability.DISKS)
+            .traits(FaultTrait.WRITE_PROTECTS_DISK).by(Mechanism.DEVICES)
+            .says("The targets' file systems turn read-only and lose what was not synced, until a repair and a restart.");
 
     /** Some kernels, such as Linux 6.12, shut such a file system down, and its writes then fail with EIO. */
     private static final Pattern READ_ONLY = Pattern.compile("(?i)read-only file ?system|EROFS|input/output error|\\bEIO\\b");

@@ -1,5 +1,6 @@
 package io.minos.nemesis.internal.etcd;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
@@ -30,7 +31,9 @@ public final class Failpoint implements Fault {
     private static final Parameter<String> TERM = required("term", ".+", "what happens there", "sleep(\"300ms\")");
     public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.PROCESS,
             it -> new Failpoint(it.cluster(), it.targets(), NAME.in(it.spec().parameters()), TERM.in(it.spec().parameters()), it.random()), NAME, TERM)
-            .needs(Capability.FAILPOINTS).says("A failpoint that was compiled into the store sleeps, fails or panics.");
+            .needs(Capability.FAILPOINTS)
+            .traits(FaultTrait.SETS_FAILPOINT, FaultTrait.STALLS)
+            .says("A failpoint that was compiled into the store sleeps, fails or panics.");
 
     /** Most are passed with each write. */
     private static final Duration PASSED_WITHIN = Duration.ofSeconds(5);

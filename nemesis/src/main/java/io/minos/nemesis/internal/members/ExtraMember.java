@@ -1,5 +1,6 @@
 package io.minos.nemesis.internal.members;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
@@ -19,7 +20,9 @@ import java.util.function.Consumer;
 public final class ExtraMember implements Fault {
     private static final Parameter<Boolean> PROMOTE = Parameters.flag("promote", "true");
     public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.MEMBERSHIP, ExtraMember::new, PROMOTE)
-            .needs(Capability.MEMBERS, Capability.SPARE_NODE).says("An operator adds a learner, which may become a voter, and removes it again.");
+            .needs(Capability.MEMBERS, Capability.SPARE_NODE)
+            .traits(FaultTrait.CHANGES_MEMBERS, FaultTrait.ADDS_NODE)
+            .says("An operator adds a learner, which may become a voter, and removes it again.");
 
     private final Capabilities cluster;
     private final Succession succession;

@@ -43,7 +43,7 @@ public final class Housekeeping implements Fault {
         this.request = request;
     }
 
-    private static FaultDefinition of(Function<Injection, Request> request, Parameter<?>... parameters) {
+    private static FaultDefinition.Builder of(Function<Injection, Request> request, Parameter<?>... parameters) {
         return FaultDefinition.straining(Part.MEMBERSHIP, it -> new Housekeeping(it.cluster(), it.targets(), request.apply(it)), parameters);
     }
 

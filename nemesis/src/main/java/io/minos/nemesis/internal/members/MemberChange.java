@@ -1,5 +1,6 @@
 package io.minos.nemesis.internal.members;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
@@ -23,9 +24,13 @@ public final class MemberChange implements Fault {
     /** Whether the new member learns first, and votes when it has caught up. */
     public static final Parameter<Boolean> LEARNER = Parameters.flag("learner", "false");
     public static final FaultDefinition REPLACE = FaultDefinition.breaking(Part.PROCESS, it -> new MemberChange(it, true, LEARNER.in(it.spec().parameters())), LEARNER)
-            .needs(Capability.FILES, Capability.MEMBERS).says("An operator removes the targets and adds new members in their place.");
+            .needs(Capability.FILES, Capability.MEMBERS)
+            .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CHANGES_MEMBERS)
+            .says("An operator removes the targets and adds new members in their place.");
     public static final FaultDefinition REMOVE = FaultDefinition.breaking(Part.PROCESS, it -> new MemberChange(it, false, false))
-            .needs(Capability.FILES, Capability.MEMBERS).says("An operator removes the targets, and later adds new members.");
+            .needs(Capability.FILES, Capability.MEMBERS)
+            .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CHANGES_MEMBERS)
+            .says("An operator removes the targets, and later adds new members.");
 
     private final Capabilities cluster;
     private final Succession succession;

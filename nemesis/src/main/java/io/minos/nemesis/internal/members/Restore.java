@@ -2,6 +2,8 @@ package io.minos.nemesis.internal.members;
 
 import io.minos.checker.history.F;
 import io.minos.checker.internal.durability.Backups;
+import io.minos.checker.internal.events.EvidenceFacts;
+import io.minos.checker.internal.events.EvidenceKind;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.BackupRestorer;
@@ -28,7 +30,7 @@ public record Restore(Capabilities cluster, List<String> targets) implements Fau
             Contents.Restored both = cluster.get(BackupRestorer.class).restoreBeside(node);
             Contents original = both.original();
             String detail = node + ": a new node serves from its snapshot; " + original.keys().size() + " keys of revision " + original.revision() + " were compared";
-            Evidence restored = Evidence.proof(Backups.RESTORED, detail)
+            Evidence restored = Evidence.proof("restored", detail).stating(EvidenceFacts.of(EvidenceKind.BACKUP_RESTORED))
                     .with(F.BACKUP_CONTENTS, Backups.contents(node, false, original.revision(), original.keys()))
                     .with(F.BACKUP_CONTENTS, Backups.contents(node, true, both.copy().revision(), both.copy().keys()));
             seen.accept(original.keys().isEmpty() ? Evidence.against("keys", node + " has no keys that a backup could lose") : restored);

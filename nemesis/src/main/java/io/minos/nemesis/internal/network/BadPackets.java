@@ -1,5 +1,6 @@
 package io.minos.nemesis.internal.network;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.Parameter;
@@ -7,6 +8,7 @@ import io.minos.nemesis.internal.Attempts;
 import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
+import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.Parameters;
@@ -23,7 +25,9 @@ public final class BadPackets implements Fault {
         packets.lose(rate(it));
         return packets::hit;
     })
-            .needs(Capability.PACKETS).says("Some messages between the targets and the other nodes are dropped.");
+            .needs(Capability.PACKETS)
+            .traits(FaultTrait.CUTS_LINKS)
+            .says("Some messages between the targets and the other nodes are dropped.");
     public static final FaultDefinition DUPLICATE = betweenNodes("packets-duplicated", "packets were sent twice", (packets, it) -> {
         packets.duplicate(rate(it));
         return packets::hit;
@@ -34,12 +38,16 @@ public final class BadPackets implements Fault {
         packets.reorder(rate(it));
         return () -> packets.hit() == 0 ? 0 : packets.outOfOrder() - before;
     })
-            .needs(Capability.PACKETS).says("Some packets between the targets and the other nodes are reordered.");
+            .needs(Capability.PACKETS)
+            .by(Mechanism.TRAFFIC_CONTROL)
+            .says("Some packets between the targets and the other nodes are reordered.");
     public static final FaultDefinition DNS_FAILURE = FaultDefinition.breaking(Part.NAMES, making("lookups-refused", "DNS queries were refused", (packets, it) -> {
         packets.refuseLookups(it.targets());
         return packets::hit;
     })).on((spec, nodes, targets) -> List.of())
-            .needs(Capability.PACKETS, Capability.NAMES).says("DNS lookups fail on the targets' hosts.");
+            .needs(Capability.PACKETS, Capability.NAMES)
+            .traits(FaultTrait.CUTS_LINKS)
+            .says("DNS lookups fail on the targets' hosts.");
 
     /** Later ones are looked for while it is in force. */
     private static final Duration FIRST_WITHIN = Duration.ofSeconds(2);
@@ -71,7 +79,7 @@ public final class BadPackets implements Fault {
         this.harm = harm;
     }
 
-    private static FaultDefinition betweenNodes(String what, String fate, Harm harm) {
+    private static FaultDefinition.Builder betweenNodes(String what, String fate, Harm harm) {
         return FaultDefinition.straining(Part.LINKS, making(what, fate, harm), RATE, NamedWays.LINKS);
     }
 

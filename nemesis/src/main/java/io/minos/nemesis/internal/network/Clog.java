@@ -1,9 +1,11 @@
 package io.minos.nemesis.internal.network;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
+import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.network.Disturbance;
@@ -23,7 +25,9 @@ import java.util.function.Consumer;
 /** A cut that loses nothing: what is sent on these ways waits, and arrives when they are open again. Probes that wait with it show that. */
 public final class Clog implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.LINKS, Clog::new, NamedWays.LINKS)
-            .needs(Capability.PROXIES).says("Traffic between the targets and the other nodes is buffered, and delivered when the fault ends.");
+            .needs(Capability.PROXIES)
+            .traits(FaultTrait.CUTS_LINKS).by(Mechanism.BLOCKED_LINKS)
+            .says("Traffic between the targets and the other nodes is buffered, and delivered when the fault ends.");
 
     /** Longer than any load. */
     private static final Duration WAITING_MAX = Duration.ofDays(1);

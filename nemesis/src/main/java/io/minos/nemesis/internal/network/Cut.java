@@ -1,5 +1,6 @@
 package io.minos.nemesis.internal.network;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.FaultSpec;
@@ -8,6 +9,7 @@ import io.minos.nemesis.internal.Attempts;
 import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
+import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.Parameters;
@@ -34,9 +36,13 @@ import java.util.function.Consumer;
 public final class Cut implements Fault {
     private static final Parameter<String> DIRECTION = Parameters.oneOf("direction", "out", "out", "in");
     public static final FaultDefinition BETWEEN_SIDES = FaultDefinition.breaking(Part.LINKS, Cut::fault, NamedWays.GROUPS, NamedWays.LINKS).on(Cut::betweenSides)
-            .needs(Capability.LINKS).says("No byte passes between the targets and the other nodes.");
+            .needs(Capability.LINKS)
+            .traits(FaultTrait.CUTS_LINKS).by(Mechanism.BLOCKED_LINKS)
+            .says("No byte passes between the targets and the other nodes.");
     public static final FaultDefinition ONE_WAY = FaultDefinition.breaking(Part.LINKS, Cut::fault, DIRECTION, NamedWays.LINKS).on(Cut::oneWay)
-            .needs(Capability.LINKS).says("Traffic from the targets, or to them, is dropped in one direction.");
+            .needs(Capability.LINKS)
+            .traits(FaultTrait.CUTS_LINKS).by(Mechanism.BLOCKED_LINKS)
+            .says("Traffic from the targets, or to them, is dropped in one direction.");
     public static final FaultDefinition FROM_CLIENTS = FaultDefinition.breaking(Part.CLIENTS, Cut::fault).on((spec, nodes, targets) -> Way.between(List.of(Way.CLIENTS), targets))
             .needs(Capability.CLIENT_LINKS).says("Clients cannot reach the targets; the nodes reach each other.");
 

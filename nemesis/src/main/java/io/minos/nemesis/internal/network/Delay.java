@@ -1,5 +1,6 @@
 package io.minos.nemesis.internal.network;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.Parameter;
@@ -32,11 +33,15 @@ public final class Delay implements Fault {
     private static final Parameter<Duration> LATENCY = Parameters.duration("latency", "100ms");
     private static final Parameter<Duration> JITTER = new Parameter<>("jitter", "0ms", "look like 200ms or 2s, and be at most the latency", Delay::jitter);
     public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.LINKS, Delay::fault, LATENCY, JITTER, NamedWays.LINKS)
-            .needs(Capability.PROXIES).says("Traffic between the targets and the other nodes arrives late, each way.");
+            .needs(Capability.PROXIES)
+            .traits(FaultTrait.CUTS_LINKS)
+            .says("Traffic between the targets and the other nodes arrives late, each way.");
 
     private static final Parameter<Long> RATE = new Parameter<>("rate", "64KiB", "be 1KiB to 16MiB, bytes a second", Delay::rate);
     public static final FaultDefinition BY_RATE = FaultDefinition.straining(Part.LINKS, Delay::byRate, RATE, NamedWays.LINKS)
-            .needs(Capability.PROXIES).says("The bandwidth between the targets and the other nodes is limited.");
+            .needs(Capability.PROXIES)
+            .traits(FaultTrait.CUTS_LINKS)
+            .says("The bandwidth between the targets and the other nodes is limited.");
     private static final long RATE_MIN = 1 << 10;
     private static final long RATE_MAX = 16 << 20;
     /** Of a probe on a link where few bytes pass. */

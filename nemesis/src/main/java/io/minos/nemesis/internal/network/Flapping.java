@@ -1,5 +1,6 @@
 package io.minos.nemesis.internal.network;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.Parameter;
@@ -23,7 +24,9 @@ public final class Flapping implements Fault {
     private static final Parameter<Duration> DOWN = Parameters.period("down", "500ms");
     private static final Parameter<Duration> UP = Parameters.period("up", "500ms");
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.LINKS, Flapping::new, DOWN, UP, NamedWays.LINKS)
-            .needs(Capability.LINKS).says("Links between the targets and other nodes are cut and restored in turns.");
+            .needs(Capability.LINKS)
+            .traits(FaultTrait.CUTS_LINKS)
+            .says("Links between the targets and other nodes are cut and restored in turns.");
     private static final Duration UP_WITHIN = Duration.ofSeconds(5);
 
     private final Network network;

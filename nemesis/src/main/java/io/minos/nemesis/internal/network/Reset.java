@@ -1,5 +1,6 @@
 package io.minos.nemesis.internal.network;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.Parameter;
@@ -22,7 +23,9 @@ import java.util.function.Consumer;
 public final class Reset implements Fault {
     private static final Parameter<Duration> INTERVAL = Parameters.period("interval", "1s");
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.LINKS, Reset::new, INTERVAL, NamedWays.LINKS)
-            .needs(Capability.PROXIES).says("Connections between the targets and other nodes are reset, again and again.");
+            .needs(Capability.PROXIES)
+            .traits(FaultTrait.CUTS_LINKS)
+            .says("Connections between the targets and other nodes are reset, again and again.");
 
     /** Nodes that lead or follow say something in that time. */
     private static final Duration LASTS = Duration.ofMillis(100);

@@ -1,5 +1,6 @@
 package io.minos.nemesis.internal.process;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.Parameter;
@@ -30,7 +31,9 @@ import java.util.function.Consumer;
 public final class CpuThrottle implements Fault {
     private static final Parameter<Integer> PERCENT = Parameters.whole("percent", "5", 1, 90);
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, it -> new CpuThrottle(it, true), PERCENT)
-            .needs(Capability.PROCESSES).says("The targets get only a small share of one processor.");
+            .needs(Capability.PROCESSES)
+            .traits(FaultTrait.STALLS)
+            .says("The targets get only a small share of one processor.");
 
     private static final String WHAT = "cpu-time";
     /** The kernel's default period of a quota, and that of the signals. */

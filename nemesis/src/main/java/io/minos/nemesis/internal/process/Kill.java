@@ -1,5 +1,6 @@
 package io.minos.nemesis.internal.process;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
@@ -22,7 +23,9 @@ import java.util.function.Consumer;
 /** SIGKILL, and a start on the same data to heal. */
 public final class Kill implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, it -> new Kill(it.cluster(), it.targets()))
-            .needs(Capability.PROCESSES).says("The targets are killed by SIGKILL, and started again on the same data.");
+            .needs(Capability.PROCESSES)
+            .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CRASHES)
+            .says("The targets are killed by SIGKILL, and started again on the same data.");
 
     private static final int BY_SIGKILL = 128 + 9;
     private static final Duration ANSWERS_WITHIN = Duration.ofMillis(700);

@@ -1,5 +1,6 @@
 package io.minos.nemesis.internal.process;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
@@ -22,7 +23,9 @@ import java.util.function.Consumer;
 /** SIGSTOP, and SIGCONT to heal. */
 public final class Pause implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, it -> new Pause(it.cluster(), it.targets(), it.spec().trigger().event().isPresent()))
-            .needs(Capability.PROCESSES).says("The targets are paused by SIGSTOP, and resumed.");
+            .needs(Capability.PROCESSES)
+            .traits(FaultTrait.STALLS)
+            .says("The targets are paused by SIGSTOP, and resumed.");
 
     /** A thread that waits for a slow disk stops when that has answered. */
     private static final Duration STATE_WITHIN = Duration.ofSeconds(20);

@@ -1,5 +1,6 @@
 package io.minos.nemesis.internal.process;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
@@ -14,7 +15,9 @@ import java.util.function.Consumer;
 /** Each target in turn is stopped gently, started again, and serves before the next. There is nothing to heal. */
 public final class RollingRestart implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.PROCESS, it -> new RollingRestart(it.cluster(), it.targets()))
-            .needs(Capability.RESTARTS).says("Each target in turn is stopped gracefully, started again, and serves before the next.");
+            .needs(Capability.RESTARTS)
+            .traits(FaultTrait.ENDS_PROCESS)
+            .says("Each target in turn is stopped gracefully, started again, and serves before the next.");
 
     private final Rollout rollout;
 

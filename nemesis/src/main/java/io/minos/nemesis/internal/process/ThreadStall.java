@@ -1,5 +1,6 @@
 package io.minos.nemesis.internal.process;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.Parameter;
@@ -7,6 +8,7 @@ import io.minos.nemesis.internal.Attempts;
 import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
+import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.process.Debugging;
@@ -35,6 +37,7 @@ public final class ThreadStall implements Fault {
             new Parameter<>("thread", "", "be the start of a thread's name", given -> given.getOrDefault("thread", ""));
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, ThreadStall::new, THREAD)
             .needing(HostNeed.programs("strace").and(Debugging::missing)).needs(Capability.PROCESSES)
+            .traits(FaultTrait.STALLS).by(Mechanism.TRACER)
             .says("One busy thread of each target is stalled, while its other threads keep running.");
 
     private static final String WHAT = "thread-state";

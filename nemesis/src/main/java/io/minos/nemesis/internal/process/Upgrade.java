@@ -1,5 +1,6 @@
 package io.minos.nemesis.internal.process;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
@@ -25,7 +26,9 @@ public final class Upgrade implements Fault {
                     .orElseThrow(() -> new IllegalArgumentException("upgrade needs to, the program that takes over, such as etcd:/opt/etcd-3.6/etcd")));
     private static final Parameter<Boolean> BACK = Parameters.flag("back", "true");
     public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.PROCESS, it -> new Upgrade(it.cluster(), it.targets(), TO.in(it.spec().parameters()), BACK.in(it.spec().parameters())), TO, BACK)
-            .needs(Capability.RESTARTS).says("Each target in turn is restarted with another program on the same data; healing rolls it back.");
+            .needs(Capability.RESTARTS)
+            .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CHANGES_VERSION)
+            .says("Each target in turn is restarted with another program on the same data; healing rolls it back.");
 
     /** Before data can go back, the store may have to write them in their old form. */
     private static final Duration BACK_WITHIN = Duration.ofSeconds(60);

@@ -1,5 +1,6 @@
 package io.minos.scenarios.draw;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
@@ -31,10 +32,10 @@ final class ExclusiveSeries {
      */
     static List<FaultSpec> of(Dice dice, Setup setup, List<FaultRecipe> allowed, List<FaultRecipe> detected) {
         List<FaultRecipe> left = new ArrayList<>(allowed.stream()
-                .filter(recipe -> recipe.role() == FaultRecipe.Role.EXCLUSIVE && recipe.applies().test(setup)).toList());
+                .filter(recipe -> recipe.isExclusive() && recipe.applies().test(setup)).toList());
         List<FaultRecipe> series = new ArrayList<>(dice.some(left.stream().filter(detected::contains).toList(), DETECTED_MAX));
         // The sooner a bit flips, the less likely it is that a snapshot covers its record.
-        series.sort(Comparator.comparing(recipe -> recipe.kind() != FaultKind.BIT_FLIP));
+        series.sort(Comparator.comparing(recipe -> !recipe.kind().definition().has(FaultTrait.CORRUPTS_FILES)));
         int lasting = series.size();
         left.removeAll(detected);
         while (series.size() < FAULTS && !left.isEmpty()) {

@@ -2,6 +2,7 @@ package io.minos.scenarios.draw;
 
 import static io.minos.scenarios.draw.FaultTimetable.after;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;
@@ -9,10 +10,8 @@ import io.minos.nemesis.fault.Trigger;
 import io.minos.scenarios.draw.FaultRecipe.Role;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Draws the faults of one run. As in swarm testing, the run first gets a few kinds of fault, each with a weight and a
@@ -33,8 +32,6 @@ final class FaultDraw {
     /** The chance that all nodes restart after the last episode, so that what it left on their disks is read. */
     private static final double WITH_FINAL_RESTART = 0.35;
     private static final long RESTART_MILLIS = 2_000;
-    /** These come within milliseconds. */
-    private static final Set<FaultKind> CRASHES = EnumSet.of(FaultKind.KILL, FaultKind.POWER_CUT);
 
     /** A kind of fault that this run has. */
     private record InPlay(FaultRecipe recipe, double weight, Aim favourite) {}
@@ -81,7 +78,7 @@ final class FaultDraw {
         moments = MomentRecipe.RECIPES.stream().filter(moment -> moment.causes().isEmpty() && dice.chance(0.4)
                 && (exclusive.isEmpty() || !(moment.example() instanceof Moment.OnEvent)) && canCome(moment)).toList();
         this.allowed = allowed;
-        crashes = allowed.stream().filter(recipe -> CRASHES.contains(recipe.kind())).toList();
+        crashes = allowed.stream().filter(recipe -> recipe.kind().definition().has(FaultTrait.CRASHES)).toList();
         windows = !exclusive.isEmpty() || crashes.isEmpty() || !withWindows ? List.of()
                 : MomentRecipe.RECIPES.stream().filter(moment -> cause(moment).isPresent() && canCome(moment)).toList();
         faults = new FaultTimetable(dice, setup, allowed);

@@ -1,5 +1,6 @@
 package io.minos.scenarios.draw;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.fault.FaultKind;
 import java.util.List;
 import java.util.Map;
@@ -45,8 +46,12 @@ record FaultRecipe(FaultKind kind, Role role, double weight, List<Aim> aims, Par
 
     /** Returns whether it is an outage after which a node has to start again. */
     boolean restarts() {
-        return kind == FaultKind.KILL || kind == FaultKind.POWER_CUT || kind == FaultKind.DISK_ERROR
-                || kind == FaultKind.IO_POINT;
+        return !isExclusive()
+                && kind.definition().has(FaultTrait.ENDS_PROCESS, FaultTrait.FAILS_DISK, FaultTrait.CONDITIONAL);
+    }
+
+    boolean isExclusive() {
+        return role == Role.EXCLUSIVE;
     }
 
     FaultRecipe with(Parameters others) {

@@ -1,6 +1,5 @@
 package io.minos.scenarios.draw;
 
-import io.minos.checker.check.FaultEffects;
 import io.minos.nemesis.disk.IoRule;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
@@ -144,8 +143,7 @@ final class IoPointDraw {
     private boolean isAllowed(IoAction action, IoActivity activity) {
         FaultSpec fault = FaultSpec.of(FaultKind.IO_POINT, new Target.Any()).with("action", action.text())
                 .with("during", activity.text());
-        return Stream.concat(fault.includedKinds().stream(),
-                        FaultEffects.kinds(fault.kind().text(), fault.parameters()).stream().map(FaultKind::parse))
+        return Stream.concat(fault.includedKinds().stream(), fault.kindsToCover().stream())
                 .allMatch(kind -> subject.whyNot(kind, subject.scenario().cluster().nodes()).isEmpty());
     }
 }

@@ -1,5 +1,6 @@
 package io.minos.scenarios.draw;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.fault.Moment.Work;
@@ -8,6 +9,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * How a moment is drawn for which an outage waits.
@@ -20,8 +23,8 @@ record MomentRecipe(double weight, Aim aim, Function<Dice, Moment> draw, Predica
         Set<FaultKind> causes) {
     /** What the logs of most stores say when they do something rare and delicate. */
     private static final List<String> LOG_LINES = List.of("(?i)snapshot", "(?i)compact", "(?i)became leader|leading");
-    private static final Set<FaultKind> MEMBER_CHANGES =
-            Set.of(FaultKind.MEMBER_REPLACE, FaultKind.MEMBER_REMOVE, FaultKind.MEMBER_ADD_LEARNER);
+    private static final Set<FaultKind> MEMBER_CHANGES = Stream.of(FaultKind.values())
+            .filter(kind -> kind.definition().has(FaultTrait.CHANGES_MEMBERS)).collect(Collectors.toSet());
 
     /** Those without causes can come when an outage has begun or ended, so a fault waits for them from then on. */
     static final List<MomentRecipe> RECIPES = List.of(

@@ -2,7 +2,7 @@ package io.minos.scenarios.plan;
 
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.Guarantees.Damage;
-import io.minos.nemesis.fault.FaultKind;
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.store.StoreProgram;
@@ -38,7 +38,7 @@ public final class DetectedDamage {
     }
 
     private static Damage damage(FaultSpec fault, StoreProgram program) {
-        String byDefault = fault.kind() == FaultKind.WIPE ? "*" : program.log();
+        String byDefault = fault.kind().definition().has(FaultTrait.ERASES_FILES) ? "*" : program.log();
         return new Damage(fault.kind().text(), fault.parameters().getOrDefault("files", byDefault));
     }
 }

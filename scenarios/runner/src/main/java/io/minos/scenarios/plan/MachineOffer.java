@@ -2,6 +2,7 @@ package io.minos.scenarios.plan;
 
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.network.NameServer;
 import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.nemesis.process.Host;
@@ -35,7 +36,7 @@ public record MachineOffer(Optional<Hosts> hosts, boolean askHosts) implements O
             return here;
         }
         if (hosts.get().areNamespaces()) {
-            return kind == FaultKind.REORDER ? NamespacePrivileges.missingTool("tc:iproute2")
+            return kind.definition().uses(Mechanism.TRAFFIC_CONTROL) ? NamespacePrivileges.missingTool("tc:iproute2")
                     : kind.needs().contains(Capability.NAMES) ? NameServer.missing() : Optional.empty();
         }
         List<Hosts.Place> places = askHosts ? hosts.get().places() : List.of();

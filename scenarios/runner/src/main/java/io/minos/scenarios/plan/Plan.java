@@ -1,7 +1,7 @@
 package io.minos.scenarios.plan;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.minos.checker.check.FaultEffects;
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.client.operation.WatchOptions;
 import io.minos.nemesis.cluster.Capability;
@@ -25,7 +25,6 @@ import io.minos.scenarios.store.StoreProgram;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,8 +61,7 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
     public static final Offer SINGLE_NODE = new Offer() {
         @Override
         public Optional<Lack> lacks(FaultKind kind) {
-            return kind.isBetweenNodes() || kind == FaultKind.TRANSFER_LEADER
-                    ? Lack.byNature("needs at least two nodes") : Optional.empty();
+            return kind.definition().needsPeers() ? Lack.byNature("needs at least two nodes") : Optional.empty();
         }
     };
 
@@ -222,9 +220,8 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
 
     /** Returns whether a fault changes or counts the members, which a workload's learner would disturb. */
     private static boolean changesMembers(Scenario scenario) {
-        return scenario.faultKinds().stream().anyMatch(EnumSet.of(FaultKind.MEMBER_REPLACE, FaultKind.MEMBER_ADD_LEARNER,
-                FaultKind.MEMBER_REMOVE, FaultKind.BIT_FLIP, FaultKind.WIPE, FaultKind.TORN_END, FaultKind.ROLL_BACK,
-                FaultKind.UPGRADE)::contains);
+        return scenario.faultKinds().stream().anyMatch(kind -> kind.definition()
+                .has(FaultTrait.CHANGES_MEMBERS, FaultTrait.DAMAGES_FILES, FaultTrait.CHANGES_VERSION));
     }
 
     private static Map<String, String> unsupportedWorkloads(Scenario asked, Offer offer) {
@@ -302,7 +299,7 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
             sentences.add("Skipped checks: " + grouped(skippedChecks) + ".");
         }
         List<String> uncovered = scenario.faults().stream().sorted(Comparator.comparing(FaultSpec::kind))
-                .flatMap(fault -> FaultEffects.kinds(fault.kind().text(), fault.parameters()).stream()).distinct()
+                .flatMap(fault -> fault.kindsToCover().stream()).map(FaultKind::text).distinct()
                 .filter(kind -> !scenario.promises().covers(kind)).toList();
         if (!uncovered.isEmpty()) {
             sentences.add("The store's guarantees do not cover " + String.join(", ", uncovered) + ".");

@@ -167,7 +167,7 @@ final class FaultRounds {
     }
 
     private static boolean leavesRunning(FaultKind kind) {
-        return kind.isBetweenNodes() || kind == FaultKind.PAUSE || kind == FaultKind.STALL_THREAD || kind == FaultKind.CPU_THROTTLE;
+        return kind.isBetweenNodes() || kind.definition().freezesProcess();
     }
 
     private void inject(FaultSpec spec) {

@@ -1,5 +1,7 @@
 package io.minos.scenarios.shrink;
 
+import io.minos.checker.internal.events.FaultTrait;
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.scenario.BlastRadius;
@@ -8,7 +10,6 @@ import io.minos.scenarios.store.SettingRange;
 import io.minos.scenarios.store.Stores;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,17 +21,6 @@ import java.util.stream.Collectors;
  * reason that is no bug: the only node of a cluster loses data when it is wiped, and is unavailable when it is paused.
  */
 final class GuaranteeBounds {
-    /**
-     * The kinds that destroy nothing that was synced and change no members, so they may hit any share of the nodes. A
-     * kind that is not listed, such as a command of the user's, is assumed to need a majority that it spares.
-     */
-    private static final Set<FaultKind> FOR_ALL_NODES = EnumSet.of(FaultKind.KILL, FaultKind.PAUSE, FaultKind.POWER_CUT,
-            FaultKind.CLIENT_PARTITION, FaultKind.DISK_FULL, FaultKind.SLOW_DISK, FaultKind.DISK_ERROR,
-            FaultKind.READ_ONLY_DISK, FaultKind.CLOCK_JUMP, FaultKind.CLOCK_DRIFT, FaultKind.COMPACT,
-            FaultKind.DEFRAGMENT, FaultKind.SNAPSHOT, FaultKind.RESTORE, FaultKind.ROLLING_RESTART, FaultKind.UPGRADE,
-            FaultKind.FAILPOINT, FaultKind.IO_POINT, FaultKind.STALL_THREAD, FaultKind.CPU_THROTTLE,
-            FaultKind.TRANSFER_LEADER);
-
     private GuaranteeBounds() {}
 
     /** Returns whether {@code smaller} asks no more of the store than {@code larger} does. */
@@ -46,9 +36,12 @@ final class GuaranteeBounds {
                 || (after.ofNodes() == before.ofNodes() && after.nodes() <= before.nodes());
     }
 
+    /** A fault that destroys nothing that was synced and changes no members may hit any share of the nodes. */
     private static boolean needsMajority(FaultSpec fault) {
-        // A store may refuse to start on a torn record, and then needs the other nodes.
-        return !(FOR_ALL_NODES.contains(fault.kind()) || fault.kind().isBetweenNodes())
+        FaultKind kind = fault.kind();
+        return kind.definition().has(FaultTrait.DAMAGES_FILES, FaultTrait.CHANGES_MEMBERS, FaultTrait.RUNS_COMMAND)
+                || kind.needs().contains(Capability.NAMES)
+                // A store may refuse to start on a torn record, and then needs the other nodes.
                 || "torn-write".equals(fault.parameters().get("action"));
     }
 

@@ -1,6 +1,5 @@
 package io.minos.scenarios.shrink;
 
-import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
@@ -184,8 +183,7 @@ final class ShrinkCandidates {
         if (scenario.cluster().nodes() > 1) {
             return Stream.of(scenario);
         }
-        boolean needsPeers = scenario.faultKinds().stream()
-                .anyMatch(kind -> kind.isBetweenNodes() || kind == FaultKind.TRANSFER_LEADER);
+        boolean needsPeers = scenario.faultKinds().stream().anyMatch(kind -> kind.definition().needsPeers());
         return needsPeers ? Stream.empty() : Stream.of(scenario.withFaults(scenario.faults().stream()
                 .map(fault -> ScenarioReductions.changed(fault, Map.of("target", new Target.All()))).toList()));
     }

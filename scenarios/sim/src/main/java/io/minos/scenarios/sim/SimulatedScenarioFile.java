@@ -1,6 +1,7 @@
 package io.minos.scenarios.sim;
 
 import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.nemesis.fault.FaultKind;
@@ -17,12 +18,10 @@ import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.scenario.YamlText;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -34,7 +33,6 @@ public final class SimulatedScenarioFile {
     private static final List<String> SECTION = List.of(SimulationSection.NETWORK, SimulationSection.DISK, SimulationSection.CLOCKS, SimulationSection.NODE,
             "settleWithin", "leases", "users", "askProgressEvery", "operationsMax");
 
-    private static final Set<FaultKind> ADDING_MEMBERS = EnumSet.of(FaultKind.MEMBER_REPLACE, FaultKind.MEMBER_ADD_LEARNER, FaultKind.MEMBER_REMOVE, FaultKind.WIPE, FaultKind.BIT_FLIP);
 
     private SimulatedScenarioFile() {}
 
@@ -92,7 +90,8 @@ public final class SimulatedScenarioFile {
 
     /** The files that the simulator writes are exempt: a drawn or shrunk schedule may keep a fault that hits nothing. */
     private static void requireFaultsThatCanHit(Fields top, Scenario scenario) {
-        boolean grows = scenario.faultKinds().stream().anyMatch(ADDING_MEMBERS::contains);
+        boolean grows = scenario.faultKinds().stream()
+                .anyMatch(kind -> kind.definition().has(FaultTrait.CHANGES_MEMBERS, FaultTrait.DAMAGES_FILES));
         for (int i = 0; i < scenario.faults().size() && !top.has(ScenarioFile.SIMULATION); i++) {
             FaultSpec fault = scenario.faults().get(i);
             if (fault.trigger().repetition().isEmpty() && fault.trigger().first().compareTo(scenario.duration()) >= 0) {
