@@ -1,15 +1,10 @@
 package io.minos.checker.availability;
 
-import io.minos.checker.history.Action;
-import io.minos.checker.history.ApiCall;
-import io.minos.checker.history.ElectionAction;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
-import io.minos.checker.history.LeaseAction;
-import io.minos.checker.history.LockAction;
-import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Operation;
+import io.minos.checker.internal.facts.Changes;
 import io.minos.checker.verdict.Judgement.Availability;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Judgement.Recovery;
@@ -117,10 +112,7 @@ public final class AvailabilityReckoning {
 
     /** A success of which takes a leader and a majority. */
     private static boolean writes(Operation operation) {
-        Action action = operation.action();
-        return action instanceof Action.OfKey && !(action instanceof Action.Read) || action instanceof Action.Txn txn && txn.writes()
-                || action instanceof ObjectAction object && object.writes() || action instanceof LeaseAction.Put || action instanceof LockAction.GuardedWrite
-                || action instanceof ElectionAction service && service.writes() || action instanceof ApiCall call && call.mayMakeRevision();
+        return operation.effects().mayChange() || !Changes.requested(operation).isEmpty();
     }
 
     private Optional<Absence> felt(FaultRecord fault, Predicate<Operation> such) {

@@ -79,6 +79,7 @@ public final class WitnessColumns {
         else if (action instanceof Action.Cas cas) cas(cas, ok);
         else if (action instanceof Action.Txn txn) txn.micros().forEach(micro -> micro(micro, ok));
         else if (action instanceof Action.Range range && range.kvs() != null) range(range.prefix(), range.kvs(), range.count());
+        else if (action.effects().isOfKeys() && !action.readOnly()) unfit = true; // a write that has no columns
     }
 
     /** Whether its answer has a place among the changes: of the store as it was when it was asked. */

@@ -1,8 +1,11 @@
 package io.minos.checker.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.checker.history.Effects.Change;
+import io.minos.checker.history.Effects.Subject;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -48,14 +51,20 @@ public sealed interface Action extends Value
         return false;
     }
 
+    /** Returns what the action requests, changes and shows. Every action but {@link Other} states its effects. */
+    default Effects effects() {
+        return Effects.UNKNOWN;
+    }
+
     /** Returns whether it certainly changes nothing, so that any error means that nothing happened. */
     default boolean readOnly() {
-        return false;
+        return effects().change() == Change.READ_ONLY;
     }
 
     /** Returns the first key or prefix that it names, which identifies its workload; empty if it names none. */
     default String firstKey() {
-        return "";
+        List<String> keys = effects().keys();
+        return keys.isEmpty() ? "" : keys.get(0);
     }
 
     /** It in words: the name, what was asked and, after an arrow, what was answered. */
@@ -84,8 +93,8 @@ public sealed interface Action extends Value
         }
 
         @Override
-        public boolean readOnly() {
-            return true;
+        public Effects effects() {
+            return Effects.read(key, seen);
         }
     }
 
@@ -94,6 +103,11 @@ public sealed interface Action extends Value
     record Write(String key, String value, @Answer @Nullable Seen prev) implements OfKey {
         public Write(String key, String value) {
             this(key, value, null);
+        }
+
+        @Override
+        public Effects effects() {
+            return Effects.write(new Effects.Write(key, value), Change.CERTAIN, prev);
         }
 
         @Override
@@ -106,6 +120,11 @@ public sealed interface Action extends Value
     record Delete(String key, @Answer @Nullable Long deleted, @Answer @Nullable Seen prev) implements OfKey {
         public Delete(String key) {
             this(key, null, null);
+        }
+
+        @Override
+        public Effects effects() {
+            return Effects.write(new Effects.Write(key, null), Change.ofDeletion(deleted), prev);
         }
 
         @Override
@@ -124,6 +143,12 @@ public sealed interface Action extends Value
     record Cas(String key, @Nullable String expect, String value, @Answer(required = true) @Nullable Boolean succeeded, @Answer @Name("kv") @Nullable Seen seen) implements OfKey {
         public Cas(String key, @Nullable String expect, String value) {
             this(key, expect, value, null, null);
+        }
+
+        @Override
+        public Effects effects() {
+            return Effects.write(new Effects.Write(key, value), Change.of(succeeded),
+                    Boolean.FALSE.equals(succeeded) ? seen : null);
         }
 
         @Override
@@ -171,11 +196,6 @@ public sealed interface Action extends Value
         }
 
         @Override
-        public boolean readOnly() {
-            return !writes();
-        }
-
-        @Override
         public String firstKey() {
             return micros.isEmpty() ? "" : micros.get(0).key();
         }
@@ -188,6 +208,22 @@ public sealed interface Action extends Value
         public boolean reads() {
             for (Micro micro : micros) if (micro instanceof Micro.Read) return true;
             return false;
+        }
+
+        @Override
+        public Effects effects() {
+            List<String> keys = new ArrayList<>(micros.size());
+            List<Effects.Write> writes = new ArrayList<>();
+            List<Kv> shown = new ArrayList<>();
+            boolean puts = false; // A deletion may find nothing.
+            for (Micro micro : micros) {
+                keys.add(micro.key());
+                puts |= micro instanceof Micro.Write;
+                if (micro instanceof Micro.Read read) shown.addAll(Effects.shown(read.seen()));
+                else writes.add(new Effects.Write(micro.key(), micro instanceof Micro.Write put ? put.value() : null));
+            }
+            Change change = puts ? Change.CERTAIN : writes.isEmpty() ? Change.READ_ONLY : Change.POSSIBLE;
+            return new Effects(Subject.KEYS, keys, writes, change, writes.size() < micros.size(), shown, false);
         }
 
         @Override
@@ -235,13 +271,13 @@ public sealed interface Action extends Value
         }
 
         @Override
-        public boolean readOnly() {
-            return true;
+        public String firstKey() {
+            return prefix;
         }
 
         @Override
-        public String firstKey() {
-            return prefix;
+        public Effects effects() {
+            return new Effects(Subject.KEYS, List.of(), List.of(), Change.READ_ONLY, true, kvs == null ? List.of() : kvs, false);
         }
 
         @Override
@@ -255,6 +291,11 @@ public sealed interface Action extends Value
     record Compact(long revision, @Flag boolean physical) implements Action {
         public Compact(long revision) {
             this(revision, false);
+        }
+
+        @Override
+        public Effects effects() {
+            return Effects.onNoKey(Subject.REVISIONS, false);
         }
     }
 
@@ -283,6 +324,11 @@ public sealed interface Action extends Value
         }
 
         @Override
+        public Effects effects() {
+            return Effects.onNoKey(Subject.STREAM, false);
+        }
+
+        @Override
         public String says() {
             return "watch " + keys() + " from " + (startRevision == 0 ? "now" : "revision " + startRevision)
                     + (noPut ? ", without puts" : "") + (noDelete ? ", without deletions" : "") + (fragment ? ", in fragments" : "")
@@ -298,13 +344,13 @@ public sealed interface Action extends Value
         }
 
         @Override
-        public boolean readOnly() {
-            return true;
+        public String firstKey() {
+            return key;
         }
 
         @Override
-        public String firstKey() {
-            return key;
+        public Effects effects() {
+            return Effects.read(key, seen);
         }
 
         @Override
@@ -317,6 +363,11 @@ public sealed interface Action extends Value
     sealed interface Administration extends Action
             permits Administration.MemberList, Administration.MemberAdd, Administration.MemberRemove, Administration.MemberPromote,
                     Administration.Alarms, Administration.Disarm, Administration.Defragment, Administration.Leases, MaintenanceAction {
+        @Override
+        default Effects effects() {
+            return Effects.onNoKey(Subject.CLUSTER, false);
+        }
+
         /** What a list holds, in no order; empty: this is no list, or it has no answer. */
         default Optional<Set<?>> listed() {
             return Optional.empty();

@@ -1,6 +1,8 @@
 package io.minos.checker.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.checker.history.Effects.Change;
+import io.minos.checker.history.Effects.Subject;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -113,6 +115,14 @@ public record ApiCall(String space, String rpc, JsonNode request, @Flag @Nullabl
     /** Returns whether the call can make a revision. The response to a revocation does not say whether it did. */
     public boolean mayMakeRevision() {
         return response == null ? !readOnly() && !rpc.equals("LeaseGrant") : rpc.equals("LeaseRevoke") || madeRevision();
+    }
+
+    @Override
+    public Effects effects() {
+        Change change = madeRevision() ? Change.CERTAIN : mayMakeRevision() ? Change.POSSIBLE
+                : readOnly() ? Change.READ_ONLY : Change.NONE;
+        return rpc.startsWith("Lease") ? new Effects(Subject.LEASE, List.of(), List.of(), change, false, List.of(), false)
+                : Effects.onKeySpace(change, false);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.minos.checker.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.checker.history.Effects.Subject;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -50,11 +51,6 @@ public record AuthCall(String rpc, JsonNode request, @Flag @Nullable Credentials
         return rpc.equals("Range") ? request.path("serializable").asBoolean() : PROBES.contains(rpc);
     }
 
-    @Override
-    public boolean readOnly() {
-        return !f().equals(CHANGE);
-    }
-
     /** Returns the user that a request of the Auth service is about; empty if there is none. */
     public String user() {
         return rpc.startsWith("Role") ? "" : request.path(request.has("user") ? "user" : "name").asText();
@@ -63,6 +59,11 @@ public record AuthCall(String rpc, JsonNode request, @Flag @Nullable Credentials
     /** Returns the role that a request of the Auth service is about; empty if there is none. */
     public String role() {
         return request.path(rpc.startsWith("Role") && request.has("name") ? "name" : "role").asText();
+    }
+
+    @Override
+    public Effects effects() {
+        return Effects.onNoKey(Subject.USERS, !f().equals(CHANGE));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.minos.checker.history;
 
+import io.minos.checker.history.Effects.Change;
+import io.minos.checker.history.Effects.Subject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +32,7 @@ public sealed interface ElectionAction extends Action {
 
     /** Returns whether this call writes without waiting for other clients, so that it shows that writes work. */
     default boolean writes() {
-        return !readOnly() && !(this instanceof Acquire);
+        return effects().isWrite() && !effects().blocks();
     }
 
     /** Returns the key that the services make for a lease. */
@@ -48,6 +50,11 @@ public sealed interface ElectionAction extends Action {
     @Name(LOCK)
     record Lock(String name, long lease, @Answer(required = true) @Nullable String key) implements Acquire {
         @Override
+        public Effects effects() {
+            return Effects.onKeySpace(Change.POSSIBLE, true);
+        }
+
+        @Override
         public String says() {
             return "lock " + name + " with lease " + lease + (key == null ? "" : " → " + key);
         }
@@ -55,6 +62,11 @@ public sealed interface ElectionAction extends Action {
 
     @Name(UNLOCK)
     record Unlock(String name, String key) implements ElectionAction {
+        @Override
+        public Effects effects() {
+            return Effects.onKeySpace(Change.POSSIBLE, false);
+        }
+
         @Override
         public String says() {
             return "unlock " + key;
@@ -66,6 +78,11 @@ public sealed interface ElectionAction extends Action {
     record Campaign(String name, long lease, String value, @Answer(required = true) @Nullable String key,
             @Answer(required = true) long rev) implements Acquire {
         @Override
+        public Effects effects() {
+            return Effects.onKeySpace(Change.CERTAIN, true);
+        }
+
+        @Override
         public String says() {
             return "campaign in " + name + " with lease " + lease + " and value " + value
                     + (key == null ? "" : " → " + key + ", created at " + rev);
@@ -76,6 +93,11 @@ public sealed interface ElectionAction extends Action {
     @Name(PROCLAIM)
     record Proclaim(String name, String key, long rev, long lease, String value) implements ElectionAction {
         @Override
+        public Effects effects() {
+            return Effects.onKeySpace(Change.CERTAIN, false);
+        }
+
+        @Override
         public String says() {
             return "proclaim " + value + " as " + key + ", created at " + rev;
         }
@@ -85,8 +107,8 @@ public sealed interface ElectionAction extends Action {
     @Name(LEADER)
     record Leader(String name, @Answer(required = true) @Name("kv") @Nullable Seen seen) implements ElectionAction {
         @Override
-        public boolean readOnly() {
-            return true;
+        public Effects effects() {
+            return Effects.onKeySpace(Change.READ_ONLY, false);
         }
 
         @Override
@@ -103,8 +125,8 @@ public sealed interface ElectionAction extends Action {
         }
 
         @Override
-        public boolean readOnly() {
-            return true;
+        public Effects effects() {
+            return Effects.onNoKey(Subject.STREAM, true);
         }
 
         @Override
@@ -124,6 +146,11 @@ public sealed interface ElectionAction extends Action {
     /** Deletes the key, if it has this create revision, and succeeds in either case. */
     @Name(RESIGN)
     record Resign(String name, String key, long rev, long lease) implements ElectionAction {
+        @Override
+        public Effects effects() {
+            return Effects.onKeySpace(Change.POSSIBLE, false);
+        }
+
         @Override
         public String says() {
             return "resign as " + key + ", created at " + rev;

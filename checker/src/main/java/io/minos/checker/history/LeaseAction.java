@@ -1,10 +1,17 @@
 package io.minos.checker.history;
 
+import io.minos.checker.history.Effects.Change;
+import io.minos.checker.history.Effects.Subject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What is done with a lease. Ids are the client's choice as a rule, so that a grant of unknown outcome has a name all the same. */
 public sealed interface LeaseAction extends Action {
+    @Override
+    default Effects effects() {
+        return Effects.onNoKey(Subject.LEASE, this instanceof TimeToLive);
+    }
+
     /** 0 in a grant that leaves the choice to the server, until it is answered. */
     long lease();
 
@@ -54,11 +61,6 @@ public sealed interface LeaseAction extends Action {
         }
 
         @Override
-        public boolean readOnly() {
-            return true;
-        }
-
-        @Override
         public String says() {
             return "time to live of lease " + lease + (keys == null ? "" : granted == 0 ? " → it is gone"
                     : " → " + ttl + " of " + granted + " s" + (withKeys || !keys.isEmpty() ? ", keys " + keys : ""));
@@ -79,6 +81,11 @@ public sealed interface LeaseAction extends Action {
         @Override
         public String firstKey() {
             return key;
+        }
+
+        @Override
+        public Effects effects() {
+            return Effects.write(new Effects.Write(key, value, lease), Change.CERTAIN, null);
         }
 
         @Override

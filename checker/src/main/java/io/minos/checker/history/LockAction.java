@@ -1,5 +1,8 @@
 package io.minos.checker.history;
 
+import io.minos.checker.history.Effects.Change;
+import io.minos.checker.history.Effects.Subject;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +31,6 @@ public sealed interface LockAction extends Action {
     @Name(F.LOCK_TRY)
     record Try(String lock, String key, long lease, @Answer(required = true) boolean entered, @Answer(required = true) long create,
             @Answer(required = true) @Nullable Seen owner, @Answer @Nullable Long token) implements LockAction {
-
         public Try(String lock, String key, long lease, boolean entered, long create, @Nullable Seen owner) {
             this(lock, key, lease, entered, create, owner, null);
         }
@@ -39,6 +41,13 @@ public sealed interface LockAction extends Action {
         /** Whether the answer makes the contender the lock's owner. */
         public boolean owns() {
             return owner != null && owner.kv() != null && owner.kv().key().equals(key);
+        }
+
+        @Override
+        public Effects effects() {
+            Change change = entered || owner != null ? Change.of(entered) : Change.POSSIBLE;
+            return new Effects(Subject.KEYS, List.of(key), List.of(new Effects.Write(key, "", lease)), change, true,
+                    Effects.shown(owner), false);
         }
 
         @Override
@@ -54,6 +63,11 @@ public sealed interface LockAction extends Action {
     record Release(String key, @Answer(required = true) @Nullable Long deleted) implements LockAction {
         public Release(String key) {
             this(key, null);
+        }
+
+        @Override
+        public Effects effects() {
+            return Effects.write(new Effects.Write(key, null), Change.ofDeletion(deleted), null);
         }
 
         @Override
@@ -74,8 +88,8 @@ public sealed interface LockAction extends Action {
         }
 
         @Override
-        public boolean readOnly() {
-            return true;
+        public Effects effects() {
+            return Effects.read(key, seen);
         }
 
         @Override
@@ -98,6 +112,11 @@ public sealed interface LockAction extends Action {
             @Answer @Nullable Seen prev) implements LockAction {
         public GuardedWrite(String key, String value, String holder, long create, boolean fenced) {
             this(key, value, holder, create, fenced, null, null);
+        }
+
+        @Override
+        public Effects effects() {
+            return Effects.write(new Effects.Write(key, value), Change.of(succeeded), prev);
         }
 
         @Override

@@ -1,5 +1,7 @@
 package io.minos.checker.history;
 
+import io.minos.checker.history.Effects.Change;
+import io.minos.checker.history.Effects.Subject;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
@@ -16,12 +18,12 @@ public sealed interface ObjectAction extends Action {
 
     /** Returns whether its response shows the state of a key. */
     default boolean reads() {
-        return readOnly();
+        return effects().reads();
     }
 
     /** Returns whether it changes a key if it takes effect. */
     default boolean writes() {
-        return !readOnly();
+        return effects().isWrite();
     }
 
     @Override
@@ -51,13 +53,11 @@ public sealed interface ObjectAction extends Action {
         }
 
         @Override
-        public boolean readOnly() {
-            return ops.stream().allMatch(ListOp::isRead);
-        }
-
-        @Override
-        public boolean reads() {
-            return ops.stream().anyMatch(ListOp::isRead);
+        public Effects effects() {
+            List<Effects.Write> appends =
+                    ops.stream().filter(op -> !op.isRead()).map(op -> new Effects.Write(op.key(), op.append())).toList();
+            return new Effects(Subject.OBJECTS, keys(), appends, appends.isEmpty() ? Change.READ_ONLY : Change.CERTAIN,
+                    appends.size() < ops.size(), List.of(), false);
         }
 
         @Override
@@ -104,6 +104,11 @@ public sealed interface ObjectAction extends Action {
         }
 
         @Override
+        public Effects effects() {
+            return Effects.onObjects(keys(), Change.CERTAIN);
+        }
+
+        @Override
         public String says() {
             return "add " + delta + " to " + key;
         }
@@ -121,8 +126,8 @@ public sealed interface ObjectAction extends Action {
         }
 
         @Override
-        public boolean readOnly() {
-            return true;
+        public Effects effects() {
+            return Effects.onObjects(keys(), Change.READ_ONLY);
         }
 
         @Override
@@ -136,6 +141,11 @@ public sealed interface ObjectAction extends Action {
     record OpenAccounts(@Name("accounts") List<String> keys, long balance) implements ObjectAction {
         public OpenAccounts {
             keys = List.copyOf(keys);
+        }
+
+        @Override
+        public Effects effects() {
+            return Effects.onObjects(keys, Change.CERTAIN);
         }
 
         @Override
@@ -158,8 +168,8 @@ public sealed interface ObjectAction extends Action {
         }
 
         @Override
-        public boolean writes() {
-            return !Boolean.FALSE.equals(succeeded);
+        public Effects effects() {
+            return Effects.onObjects(keys(), Change.of(succeeded));
         }
 
         @Override
@@ -182,8 +192,8 @@ public sealed interface ObjectAction extends Action {
         }
 
         @Override
-        public boolean readOnly() {
-            return true;
+        public Effects effects() {
+            return Effects.onObjects(keys, Change.READ_ONLY);
         }
 
         @Override

@@ -56,8 +56,23 @@ public record Operation(
 
     /** Whether a client asked it in the course of the load: what administers goes past the faults, and final reads come after them. A call that blocks says nothing about the service. */
     public boolean ofLoad() {
-        return !(f.equals(F.WATCH) || f.equals(F.FINAL_READ) || action instanceof Action.Administration
-                || action instanceof ElectionAction.Acquire || action instanceof ElectionAction.Observe);
+        Effects effects = effects();
+        return !f.equals(F.FINAL_READ) && effects.subject() != Effects.Subject.CLUSTER && !effects.blocks();
+    }
+
+    /** Returns what the operation does if it takes effect. */
+    public Effects effects() {
+        return action.effects();
+    }
+
+    /** Returns whether the operation may have changed a key, by its outcome and its response. */
+    public boolean mayHaveChanged() {
+        return !failed() && effects().mayChange();
+    }
+
+    /** Returns whether the operation certainly changed a key. */
+    public boolean didChange() {
+        return ok() && effects().change() == Effects.Change.CERTAIN;
     }
 
     /** {@code header.revision} of the answer; 0 when not known. */

@@ -178,6 +178,19 @@ class ValueJsonTest {
         assertThat(History.of(List.of(event(0, Event.Type.INVOKE, f, asked), event(1, Event.Type.OK, f, told))).operations().get(0).says()).isEqualTo(tells);
     }
 
+    @ParameterizedTest
+    @MethodSource("operations")
+    void an_operation_states_its_effects(String f, Action asked, String asks, Action told, String tells, String json) {
+        assertThat(asked.effects().subject() != Effects.Subject.UNKNOWN).as(f + " states its effects")
+                .isEqualTo(!(asked instanceof Action.Other));
+        assertThat(asked.effects().shown()).as("what a request shows").isEmpty();
+        assertThat(told.effects().subject()).isEqualTo(asked.effects().subject());
+        assertThat(asked.effects().change() == Effects.Change.READ_ONLY).isEqualTo(asked.readOnly());
+        if (told.effects().mayChange()) {
+            assertThat(asked.effects().mayChange()).as("a request that did change a key may change one").isTrue();
+        }
+    }
+
     @Test
     void no_action_is_missing_above() {
         assertThat(operations().stream().<Class<?>>map(row -> row.get()[1].getClass())).containsAll(EveryActionTest.actions().toList());

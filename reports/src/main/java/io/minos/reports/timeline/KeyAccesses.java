@@ -2,6 +2,7 @@ package io.minos.reports.timeline;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.ApiCall;
+import io.minos.checker.history.Effects;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
@@ -103,16 +104,15 @@ final class KeyAccesses {
             new ApiAccesses(this, call, revision).addAll();
         } else if (action instanceof LockAction lock) {
             lock(lock);
-        } else if (action instanceof ObjectAction object) {
-            object(object);
+        } else if (action instanceof ObjectAction.ListTxn txn) {
+            lists(txn);
+        } else {
+            Effects effects = action.effects();
+            effects.keys().forEach(key -> add(effects.isWrite() ? OTHER : NAMES, key, null, 0));
         }
     }
 
-    private void object(ObjectAction action) {
-        if (!(action instanceof ObjectAction.ListTxn txn)) {
-            action.keys().forEach(key -> add(action.writes() ? OTHER : NAMES, key, null, 0));
-            return;
-        }
+    private void lists(ObjectAction.ListTxn txn) {
         Iterator<ObjectAction.Elements> lists = txn.lists() == null ? Collections.emptyIterator() : txn.lists().iterator();
         for (ObjectAction.ListOp op : txn.ops()) {
             if (op.isRead()) {

@@ -3,17 +3,12 @@ package io.minos.checker.internal.evidence;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.ApiCall;
-import io.minos.checker.history.ElectionAction;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
-import io.minos.checker.history.LockAction;
-import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Operation;
-import io.minos.checker.internal.facts.Changes;
 import io.minos.checker.internal.facts.ForeignWrites;
 import io.minos.checker.internal.facts.RunOrigin;
-import io.minos.checker.internal.facts.Told;
 import io.minos.checker.verdict.Anomaly;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,16 +45,11 @@ record LoadRequests(List<Operation> all, Map<String, List<Operation>> byWorkload
 
     /** Returns whether the operation was answered and changed a key. A failed comparison is answered, and changes nothing. */
     static boolean wrote(Operation operation) {
-        return operation.ok() && (operation.action() instanceof ObjectAction object ? object.writes()
-                : operation.action() instanceof ApiCall call ? call.madeRevision()
-                : Changes.mayMakeRevision(operation));
+        return operation.ok() && operation.effects().isWrite();
     }
 
     /** Returns whether the operation was answered and shows the state of a key. */
     static boolean read(Operation operation) {
-        Action action = operation.action();
-        return operation.ok() && (action instanceof Action.Txn txn ? txn.reads() : action instanceof ObjectAction object ? object.reads()
-                : action instanceof ApiCall || action instanceof ElectionAction ? action.readOnly()
-                : action instanceof LockAction.Try || Told.isOfKeys(action) && Changes.requested(operation).isEmpty());
+        return operation.ok() && operation.effects().reads();
     }
 }

@@ -1,11 +1,7 @@
 package io.minos.checker.internal.facts;
 
 import io.minos.checker.history.Action;
-import io.minos.checker.history.ApiCall;
-import io.minos.checker.history.ElectionAction;
 import io.minos.checker.history.History;
-import io.minos.checker.history.LeaseAction;
-import io.minos.checker.history.LockAction;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Sorted;
 import java.util.ArrayList;
@@ -57,9 +53,7 @@ public final class Told {
 
     /** Returns whether the request reads or changes keys. */
     public static boolean isOfKeys(Action action) {
-        if (action instanceof ApiCall call) return !call.rpc().startsWith("Lease");
-        if (action instanceof ElectionAction) return !(action instanceof ElectionAction.Observe);
-        return action instanceof Action.OfKey || action instanceof Action.Txn || action instanceof Action.Range || action instanceof Action.ReadAt || action instanceof LeaseAction.Put || action instanceof LockAction;
+        return action.effects().isOfKeys();
     }
 
     /** All that {@linkplain #tells tell}, in order of invocation. */

@@ -1,9 +1,8 @@
 package io.minos.checker.internal.facts;
 
-import io.minos.checker.history.Action;
+import io.minos.checker.history.Effects;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Kv;
-import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Operation;
 import io.minos.checker.model.Footprint.Fact;
 import java.util.ArrayList;
@@ -26,18 +25,9 @@ public final class WrittenValues {
 
     private WrittenValues(History history) {
         for (Operation operation : history.operations()) {
-            if (operation.action() instanceof Action.Txn txn) {
-                for (Action.Micro micro : txn.micros()) {
-                    if (micro instanceof Action.Micro.Write write) add(write.key(), write.value(), operation);
-                }
-            } else if (operation.action() instanceof ObjectAction object) {
-                objects.addAll(object.keys());
-                if (object instanceof ObjectAction.ListTxn txn) {
-                    txn.ops().stream().filter(op -> !op.isRead()).forEach(op -> add(op.key(), op.append(), operation));
-                }
-            } else {
-                Changes.requested(operation).forEach(change -> add(change.key(), change.value(), operation));
-            }
+            Effects effects = operation.effects();
+            if (effects.subject() == Effects.Subject.OBJECTS) objects.addAll(effects.keys());
+            effects.writes().forEach(write -> add(write.key(), write.value(), operation));
         }
     }
 

@@ -5,13 +5,13 @@ import io.minos.checker.history.Action;
 import io.minos.checker.history.Action.Administration;
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.AuthCall;
+import io.minos.checker.history.Effects;
 import io.minos.checker.history.ElectionAction;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
 import io.minos.checker.history.MaintenanceAction;
-import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Operation;
 import io.minos.checker.internal.etcd.auth.AuthResponses;
 import io.minos.checker.internal.facts.Told;
@@ -50,7 +50,7 @@ final class ImpossibleErrors {
 
     private static boolean isPossible(Action request, String error) {
         if (request instanceof ApiCall || request instanceof Action.Watch || request instanceof Action.Other
-                || request instanceof ObjectAction) {
+                || request.effects().subject() == Effects.Subject.OBJECTS) {
             return true; // The first two have checks of their own, and the others are no calls of etcd.
         } else if (request instanceof AuthCall call) {
             boolean namesRevision = call.request().has("revision") || call.request().has("start_revision");

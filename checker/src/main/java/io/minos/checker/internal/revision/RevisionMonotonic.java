@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.check.Check;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Action;
-import io.minos.checker.history.ApiCall;
+import io.minos.checker.history.Effects;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
@@ -119,8 +119,9 @@ public final class RevisionMonotonic implements Check {
 
     private static boolean isLinearizable(Operation operation) {
         Action action = operation.action();
-        boolean ordered = Told.isOfKeys(action) || action instanceof Action.Compact || action instanceof LeaseAction.Grant || action instanceof LeaseAction.Revoke
-                || action instanceof ApiCall;
+        Effects effects = action.effects();
+        boolean ordered = effects.isOfKeys() || effects.subject() == Effects.Subject.REVISIONS
+                || effects.subject() == Effects.Subject.LEASE && !(action instanceof LeaseAction.KeepAlive) && !action.readOnly();
         return operation.ok() && operation.revision() != 0 && ordered && !action.serializable();
     }
 

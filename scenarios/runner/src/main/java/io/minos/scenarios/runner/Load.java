@@ -2,12 +2,6 @@ package io.minos.scenarios.runner;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.minos.checker.history.Action;
-import io.minos.checker.history.ApiCall;
-import io.minos.checker.history.ElectionAction;
-import io.minos.checker.history.LeaseAction;
-import io.minos.checker.history.LockAction;
-import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Recorder;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
@@ -123,17 +117,11 @@ final class Load implements AutoCloseable {
             return;
         }
         progress.completed(outcome);
-        wrote |= resumed.contains(completion.by()) && outcome.success().map(Answer::told).filter(Load::isWrite).isPresent();
+        wrote |= resumed.contains(completion.by()) && outcome.success().map(Answer::told).filter(response -> response.effects().isWrite()).isPresent();
         if (working.contains(completion.by())) {
             gauge.ended(completion.nanos(), outcome);
         }
         plan.ended(completion.by(), completion.operation(), outcome, System.nanoTime());
-    }
-
-    private static boolean isWrite(Action response) {
-        return response instanceof Action.Write || response instanceof LeaseAction.Put || response instanceof LockAction.Try attempt && attempt.entered()
-                || response instanceof Action.Txn txn && txn.writes() || response instanceof ObjectAction object && object.writes()
-                || response instanceof ApiCall call && call.madeRevision() || response instanceof ElectionAction service && service.writes();
     }
 
     void finish() throws InterruptedException {

@@ -10,6 +10,7 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.facts.Changes;
 import io.minos.checker.internal.logs.RaftLogs;
 import io.minos.checker.internal.response.ListedAttributes;
 import io.minos.checker.linear.Budget;
@@ -142,12 +143,12 @@ public final class Members implements Check {
                     .mapToLong(Event::index).max();
             return exited.isPresent() && history.operations().stream().noneMatch(write -> write.ok()
                     && write.index() > exited.getAsLong() && write.completed() < list.index()
-                    && Objects.equals(write.node(), list.node()) && goesThroughTheLog(write.action()));
+                    && Objects.equals(write.node(), list.node()) && goesThroughTheLog(write));
         }
 
-        private static boolean goesThroughTheLog(Action action) {
-            return action instanceof Action.OfKey && !(action instanceof Action.Read)
-                    || action instanceof Action.Txn txn && txn.writes() || action instanceof Administration.MemberAdd
+        private static boolean goesThroughTheLog(Operation operation) {
+            Action action = operation.action();
+            return !Changes.requested(operation).isEmpty() || action instanceof Administration.MemberAdd
                     || action instanceof Administration.MemberRemove || action instanceof Administration.MemberPromote;
         }
 

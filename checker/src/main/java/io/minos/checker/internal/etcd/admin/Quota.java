@@ -6,6 +6,7 @@ import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Action.Administration;
 import io.minos.checker.history.ApiCall;
+import io.minos.checker.history.Effects;
 import io.minos.checker.history.ElectionAction;
 import io.minos.checker.history.History;
 import io.minos.checker.history.LeaseAction;
@@ -95,10 +96,10 @@ public final class Quota implements Check {
         Action action = operation.action();
         if (action instanceof ApiCall call) return takesSpace(call);
         if (action instanceof ElectionAction.Acquire || action instanceof ElectionAction.Proclaim) return true;
-        if (action instanceof Action.Cas cas) return !Boolean.FALSE.equals(cas.succeeded());
-        if (action instanceof LockAction.Try attempt) return attempt.entered();
-        if (action instanceof LockAction.GuardedWrite write) return !Boolean.FALSE.equals(write.succeeded());
-        return action instanceof Action.Write || action instanceof LeaseAction.Grant || action instanceof LeaseAction.Put || action instanceof Action.Txn txn && txn.micros().stream().anyMatch(Action.Micro.Write.class::isInstance);
+        if (action instanceof LockAction.Try attempt) return attempt.entered(); // A later attempt only reads.
+        Effects effects = action.effects();
+        return action instanceof LeaseAction.Grant || effects.isOfKeys() && effects.mayChange()
+                && effects.writes().stream().anyMatch(write -> write.value() != null);
     }
 
     /** etcd's quota does not count a put in a nested transaction (quota.go, costTxn), so that is left undecided. */
