@@ -1,5 +1,6 @@
 package io.minos.scenarios.cluster;
 
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.scenario.Connections;
@@ -84,7 +85,12 @@ public record ClusterSpec(StoreProgram program, Scenario.Cluster cluster, Path d
     /** Returns false if this kind needs devices, a spare node or a name server, and the cluster is made without. */
     public boolean isPreparedFor(FaultKind kind) {
         return kind.needsDevices() ? faults.stream().anyMatch(FaultKind::needsDevices)
-                : faults.contains(kind) || (kind != FaultKind.MEMBER_ADD_LEARNER && kind != FaultKind.DNS_FAILURE);
+                : Stream.of(Capability.SPARE_NODE, Capability.NAMES).filter(kind.needs()::contains).allMatch(this::needs);
+    }
+
+    /** Returns whether one of the run's faults needs this capability. */
+    boolean needs(Capability capability) {
+        return faults.stream().anyMatch(kind -> kind.needs().contains(capability));
     }
 
     List<String> backends() {

@@ -2,8 +2,8 @@ package io.minos.scenarios.cluster;
 
 import io.minos.checker.internal.RunPlace;
 import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.cluster.Packets;
-import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.NameServer;
 import io.minos.nemesis.network.NamespaceNetwork;
@@ -44,7 +44,7 @@ final class InNamespaces extends LocalNodes {
             }
             made = Namespaces.open(names.size());
             namespaces = made;
-            boolean byName = spec.faults().contains(FaultKind.DNS_FAILURE);
+            boolean byName = spec.needs(Capability.NAMES);
             if (byName) {
                 serveNames();
             }

@@ -1,6 +1,7 @@
 package io.minos.scenarios.cluster;
 
 import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.NodeDisks;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.network.Fabric;
@@ -40,7 +41,7 @@ abstract class LocalNodes implements Placement {
     LocalNodes(ClusterSpec spec) throws IOException {
         this.spec = spec;
         names = Stream.concat(spec.founders().stream(), Stream.of("n" + (spec.cluster().nodes() + 1))
-                .filter(spare -> spec.faults().contains(FaultKind.MEMBER_ADD_LEARNER))).toList();
+                .filter(spare -> spec.needs(Capability.SPARE_NODE))).toList();
         directory = spec.directory().resolve("disks");
         disks = NodeDisks.open(directory, names, spec.cluster().diskBytes(),
                 spec.faults().stream().anyMatch(FaultKind::needsDevices));

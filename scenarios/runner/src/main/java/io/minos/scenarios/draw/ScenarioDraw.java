@@ -147,7 +147,7 @@ public final class ScenarioDraw {
         List<FaultSpec> faults = new ArrayList<>(versions.upgrades(Dice.of(seed, "versions"), setup));
         if (!faults.isEmpty()) {
             // A member that joins would run the first version, which an upgraded cluster may refuse.
-            allowed = allowed.stream().filter(recipe -> recipe.role() != FaultRecipe.Role.EXCLUSIVE).toList();
+            allowed = allowed.stream().filter(recipe -> !recipe.isExclusive()).toList();
         }
         if (!sweeps && (nodes == USUAL_NODES || subject.hasBackends())) {
             duration = duration.plus(start.multipliedBy(LOAD_PER_START)).plus(churns ? LeaderChurn.EXTRA_LOAD : Duration.ZERO);

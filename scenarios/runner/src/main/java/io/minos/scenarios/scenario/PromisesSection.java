@@ -25,7 +25,9 @@ final class PromisesSection {
     private static final String EXCEPT = "except";
     private static final String SETTLE = "settle";
     private static final String DETECTS = "detects";
-    private static final List<String> DAMAGING = List.of("bit-flip", "torn-end", "wipe");
+    private static final List<String> DAMAGING = Stream.of(FaultKind.values())
+            .filter(kind -> kind.parameters().stream().anyMatch(parameter -> parameter.name().equals("files")))
+            .map(FaultKind::text).sorted().toList();
     private static final Duration SETTLE_MAX = Duration.ofHours(1);
 
     private PromisesSection() {}
