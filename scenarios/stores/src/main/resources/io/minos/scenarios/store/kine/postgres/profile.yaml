@@ -1,0 +1,25 @@
+# kine on PostgreSQL.
+wal: postgres/pg_wal/0*
+guarantees: {sparseRevisions: true}
+
+settings:
+  imposed:
+    compact-min-retain: 0
+    watch-progress-notify-interval: 500ms
+    log-format: json
+    # These keep the server within a node's small disk, and leave nothing in shared memory when it is killed.
+    backend.shared_buffers: 16MB
+    backend.max_wal_size: 32MB
+    backend.min_wal_size: 4MB
+    backend.dynamic_shared_memory_type: mmap
+  draw:
+    - datastore-max-open-connections: ['', 4]
+    - poll-batch-size: ['', 5]
+    - client.plain-puts: [false]
+
+logs:
+  crashes:
+    - {kind: panic, message: '(?:\[(?<process>\d+))?\] PANIC:  '}
+    - {kind: fatal, message: '\] LOG:  .* was terminated by signal (4|6|7|8|11)\b'}
+  # A server process logs its panic, and the postmaster then logs that this process has aborted.
+  repeatsCrash: ['\(PID (?<process>\d+)\) was terminated by signal 6\b']

@@ -1,0 +1,12 @@
+# The API server. Its guarantees, its write-ahead log and further settings are those of its backend.
+time: {start: 2s}
+
+settings:
+  imposed: {disable-admission-plugins: NamespaceLifecycle, endpoint-reconciler-type: none, etcd-compaction-interval: 5s}
+  draw:
+    - etcd-compaction-interval: [1s, 5s, 5m]
+    - watch-cache: [true, true, true, false]
+
+logs:
+  from: [etcd, reference, kine/postgres]
+  routineTraces: true

@@ -1,0 +1,42 @@
+# Valkey shares this profile, except for the known bugs and the terms.
+store: redis
+guarantees:
+  reads: eventual
+  durable: false
+  notJudged: [revision, serializable-reads, durability]
+
+settings:
+  draw:
+    - appendfsync: [always, everysec]
+    - repl-backlog-size: ['', 16kb]
+    - repl-diskless-sync: ['yes', 'no']
+    - auto-aof-rewrite-min-size: ['', 16kb]
+
+logs:
+  crashReport: ['REDIS BUG REPORT START']
+  noSpace: ['(?i)MISCONF']
+  roleChange: ['(?i)switch-master|MASTER MODE|REPLICAOF|Full resync']
+  snapshotInstalled: ['REPLICA sync: Finished with success']
+
+circumstances:
+  power-cut: {faults: [power-cut]}
+
+knownBugs:
+  - name: Redis issue 5177
+    link: https://github.com/redis/redis/issues/5177
+    what: after a power cut, the append-only file ends in zeros, and the server exits at every start
+    versions: [4.0 to 8.4.99]
+    symptoms: [recovery/no-writes, recovery/node-down]
+    words: 'Bad file format reading the append only file'
+    after: power-cut
+
+terms:
+  leader: master
+  requests: {read: GET, write: SET, add: SET, delete: DEL, txn: MULTI … EXEC, range: a script with KEYS,
+    members: a script with KEYS, final-read: a script with KEYS}
+  notation: >-
+    Each node is a server and a Sentinel, and a fault hits both. A client asks the Sentinel of its node for the master
+    and sends its command there, inside `MULTI` … `EXEC` and without `WAIT`.
+  caveat: >-
+    **This may be documented behaviour.** The run demanded linearizability, but Redis replicates asynchronously, so a
+    failover can lose acknowledged writes.

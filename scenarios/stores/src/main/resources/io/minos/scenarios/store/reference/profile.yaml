@@ -1,0 +1,32 @@
+wal: member/wal/*.cq4
+guarantees:
+  detects: {wipe: ['*'], bit-flip: [member/wal/*.cq4]}
+time: {start: 1s, electionTimeoutFlag: election-timeout}
+
+settings:
+  optional: true
+  imposed: {experimental-watch-progress-notify-interval: 500ms, snapshot-count: 200, experimental-snapshot-catchup-entries: 300}
+  forUsers: {bcrypt-cost: 4}
+  longLog: {snapshot-count: 1000}
+  slowReclaim: {experimental-compaction-batch-limit: 1}
+  # The node has etcd's flags for Raft, and none of those for its database.
+  draw:
+    - heartbeat-interval: [30, 50, 50, 50, 100]
+      election-timeout: [300, 500, 500, 500, 1000]
+    - snapshot-count: [20, 50, 200, 1000, 100000, 5, 2, 2]
+      experimental-snapshot-catchup-entries: [5, 100, 1, 20, 1000, 1, 1, 1]
+    - pre-vote: [true, false]
+    - strict-reconfig-check: [false, false, false, false, true]
+    - experimental-watch-progress-notify-interval: [100ms, 500ms]
+
+logs:
+  from: [etcd]
+  routineTraces: false
+  crashes:
+    # The node logs this for an exception that ends it, such as a broken invariant.
+    - {kind: fatal, message: ' ERROR .* cannot go on, it stops at once: ', evenAtStart: true}
+  snapshotInstalled: ['received a snapshot at index']
+  # The line has an arrow, which a reader of bytes does not know.
+  elected: ['\bterm=(?<term>\d+) [A-Z_]+[^A-Z ]+LEADER\b']
+
+terms: {from: [etcd]}
