@@ -3,12 +3,12 @@ package io.minos.scenarios.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.scenarios.bench.mutation.TrueRuns;
+import io.minos.scenarios.cli.internal.CommandLineEnvironment;
+import io.minos.scenarios.internal.run.Destination;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -25,9 +25,9 @@ class BenchMutationsCommandTest {
     @Test
     void every_mutation_of_a_recorded_maelstrom_run_with_timeouts_is_invalid() throws IOException {
         String run = directory.resolve("run").toString();
-        List<String> record = TrueRuns.all("etcd", directory).stream().filter(command -> command.name().equals("maelstrom kafka, partitioned"))
-                .findFirst().orElseThrow().arguments();
-        assertThat(minos(Stream.concat(record.stream(), Stream.of("--seed", "1", "--out", run)).toArray(String[]::new))).as("%s", output).isZero();
+        assertThat(TrueRuns.planned(CommandLineEnvironment.INSTANCE, "etcd", directory).get("maelstrom kafka, partitioned")
+                .apply(1).perform(Destination.empty(Path.of(run)), new PrintWriter(output, true)).exitCode())
+                .as("%s", output).isZero();
 
         assertThat(minos("bench", "mutations", run)).as("%s", output).isZero();
 

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.scenarios.internal.run.CampaignRuns;
+import io.minos.scenarios.internal.run.RunSeries;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.suite.Shard;
 import io.minos.scenarios.suite.Suite;
@@ -98,7 +100,7 @@ class CampaignCommandTest {
     }
 
     private int campaign(Shard shard, String name) {
-        return CampaignCommand.perform(suite, shard, directory.resolve(name), Optional.empty(), this::fake, new PrintWriter(out, true));
+        return CampaignRuns.perform(suite, shard, directory.resolve(name), Optional.empty(), this::fake, new PrintWriter(out, true));
     }
 
     private int merge(String... arguments) {
@@ -163,7 +165,7 @@ class CampaignCommandTest {
 
     @Test
     void what_does_not_fit_into_the_time_is_missing() {
-        assertThat(CampaignCommand.perform(suite, Shard.WHOLE, directory.resolve("out"), Optional.of(Duration.ofSeconds(30)), this::fake, new PrintWriter(out, true))).isEqualTo(2);
+        assertThat(CampaignRuns.perform(suite, Shard.WHOLE, directory.resolve("out"), Optional.of(Duration.ofSeconds(30)), this::fake, new PrintWriter(out, true))).isEqualTo(2);
         assertThat(performed).isEmpty();
         assertThat(out.toString()).contains("MISSING: 8 runs: 8 missing");
     }

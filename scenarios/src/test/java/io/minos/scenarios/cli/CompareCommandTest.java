@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.minos.scenarios.cli.internal.CommandLineEnvironment;
+import io.minos.scenarios.internal.run.RunsInTurn;
 import io.minos.scenarios.scenario.SeedRange;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -119,7 +121,8 @@ class CompareCommandTest {
 
     @Test
     void both_targets_are_run_in_turn_with_the_same_seeds() {
-        List<RunsInTurn.Part> runs = new RunsInTurn(List.of("reference", "reference"), List.of("smoke"), SeedRange.parse("1..3"), null).planned();
+        List<RunsInTurn.Part> runs = new RunsInTurn(List.of("reference", "reference"), List.of("smoke"), SeedRange.parse("1..3"), null)
+                .planned(CommandLineEnvironment.INSTANCE);
 
         assertThat(runs).extracting(RunsInTurn.Part::name).containsExactly("a/smoke-1", "b/smoke-1", "b/smoke-2", "a/smoke-2", "a/smoke-3", "b/smoke-3");
     }

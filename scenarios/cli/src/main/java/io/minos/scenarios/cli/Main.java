@@ -1,7 +1,30 @@
 package io.minos.scenarios.cli;
 
-import io.minos.checker.history.HarnessFailure;
+import io.minos.scenarios.cli.internal.bench.BenchCommand;
+import io.minos.scenarios.cli.internal.check.CheckCommand;
+import io.minos.scenarios.cli.internal.maelstrom.MaelstromCommand;
+import io.minos.scenarios.cli.internal.results.CompareCommand;
+import io.minos.scenarios.cli.internal.results.GateCommand;
+import io.minos.scenarios.cli.internal.results.ServeCommand;
+import io.minos.scenarios.cli.internal.run.CampaignCommand;
+import io.minos.scenarios.cli.internal.run.HuntCommand;
+import io.minos.scenarios.cli.internal.run.MergeCommand;
+import io.minos.scenarios.cli.internal.run.RecheckCommand;
+import io.minos.scenarios.cli.internal.run.RunCommand;
+import io.minos.scenarios.cli.internal.run.ShrinkRunCommand;
+import io.minos.scenarios.cli.internal.setup.DoctorCommand;
+import io.minos.scenarios.cli.internal.setup.FaultsCommand;
+import io.minos.scenarios.cli.internal.setup.InitCommand;
+import io.minos.scenarios.cli.internal.setup.ScenariosCommand;
+import io.minos.scenarios.cli.internal.setup.TargetsCommand;
+import io.minos.scenarios.cli.internal.sim.SimCommand;
 import io.minos.scenarios.installation.Version;
+import io.minos.scenarios.internal.console.Console;
+import io.minos.scenarios.internal.console.ExitCodes;
+import io.minos.scenarios.internal.console.FailureLog;
+import io.minos.scenarios.internal.console.LauncherProcess;
+import io.minos.scenarios.internal.console.PlainText;
+import io.minos.scenarios.internal.console.ProgressLine;
 import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.PrintWriter;
@@ -38,8 +61,8 @@ import picocli.CommandLine.Spec;
             "Exit codes: 0 valid, 1 invalid, 2 unknown, 254 usage error, 255 harness error."
         })
 public final class Main implements Runnable {
-    static final int USAGE = 254;
-    static final int HARNESS_FAILED = 255;
+    static final int USAGE = ExitCodes.USAGE;
+    static final int HARNESS_FAILED = ExitCodes.HARNESS_FAILED;
 
     @Spec
     private CommandSpec spec;
@@ -55,6 +78,7 @@ public final class Main implements Runnable {
         System.setProperty("logback.configurationFile", "minos-logback.xml");
         Locale.setDefault(Locale.ROOT); // figures and names are the same everywhere, those of the libraries too
         LauncherProcess.follow();
+        ProgressLine.useConsole();
         PrintWriter out = Console.on(System.out);
         PrintWriter err = Console.on(System.err);
         int code = execute(args, out, err);
@@ -147,7 +171,7 @@ public final class Main implements Runnable {
 
     private static int failed(Throwable e, CommandLine command) {
         return e instanceof ScenarioException ? ended(command, withOption(e.getMessage(), command), USAGE)
-                : ended(command, (e instanceof HarnessFailure ? "" : "the harness failed: ") + FailureLog.line(e), HARNESS_FAILED);
+                : ended(command, FailureLog.complaint(e), HARNESS_FAILED);
     }
 
     @Override

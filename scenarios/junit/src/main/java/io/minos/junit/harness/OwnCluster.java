@@ -18,6 +18,8 @@ import io.minos.reports.Reports;
 import io.minos.scenarios.cluster.ClusterSpec;
 import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.installation.Version;
+import io.minos.scenarios.internal.run.Interrupts;
+import io.minos.scenarios.internal.run.RunRequest;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.plan.Place;
@@ -64,10 +66,10 @@ final class OwnCluster implements DrivenCluster {
 
     OwnCluster(Installation installation, ClusterPlan plan, Path directory) throws IOException {
         this.directory = directory;
-        seed = plan.seed().orElseGet(Wishes::newSeed);
+        seed = plan.seed().orElseGet(RunRequest::freshSeed);
         again = plan.name() + " with seed(" + seed + ")";
         var random = new SplittableRandom(seed);
-        StoreProgram program = installation.program(plan.target(), plan.mutant());
+        StoreProgram program = installation.planting(plan.mutant()).program(plan.target());
         var spec = new ClusterSpec(program, cluster(plan), directory.resolve(RunLogs.NODES), Optional.empty(), random.split(), declared(plan), false);
         Offer offer = Plan.offer(plan.name(), spec.cluster(), program, true);
         spec.faults().forEach(kind -> Plan.require(kind, offer));
@@ -158,7 +160,7 @@ final class OwnCluster implements DrivenCluster {
     @Override
     public Judged judge() throws IOException, InterruptedException {
         callers.end();
-        Judgement judgement = run.end(nemesis::healAll, TIMEOUT, keys.prefixes(), VerdictText.TIME_PER_CHECK);
+        Judgement judgement = run.end(nemesis::healAll, TIMEOUT, keys.prefixes(), RunRequest.TIME_PER_CHECK);
         return VerdictText.of(judgement, directory, "again   " + again);
     }
 

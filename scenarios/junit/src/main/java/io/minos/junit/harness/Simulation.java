@@ -6,6 +6,7 @@ import io.minos.junit.port.RunPlan;
 import io.minos.node.mutant.Mutant;
 import io.minos.node.mutant.Planted;
 import io.minos.scenarios.installation.Version;
+import io.minos.scenarios.internal.run.RunRequest;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.sim.Played;
@@ -43,7 +44,7 @@ final class Simulation {
 
     Judged perform(Path directory) throws Exception {
         LongFunction<SimulatedScenario> scenarios = scenarios();
-        long first = wishes.seed().or(() -> named().flatMap(scenario -> scenario.scenario().seed().stream().boxed().findFirst())).orElseGet(Wishes::newSeed);
+        long first = wishes.seed().or(() -> named().flatMap(scenario -> scenario.scenario().seed().stream().boxed().findFirst())).orElseGet(RunRequest::freshSeed);
         long last = first + wishes.seeds() - 1;
         wishes.mutant().ifPresent(Installation::requireMutant);
         try (Planted bug = wishes.mutant().flatMap(Mutant::find).map(Planted::plant).orElse(null)) {
@@ -85,10 +86,12 @@ final class Simulation {
 
     /** Plays the seed once more, for its history and its reports. */
     private Judged failure(Played played, Path directory) throws Exception {
-        Again again = installation.again("sim", wishes.mutant()).with(wishes.scenario()).with("--seconds-simulated", wishes.overrides().duration().map(Simulation::seconds))
-                .with("--nodes", wishes.plan().of("nodes")).with("--rate", wishes.plan().of("rate")).with("--seed", Optional.of(played.seed()));
-        var origin = new SimulationDirectory.Origin(again.text(), Version.MINOS, VerdictText.TIME_PER_CHECK);
-        return VerdictText.of(SimulationDirectory.write(directory, played, SimulatedRun::play, origin), directory, "again   " + again.text());
+        String again = installation.planting(wishes.mutant()).line("sim", wishes.scenario().orElse(null))
+                .with("--seconds-simulated", wishes.overrides().duration().map(Simulation::seconds).orElse(null))
+                .with("--nodes", wishes.plan().of("nodes").orElse(null))
+                .with("--rate", wishes.plan().of("rate").orElse(null)).with("--seed", played.seed()).toString();
+        var origin = new SimulationDirectory.Origin(again, Version.MINOS, RunRequest.TIME_PER_CHECK);
+        return VerdictText.of(SimulationDirectory.write(directory, played, SimulatedRun::play, origin), directory, "again   " + again);
     }
 
     private static double seconds(Duration duration) {

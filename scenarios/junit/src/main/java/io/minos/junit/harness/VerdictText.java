@@ -12,15 +12,12 @@ import io.minos.reports.text.AnomalyText;
 import io.minos.reports.text.Demand;
 import io.minos.reports.text.PreludeText;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** What a failed test says: the verdict, the promise, the counterexample, and how to see it again. */
 final class VerdictText {
-    static final Duration TIME_PER_CHECK = Duration.ofSeconds(60);
-
     private VerdictText() {}
 
     /** @param again a line that says how to do it again */

@@ -4,19 +4,12 @@ import io.minos.junit.port.RunPlan;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
 /** What a test says of its run, in the harness's types. */
 record Wishes(RunPlan plan) {
-    private static final int SEED_BOUND = 1_000_000_000;
-
-    static long newSeed() {
-        return new SecureRandom().nextInt(SEED_BOUND);
-    }
-
     Optional<String> scenario() {
         return plan.of("scenario");
     }

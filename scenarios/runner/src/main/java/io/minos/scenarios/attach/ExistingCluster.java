@@ -61,6 +61,8 @@ import org.jspecify.annotations.Nullable;
  * that it is gone some time later even if nobody can delete it any more. Nothing is started, stopped, compacted or looked at that is not the run's. Thread-safe.
  */
 public class ExistingCluster implements SystemUnderTest {
+    /** The store's name in messages and in the run's facts. */
+    public static final String STORE = "etcd";
     private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     /** Beyond twice the run's length: for a load that is prolonged, for nodes that come back slowly, and for judging. */
@@ -168,7 +170,7 @@ public class ExistingCluster implements SystemUnderTest {
     @Override
     public Map<String, String> facts() {
         Map<String, String> facts = new LinkedHashMap<>();
-        facts.put("target", "etcd");
+        facts.put("target", STORE);
         facts.put("targetVersion", members.versions().get(0));
         if (members.versions().size() > 1) {
             facts.put(Provenance.MIXED_VERSIONS, "true");

@@ -1,14 +1,31 @@
 package io.minos.scenarios.bench.mutation;
 
 import io.minos.reports.RunFacts;
+import io.minos.scenarios.installation.Launcher;
+import io.minos.scenarios.internal.run.MaelstromFront;
+import io.minos.scenarios.internal.run.MaelstromSession;
+import io.minos.scenarios.internal.run.RunEnvironment;
+import io.minos.scenarios.internal.run.RunRequest;
+import io.minos.scenarios.internal.run.RunSeries;
+import io.minos.scenarios.maelstrom.cluster.MaelstromProgram;
+import io.minos.scenarios.maelstrom.cluster.RandomPartitions;
+import io.minos.scenarios.maelstrom.network.Weather;
+import io.minos.scenarios.maelstrom.workload.WorkloadOptions;
 import io.minos.scenarios.maelstrom.workload.Workloads;
+import io.minos.scenarios.scenario.Template;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The runs that record true histories of real processes: of each store and each Maelstrom workload, with and without timeouts. */
 public final class TrueRuns {
@@ -40,6 +57,9 @@ public final class TrueRuns {
     /** @param arguments of {@code minos}, without {@code --out} and {@code --seed} */
     public record Command(String name, List<String> arguments) {}
 
+    /** @param run creates the run that the command performs, for a seed */
+    private record Recipe(Command command, LongFunction<RunSeries.Part> run) {}
+
     private TrueRuns() {}
 
     /**
@@ -47,7 +67,19 @@ public final class TrueRuns {
      * @param directory for the scenario files
      */
     public static List<Command> all(String etcd, Path directory) throws IOException {
-        List<Command> commands = new ArrayList<>();
+        return recipes(new RunEnvironment() {}, etcd, directory).stream().map(Recipe::command).toList();
+    }
+
+    /** Returns the runs of {@link #all} by their names. Each is planned when it is given its seed. */
+    public static Map<String, LongFunction<RunSeries.Part>> planned(RunEnvironment environment, String etcd,
+            Path directory) throws IOException {
+        Map<String, LongFunction<RunSeries.Part>> runs = new LinkedHashMap<>();
+        recipes(environment, etcd, directory).forEach(recipe -> runs.put(recipe.command().name(), recipe.run()));
+        return runs;
+    }
+
+    private static List<Recipe> recipes(RunEnvironment environment, String etcd, Path directory) throws IOException {
+        List<Recipe> recipes = new ArrayList<>();
         Path example = Path.of(System.getProperty("minos.home", ".")).resolve("examples/http-store").toAbsolutePath();
         String adapter = Stream.of("start: python3 " + RunFacts.quoted(example.resolve("store.py").toString())
                         + " --name {name} --port {port} --peer-port {peer-port} --cluster {cluster} --data {data}",
@@ -55,30 +87,46 @@ public final class TrueRuns {
                 .collect(Collectors.joining("\n  ", "cluster:\n  ", "\n"));
         for (boolean timeouts : new boolean[] {false, true}) {
             String suffix = timeouts ? ", paused" : "";
-            commands.add(run("etcd" + suffix, "", timeouts ? "follower" : "", directory, "--target", etcd));
-            commands.add(run("zookeeper" + suffix, "", timeouts ? "leader" : "", directory, "--target", "zookeeper"));
+            recipes.add(run(environment, "etcd" + suffix, file("", timeouts ? "follower" : "", directory), etcd, null));
+            recipes.add(run(environment, "zookeeper" + suffix, file("", timeouts ? "leader" : "", directory), "zookeeper", null));
             // Redis may lose writes when it fails over, so it has no replica to fail over to.
-            commands.add(run("redis" + suffix, "", timeouts ? "n1" : "", directory, "--target", "redis", "--nodes", "1"));
-            commands.add(run("adapter" + suffix, adapter, timeouts ? "n2" : "", directory));
+            recipes.add(run(environment, "redis" + suffix, file("", timeouts ? "n1" : "", directory), "redis", 1));
+            recipes.add(run(environment, "adapter" + suffix, file(adapter, timeouts ? "n2" : "", directory), null, null));
         }
         for (String workload : Workloads.names()) {
-            commands.add(maelstrom(workload, false));
-            commands.add(maelstrom(workload, true));
+            recipes.add(maelstrom(environment, workload, false));
+            recipes.add(maelstrom(environment, workload, true));
         }
-        return commands;
+        return recipes;
     }
 
-    private static Command run(String name, String cluster, String paused, Path directory, String... options) throws IOException {
-        Path file = Files.createTempFile(directory, "scenario", ".yaml");
-        Files.writeString(file, "name: mutations\n" + cluster + LOAD + (paused.isEmpty() ? "" : TIMEOUTS.formatted(paused)));
-        return new Command(name, Stream.concat(Stream.of("run", file.toString()), Stream.of(options)).toList());
+    private static String file(String cluster, String paused, Path directory) throws IOException {
+        return Files.writeString(Files.createTempFile(directory, "scenario", ".yaml"),
+                "name: mutations\n" + cluster + LOAD + (paused.isEmpty() ? "" : TIMEOUTS.formatted(paused))).toString();
     }
 
-    private static Command maelstrom(String workload, boolean partitions) {
+    private static Recipe run(RunEnvironment environment, String name, String file, @Nullable String target,
+            @Nullable Integer nodes) {
+        List<String> arguments = new ArrayList<>(List.of("run", file));
+        if (target != null) arguments.addAll(List.of("--target", target));
+        if (nodes != null) arguments.addAll(List.of("--nodes", nodes.toString()));
+        return new Recipe(new Command(name, arguments),
+                seed -> new RunRequest(environment).target(target).nodes(nodes).unsegmented(file, seed));
+    }
+
+    private static Recipe maelstrom(RunEnvironment environment, String workload, boolean partitions) {
         String program = Stream.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
                 "-cp", System.getProperty("java.class.path"), SerialNode.class.getName(), workload).map(RunFacts::quoted).collect(Collectors.joining(" "));
         List<String> arguments = new ArrayList<>(List.of("maelstrom", workload, program, "--nodes", "2", "--time-limit", "3s", "--rate", "100", "--recovery-time", "1s"));
         if (partitions) arguments.addAll(List.of("--partitions", "700ms", "--timeout", "400ms"));
-        return new Command("maelstrom " + workload + (partitions ? ", partitioned" : ""), arguments);
+        var front = new MaelstromFront(new MaelstromProgram(program, Template.words(program), Path.of("").toAbsolutePath(),
+                        MaelstromProgram.numbered(0, 2), Weather.FAIR, Duration.ofSeconds(1),
+                        MaelstromFront.test(workload, WorkloadOptions.DEFAULT, List.of(), 0)),
+                4, 100, Duration.ofSeconds(3), Duration.ofMillis(partitions ? 400 : 5_000),
+                Optional.of(new RandomPartitions(Duration.ofMillis(700), false)).filter(any -> partitions),
+                MaelstromSession.Logging.NONE);
+        String again = Launcher.command("") + arguments.stream().map(RunFacts::quoted).collect(Collectors.joining(" "));
+        return new Recipe(new Command("maelstrom " + workload + (partitions ? ", partitioned" : ""), arguments),
+                seed -> front.session(environment, seed, again + " --seed " + seed, null));
     }
 }

@@ -1,0 +1,42 @@
+package io.minos.scenarios.cli.internal;
+
+import io.minos.scenarios.internal.run.RunEnvironment;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.store.StoreProgram;
+import io.minos.scenarios.store.reference.ReferenceNode;
+import java.nio.file.Path;
+
+/** The environment of the runs that a command starts. */
+public enum CommandLineEnvironment implements RunEnvironment {
+    INSTANCE;
+
+    @Override
+    public boolean ownsProcess() {
+        return true;
+    }
+
+    @Override
+    public String parameter(String option) {
+        return option;
+    }
+
+    @Override
+    public void logInto(Path directory) {
+        RunLog.in(directory);
+    }
+
+    @Override
+    public void prepareDriver() {
+        DriverCompilation.limit();
+    }
+
+    @Override
+    public StoreProgram program(String target) {
+        StoreProgram program = RunEnvironment.super.program(target);
+        if (mutant().isPresent() && !(program instanceof ReferenceNode)) {
+            throw new ScenarioException("--mutant " + mutant().get() + " is a bug of the reference node, and "
+                    + program.name() + " has it not");
+        }
+        return program;
+    }
+}

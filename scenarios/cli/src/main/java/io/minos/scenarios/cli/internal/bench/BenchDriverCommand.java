@@ -1,0 +1,99 @@
+package io.minos.scenarios.cli.internal.bench;
+
+import io.minos.scenarios.bench.grpc.DriverBench;
+import io.minos.scenarios.catalogue.Catalogue;
+import io.minos.scenarios.cli.internal.DriverCompilation;
+import io.minos.scenarios.cli.internal.Subcommand;
+import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.internal.run.Destination;
+import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.Rate;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.store.StoreProgram;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "driver",
+        description = {
+            "Measures the overhead of the load driver that 'minos run' uses.",
+            "It compares the driver, including its proxy and history recording, with a plain gRPC put load in "
+                    + "alternating rounds, and reports throughput and CPU time per operation."
+        },
+        footer = {"  minos bench driver", "  minos bench driver etcd:/opt/etcd/etcd --clients 8 --workload register"})
+final class BenchDriverCommand extends Subcommand {
+    @Parameters(arity = "0..1", defaultValue = "etcd", paramLabel = "STORE",
+            description = "Store to run against: node (the reference node), etcd (from the PATH) or etcd:PATH "
+                    + "(default: ${DEFAULT-VALUE}).")
+    private String store;
+
+    @Option(names = "--nodes", defaultValue = "3", paramLabel = "N",
+            description = "Number of nodes (default: ${DEFAULT-VALUE}).")
+    private int nodes;
+
+    @Option(names = "--clients", defaultValue = "64", paramLabel = "N",
+            description = "Concurrent requests in each load (default: ${DEFAULT-VALUE}).")
+    private int clients;
+
+    @Option(names = "--workload", paramLabel = "KIND", split = ",",
+            description = "Comma-separated workloads for the driver, as for 'minos run' (default: those of the smoke "
+                    + "scenario).")
+    private List<String> workloads = List.of();
+
+    @Option(names = "--rounds", defaultValue = "5", paramLabel = "N",
+            description = "Rounds per load; the median throughput is reported (default: ${DEFAULT-VALUE}).")
+    private int rounds;
+
+    @Option(names = "--round", defaultValue = "3s", paramLabel = "TIME",
+            description = "Duration of one round (default: ${DEFAULT-VALUE}).")
+    private String round;
+
+    @Option(names = "--warm-up", defaultValue = "10s", paramLabel = "TIME",
+            description = "Warm-up time per load (default: ${DEFAULT-VALUE}).")
+    private String warmUp;
+
+    @Option(names = "--out", defaultValue = "runs", paramLabel = "DIR",
+            description = "Directory for the temporary node data and history (default: ${DEFAULT-VALUE}).")
+    private Path out;
+
+    @Option(names = "--seed", defaultValue = "1", paramLabel = "N",
+            description = "Random seed for the operations (default: ${DEFAULT-VALUE}).")
+    private long seed;
+
+    @Override
+    public Integer call() throws Exception {
+        if (rounds < 1 || clients < 1 || clients > Scenario.CONCURRENCY_MAX) {
+            throw new ScenarioException("--rounds must be positive, and --clients 1 to " + Scenario.CONCURRENCY_MAX);
+        }
+        Duration eachRound = Overrides.duration(round);
+        Duration eachWarmUp = Overrides.duration(warmUp);
+        Scenario scenario = scenario();
+        PrintWriter terminal = terminal();
+        StoreProgram program = BenchCommand.binaries(List.of(store), terminal).get(store);
+        DriverCompilation.limit();
+        Path directory = Destination.temporary(out);
+        try {
+            new DriverBench(program, scenario, rounds, eachRound, eachWarmUp, directory, seed).run(terminal::println);
+        } finally {
+            FileTrees.delete(directory);
+        }
+        return 0;
+    }
+
+    private Scenario scenario() {
+        Scenario smoke = Catalogue.find("smoke", new Overrides(Optional.empty(), Optional.of(nodes), Optional.empty(),
+                Optional.of(Rate.MAX), Optional.of(clients)));
+        try {
+            return workloads.isEmpty() ? smoke : smoke.with(ScenarioFile.workloads("--workload", workloads));
+        } catch (IllegalArgumentException e) {
+            throw new ScenarioException("--workload: " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package io.minos.scenarios.cli.internal.bench;
+
+import io.minos.scenarios.bench.WitnessBench;
+import io.minos.scenarios.cli.internal.Subcommand;
+import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.internal.console.ExitCodes;
+import io.minos.scenarios.internal.run.Destination;
+import io.minos.scenarios.scenario.ScenarioException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(name = "witness",
+        description = {
+            "Benchmarks the checker for histories with revisions.",
+            "It measures the time from reading the history file to the verified verdict."
+        },
+        footer = {"  minos bench witness", "  MINOS_JAVA_OPTS=-Xmx4g minos bench witness --operations 1000000,10000000"})
+final class BenchWitnessCommand extends Subcommand {
+    @Option(names = "--operations", split = ",", defaultValue = "100000,1000000", paramLabel = "N",
+            description = "Operations per history; ten million need a 3 GiB file (default: ${DEFAULT-VALUE}).")
+    private List<Integer> operations;
+
+    @Option(names = "--unknown", defaultValue = "1000", paramLabel = "N",
+            description = "Indeterminate operations per history (default: ${DEFAULT-VALUE}).")
+    private int unknown;
+
+    @Option(names = "--out", defaultValue = "runs", paramLabel = "DIR",
+            description = "Directory for the temporary history file (default: ${DEFAULT-VALUE}).")
+    private Path out;
+
+    @Option(names = "--seed", defaultValue = "1", paramLabel = "N",
+            description = "Random seed for the operations (default: ${DEFAULT-VALUE}).")
+    private long seed;
+
+    @Override
+    public Integer call() throws IOException {
+        if (unknown < 0 || operations.stream().anyMatch(count -> count < 1)) throw new ScenarioException("--operations must be positive, and --unknown not negative");
+        Path directory = Destination.temporary(out);
+        try {
+            boolean right = new WitnessBench(directory, unknown, seed, terminal()::println).run(operations);
+            return right ? 0 : ExitCodes.HARNESS_FAILED;
+        } finally {
+            FileTrees.delete(directory);
+        }
+    }
+}

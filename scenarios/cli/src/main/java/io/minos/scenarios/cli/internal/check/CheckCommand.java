@@ -1,0 +1,300 @@
+package io.minos.scenarios.cli.internal.check;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.checker.check.Check;
+import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.history.History;
+import io.minos.checker.history.HistoryReader;
+import io.minos.checker.history.HistoryWriter;
+import io.minos.checker.interop.DeclaredModel;
+import io.minos.checker.interop.Export;
+import io.minos.checker.interop.Format;
+import io.minos.checker.interop.HistoryFile;
+import io.minos.checker.interop.Recording;
+import io.minos.checker.judge.Judge;
+import io.minos.checker.judge.ModelSpec;
+import io.minos.checker.linear.Engine;
+import io.minos.checker.verdict.Judgement;
+import io.minos.reports.ForeignHistory;
+import io.minos.reports.Reports;
+import io.minos.reports.RunFacts;
+import io.minos.scenarios.cli.internal.Subcommand;
+import io.minos.scenarios.installation.Launcher;
+import io.minos.scenarios.internal.console.Conclusion;
+import io.minos.scenarios.internal.console.FailureLog;
+import io.minos.scenarios.internal.console.PlainText;
+import io.minos.scenarios.internal.run.Destination;
+import io.minos.scenarios.logs.RunLogs;
+import io.minos.scenarios.maelstrom.run.MaelstromHistory;
+import io.minos.scenarios.maelstrom.run.MaelstromJudge;
+import io.minos.scenarios.runner.ProgressPrinter;
+import io.minos.scenarios.runner.Run;
+import io.minos.scenarios.runner.Workers;
+import io.minos.scenarios.scenario.ScenarioException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ForkJoinPool;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "check",
+        description = {
+            "Checks recorded histories against a consistency model.",
+            "It reads Jepsen histories (EDN, JSON or log files) and Minos's own format, plain or gzipped. Minos's "
+                    + "format does not need --model."
+        },
+        footer = {
+            "  minos check history.edn --model cas-register",
+            "  minos check history.jsonl     # Minos's format: the same checks as in a run",
+            "  minos check store/latest      # a Minos, Maelstrom or etcd robustness run",
+            "  minos check store/*/history.edn.gz --model list-append",
+            "  minos check history.edn --model register --out report    # write HTML reports",
+            "  minos check jepsen.log --model cas-register --cross-check knossos \\",
+            "      --knossos-classpath 'knossos/*'",
+            "  minos check --to json history.edn > history.json",
+            "  minos check --models",
+            "",
+            "Exit codes: 0 valid, 1 invalid, 2 unknown, 254 usage error, 255 harness error.",
+            "With several files, the exit code is that of the worst result."
+        })
+public final class CheckCommand extends Subcommand {
+    private static final Map<String, Format> WRITTEN = Map.of("edn", Format.EDN, "json", Format.JSON);
+
+    @Parameters(arity = "0..*", paramLabel = "FILE", description = "History files or run directories.")
+    private List<Path> files = List.of();
+
+    @Option(names = "--models", description = "List the models and their operations.")
+    private boolean list;
+
+    @Option(names = "--format", paramLabel = "F",
+            description = "Input format: edn, json, jepsen-log or minos (default: detected from the file).")
+    private @Nullable String format;
+
+    @Option(names = "--to", paramLabel = "F",
+            description = "Convert one history to edn or json and print it, without checking it.")
+    private @Nullable String to;
+
+    @Option(names = "--out", paramLabel = "DIR",
+            description = "Write reports to this new or empty directory, with one subdirectory per history if there "
+                    + "are several (default: no reports).")
+    private @Nullable Path out;
+
+    @Option(names = "--json", description = "Print the verdicts as JSON.")
+    private boolean json;
+
+    @Mixin
+    private SubjectOptions subject;
+
+    @Mixin
+    private JudgeOptions options;
+
+    @Override
+    public Integer call() throws Exception {
+        if (list) {
+            SubjectOptions.list(terminal());
+            return 0;
+        }
+        if (to != null) {
+            return rewritten(to);
+        }
+        boolean whole = areWhole();
+        Map<Path, ModelSpec> specs = new LinkedHashMap<>();
+        if (!whole) {
+            files.forEach(file -> specs.put(file, subject.spec(declared(file), options)));
+        }
+        Set<String> models = specs.values().stream().map(ModelSpec::model).collect(Collectors.toSet());
+        String name = models.size() == 1 ? models.iterator().next() : "";
+        if (files.isEmpty()) {
+            throw new ScenarioException("which history? give one FILE or more");
+        }
+        List<CheckedFile> checked = new ArrayList<>();
+        try (var workers = new Workers(options.jobs())) {
+            Function<Path, CheckedFile> judging = whole ? byAll() : byModel(specs, workers);
+            try (var printer = new ProgressPrinter(() -> progress(checked.size(), workers), spec.commandLine().getErr(), false, false)) {
+                for (Path file : files) {
+                    checked.add(judging.apply(file));
+                    told(checked.get(checked.size() - 1));
+                }
+            }
+        }
+        CheckText text = new CheckText(checked, name, options.engineName());
+        terminal().print(json ? text.json() : text.total());
+        terminal().flush();
+        return text.exitCode();
+    }
+
+    /** Whether no model was named and none is needed: our own format says what the operations were done to. */
+    private boolean areWhole() {
+        try {
+            Format given = given();
+            return subject.isEmpty() && !options.namesEngine() && !files.isEmpty()
+                    && files.stream().allMatch(file -> (given == null ? HistoryFile.format(file) : given) == Format.MINOS);
+        } catch (HarnessFailure e) {
+            throw new ScenarioException(e.getMessage());
+        }
+    }
+
+    /** What the run that recorded a history says about its model. */
+    private Optional<DeclaredModel> declared(Path path) {
+        try {
+            Path file = HistoryFile.in(path);
+            return maelstromRun(file).map(run -> new DeclaredModel(run.path(MaelstromHistory.WORKLOAD).asText(), run.path(MaelstromJudge.CONSISTENCY_MODELS).textValue()))
+                    .or(() -> DeclaredModel.of(file));
+        } catch (HarnessFailure e) {
+            if (!subject.namesModel()) {
+                throw new ScenarioException(e.getMessage());
+            }
+            return Optional.empty(); // it is told when the file is judged
+        }
+    }
+
+    private static Optional<JsonNode> maelstromRun(Path file) {
+        return HistoryFile.format(file) == Format.MINOS ? HistoryReader.run(file).filter(MaelstromHistory::isDescribedBy) : Optional.empty();
+    }
+
+    private Recording read(Path path) {
+        Path file = HistoryFile.in(path);
+        Format given = given();
+        boolean maelstrom = (given == null || given == Format.MINOS) && maelstromRun(file).isPresent();
+        return maelstrom ? MaelstromHistory.of(file.toString(), HistoryReader.read(file).events()).recording() : HistoryFile.read(file, given);
+    }
+
+    private @Nullable Format given() {
+        try {
+            return format == null ? null : Format.named(format);
+        } catch (HarnessFailure e) {
+            throw new ScenarioException(e.getMessage());
+        }
+    }
+
+    private int rewritten(String format) throws IOException {
+        if (!WRITTEN.containsKey(format)) {
+            throw new ScenarioException("--to cannot be \"" + format + "\"; allowed are edn and json");
+        }
+        if (files.size() != 1) {
+            throw new ScenarioException("--to writes one history: give one FILE");
+        }
+        try {
+            Recording recording = read(files.get(0));
+            recording.remarks().forEach(remark -> spec.commandLine().getErr().println("minos: " + recording.file() + ": " + remark));
+            Export.write(recording, WRITTEN.get(format), terminal());
+            terminal().flush();
+            return 0;
+        } catch (HarnessFailure e) {
+            throw new ScenarioException(e.getMessage());
+        }
+    }
+
+    private Function<Path, CheckedFile> byAll() {
+        Judge judge = options.judge(new ForkJoinPool(options.jobs()));
+        return file -> whole(file, judge);
+    }
+
+    /** By every check that it gives something to judge, as a run is. */
+    private CheckedFile whole(Path path, Judge judge) {
+        PrintWriter terminal = terminal();
+        try {
+            Path file = HistoryFile.in(path);
+            Path directory = file.toAbsolutePath().getParent();
+            Map<String, Supplier<Stream<String>>> logs = RunLogs.in(directory);
+            Judgement judgement = Run.judge(directory, file, logs, judge);
+            if (!json) {
+                if (files.size() > 1) {
+                    terminal.println(file);
+                }
+                Conclusion.print(terminal, judgement);
+            }
+            if (out != null) {
+                Path report = destination(path);
+                Files.copy(file, report.resolve(Reports.HISTORY));
+                Run.report(report, judgement, logs);
+                reported(report);
+            }
+            return CheckedFile.whole(file, judgement);
+        } catch (HarnessFailure e) {
+            return CheckedFile.wrong(path.toString(), FailureLog.line(e));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Path destination(Path file) {
+        Path directory = Objects.requireNonNull(out);
+        return files.size() == 1 ? Destination.empty(directory) : Destination.fresh(directory, String.valueOf(file.getFileName()));
+    }
+
+    private Function<Path, CheckedFile> byModel(Map<Path, ModelSpec> specs, Workers workers) {
+        given(); // a wrong name is refused before any file is read
+        Judge judge = options.judge();
+        Engine engine = options.engine();
+        Optional<Engine> second = options.second();
+        return file -> judged(file, specs.get(file), judge, recording -> specs.get(file).check(recording, engine, second, workers));
+    }
+
+    private CheckedFile judged(Path file, ModelSpec model, Judge judge, Function<Recording, Check> checker) {
+        try {
+            Recording recording = model.prepare(read(file));
+            History history = recording.history(Map.of("file", file.toString(), "command", again()));
+            Judgement judgement = judge.judge(history, List.of(checker.apply(recording)));
+            if (out != null) {
+                Path report = destination(file);
+                HistoryWriter.write(report.resolve(Reports.HISTORY), history.events());
+                Reports.write(report, judgement, new ForeignHistory(recording, model.orders(recording)));
+                reported(report);
+            }
+            return CheckedFile.of(recording, judgement, files.size() == 1 ? SubjectOptions.hint(model, judgement) : Optional.empty());
+        } catch (HarnessFailure e) {
+            return CheckedFile.wrong(file.toString(), FailureLog.line(e));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void reported(Path directory) {
+        if (!json) {
+            terminal().println("report " + directory.resolve(Reports.HTML));
+        }
+    }
+
+    /** The command line that does this again; where its reports went does not matter to it. */
+    private String again() {
+        List<String> arguments = new ArrayList<>(spec.root().commandLine().getParseResult().originalArgs());
+        int place = arguments.indexOf("--out");
+        if (place >= 0) {
+            arguments.subList(place, place + 2).clear();
+        }
+        arguments.removeIf(argument -> argument.startsWith("--out="));
+        return Launcher.command("") + arguments.stream().map(RunFacts::quoted).collect(Collectors.joining(" "));
+    }
+
+    private void told(CheckedFile checked) {
+        if (checked.error() != null) {
+            spec.commandLine().getErr().println("minos: " + PlainText.line(checked.error()));
+        } else if (!json) {
+            CheckText.lines(checked, files.size() == 1).forEach(terminal()::println);
+        }
+    }
+
+    private String progress(int judged, Workers workers) {
+        String file = judged < files.size() ? " " + files.get(judged) : "";
+        return String.format(Locale.ROOT, "file %d of %d%s  %s", Math.min(judged + 1, files.size()), files.size(), file, workers.progress()).stripTrailing();
+    }
+}

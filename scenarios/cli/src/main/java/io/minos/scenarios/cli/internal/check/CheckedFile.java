@@ -1,0 +1,52 @@
+package io.minos.scenarios.cli.internal.check;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.minos.checker.check.ModelCheck;
+import io.minos.checker.interop.Format;
+import io.minos.checker.interop.Recording;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Verdict;
+import io.minos.scenarios.internal.console.ExitCodes;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What became of one file.
+ *
+ * @param result of the one check; null: there were several, or it could not be judged, for the reason in {@code error}
+ * @param remarks what to know of the file; null: nothing
+ * @param checks the results of several
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+record CheckedFile(String file, @Nullable String format, @Nullable Verdict verdict, @Nullable CheckResult result, @Nullable String error, @Nullable List<String> remarks,
+        @Nullable List<CheckResult> checks) {
+    /** @param judgement by one check */
+    static CheckedFile of(Recording recording, Judgement judgement, Optional<String> hint) {
+        List<String> remarks = Stream.concat(recording.remarks().stream(), hint.stream()).toList();
+        return new CheckedFile(recording.file(), recording.format().toString(), judgement.verdict(), judgement.checks().get(0), null, remarks.isEmpty() ? null : remarks, null);
+    }
+
+    /** One of our own, judged by all that it gives to judge. */
+    static CheckedFile whole(Path file, Judgement judgement) {
+        return new CheckedFile(file.toString(), Format.MINOS.toString(), judgement.verdict(), null, null, null, judgement.checks());
+    }
+
+    static CheckedFile wrong(String file, String error) {
+        return new CheckedFile(file, null, null, null, error, null, null);
+    }
+
+    /** Whether two engines said contrary things: then one of them is wrong. */
+    boolean disputed() {
+        return result != null && result.facts().get(ModelCheck.DISAGREEMENTS) instanceof Number number && number.longValue() > 0;
+    }
+
+    int exitCode() {
+        boolean crashed = verdict != Verdict.INVALID
+                && (result != null ? result.crashed() : checks != null && checks.stream().anyMatch(CheckResult::crashed));
+        return disputed() || crashed ? ExitCodes.HARNESS_FAILED : verdict == null ? ExitCodes.USAGE : verdict.exitCode();
+    }
+}

@@ -1,0 +1,167 @@
+package io.minos.scenarios.cli.internal.results;
+
+import io.minos.reports.gate.CandidatePattern;
+import io.minos.reports.gate.Decision;
+import io.minos.reports.gate.Draft;
+import io.minos.reports.gate.Gate;
+import io.minos.reports.gate.GateReports;
+import io.minos.reports.gate.Policy;
+import io.minos.reports.gate.Policy.Performance;
+import io.minos.reports.runs.RecordedRun;
+import io.minos.reports.runs.RecordedRuns;
+import io.minos.scenarios.cli.internal.Subcommand;
+import io.minos.scenarios.files.Sha256;
+import io.minos.scenarios.internal.run.Destination;
+import io.minos.scenarios.policy.GateEvidence;
+import io.minos.scenarios.policy.PolicyFile;
+import io.minos.scenarios.policy.PolicyText;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.ScenarioFile;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "gate",
+        description = "Decides whether a build can ship, from a policy and its runs.",
+        footer = {
+            "  minos gate policy.yaml runs",
+            "  minos gate policy.yaml runs --out gate    # HTML, Markdown, JSON, SARIF, JUnit",
+            "  minos gate policy.yaml runs --candidate 'etcd 3.6.17@205189dc'",
+            "  minos gate policy.yaml runs --candidate bin/etcd   # only runs of this binary",
+            "  minos gate --init runs > policy.yaml               # generate a first policy",
+            "",
+            "Exit codes: 0 ship, 1 do not ship, 2 not enough evidence,",
+            "  254 usage error or invalid policy, 255 harness error."
+        })
+public final class GateCommand extends Subcommand {
+    @Parameters(arity = "1..*", paramLabel = "FILE",
+            description = "The policy (a YAML file), then the directories to search for runs. With --init, give only "
+                    + "the directories.")
+    private List<Path> files = List.of();
+
+    @Option(names = "--out", paramLabel = "DIR",
+            description = "Write reports to this directory, replacing earlier ones (default: no reports). With "
+                    + "--init: write the policy to this new file (default: standard output).")
+    private @Nullable Path out;
+
+    @Option(names = "--candidate", paramLabel = "BUILD",
+            description = "The build to evaluate: a store name with an optional version and @SHA-256, or the path of "
+                    + "its binary. Repeat it for each target.")
+    private List<String> candidates = List.of();
+
+    @Option(names = "--init",
+            description = "Generate a policy that these runs, and future campaigns like them, satisfy.")
+    private boolean init;
+
+    @Override
+    public Integer call() throws IOException {
+        if (init) {
+            return drafted();
+        }
+        if (out != null) {
+            GateReports.withdraw(out);
+        }
+        if (files.size() < 2) {
+            throw new ScenarioException("gate needs a policy and at least one directory with runs; --init writes a policy");
+        }
+        String yaml = ScenarioFile.text(files.get(0));
+        Policy policy = PolicyFile.parse(files.get(0).toString(), yaml);
+        List<CandidatePattern> picks = picks();
+        List<Path> directories = files.subList(1, files.size());
+        directories.forEach(GateCommand::check);
+        List<RecordedRun> baseline = baseline(policy.performance(), directories);
+        if (out != null) {
+            Destination.shared(out);
+        }
+        Decision decision = Gate.decide(policy, GateEvidence.in(directories, baseline), picks, Clock.systemUTC());
+        GateText.print(terminal(), decision);
+        if (out != null) {
+            GateReports.write(out, decision, finding -> PolicyFile.line(yaml, finding));
+            terminal().println("report " + out.resolve(GateReports.HTML));
+        }
+        return decision.verdict().exitCode();
+    }
+
+    /** Deletes the reports of an earlier decision, also if the command line that names them cannot be parsed. */
+    public static void withdraw(List<String> words) throws IOException {
+        for (int i = 1; i < words.size() && !words.contains("--init"); i++) {
+            if (words.get(i - 1).equals("--out") || words.get(i).startsWith("--out=")) {
+                GateReports.withdraw(Path.of(words.get(i).replaceFirst("^--out=", "")));
+            }
+        }
+    }
+
+    private List<CandidatePattern> picks() {
+        return candidates.stream().map(GateCommand::pick).toList();
+    }
+
+    /** A path has a slash, so that a file named {@code etcd} in the working directory is not taken for the store. */
+    private static CandidatePattern pick(String text) {
+        if (text.contains("/") && new File(text).isFile()) {
+            return new CandidatePattern("", Sha256.of(Path.of(text))
+                    .orElseThrow(() -> new ScenarioException("--candidate " + text + " cannot be read")));
+        }
+        try {
+            return CandidatePattern.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new ScenarioException("--candidate must be a build such as 'etcd 3.6' or 'etcd 3.6.17@205189dc', "
+                    + "with at least 8 digits of the SHA-256, or the path of a program, not \"" + text + "\"");
+        }
+    }
+
+    private int drafted() throws IOException {
+        files.forEach(GateCommand::check);
+        Draft draft = Draft.of(GateEvidence.in(files, List.of()), picks());
+        if (draft.candidates().isEmpty()) {
+            throw new ScenarioException("--init found no run that counts" + (candidates.isEmpty() ? "" : " for "
+                    + String.join(", ", candidates)) + ": give it VALID or INVALID runs of a real, clean build");
+        }
+        if (draft.candidates().size() > 1 && draft.policy().scenarios().isEmpty()
+                && draft.policy().hunt().runs() == 0) {
+            throw new ScenarioException("--init found no scenario that every target has run, and a policy's demands "
+                    + "hold for each target: draft one policy for each, with --candidate");
+        }
+        String policy = PolicyText.of(draft);
+        if (out == null) {
+            terminal().print(policy);
+            terminal().flush();
+        } else if (Files.exists(out)) {
+            throw new ScenarioException(out + " exists already; --out names a new file");
+        } else {
+            Destination.check(out);
+            Files.writeString(out, policy);
+            terminal().println("policy " + out);
+        }
+        return 0;
+    }
+
+    private static void check(Path directory) {
+        if (!Files.isDirectory(directory)) {
+            throw new ScenarioException("there is no directory " + directory);
+        }
+    }
+
+    private static List<RecordedRun> baseline(@Nullable Performance performance, List<Path> directories) {
+        if (performance == null) {
+            return List.of();
+        }
+        Path baseline = Path.of(performance.baseline());
+        for (Path directory : directories) {
+            if (absolute(baseline).startsWith(absolute(directory))) {
+                throw new ScenarioException("the baseline " + baseline + " lies in " + directory + ", so its runs would count for the new release: name the directories of the new runs");
+            }
+        }
+        return RecordedRuns.asFound(List.of(baseline)).runs();
+    }
+
+    private static Path absolute(Path path) {
+        return path.toAbsolutePath().normalize();
+    }
+}

@@ -1,0 +1,54 @@
+package io.minos.scenarios.cli.internal.results;
+
+import io.minos.reports.gate.CandidateSummary;
+import io.minos.reports.gate.Decision;
+import io.minos.reports.gate.Finding;
+import io.minos.reports.gate.ListedRun;
+import io.minos.reports.gate.WaiverUse;
+import io.minos.scenarios.internal.console.PlainText;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Locale;
+
+/** Prints a gate's decision on the terminal. Its last line is the decision. */
+final class GateText {
+    private static final int RUNS_MAX = 20;
+
+    private GateText() {}
+
+    static void print(PrintWriter out, Decision decision) {
+        for (Finding finding : decision.findings()) {
+            String mark = switch (finding.verdict()) {
+                case VALID -> "ok";
+                case INVALID -> "AGAINST";
+                case UNKNOWN -> "MISSING";
+            };
+            String about = finding.title().substring(finding.rule().length()).strip();
+            row(out, mark, finding.rule(), (about.isEmpty() ? "" : about + ": ") + finding.text());
+        }
+        for (WaiverUse use : decision.waivers()) {
+            row(out, use.state() == WaiverUse.State.IN_FORCE ? "waiver" : "WAIVER", use.waiver().owner(),
+                    use.waiver().subject() + ": " + use.says());
+        }
+        out.println();
+        List<ListedRun> uncounted = decision.runs().stream().filter(run -> !run.counted()).toList();
+        uncounted.stream().limit(RUNS_MAX)
+                .forEach(run -> out.println(PlainText.line("not counted: " + run.directory() + ": " + run.why())));
+        if (uncounted.size() > RUNS_MAX) {
+            out.println("not counted: " + (uncounted.size() - RUNS_MAX) + " more, which the reports of --out list");
+        }
+        for (CandidateSummary summary : decision.candidates()) {
+            out.println(PlainText.line("candidate " + summary.candidate().id() + ": " + summary.countedText()
+                    + "; tested: " + summary.testedText()));
+            summary.notes().forEach(note -> out.println(PlainText.line("note: " + note)));
+        }
+        if (!decision.candidates().isEmpty()) {
+            out.println(decision.clean().sentence());
+        }
+        out.println(PlainText.line(decision.headline() + ": " + decision.sentence()));
+    }
+
+    private static void row(PrintWriter out, String mark, String rule, String text) {
+        out.printf(Locale.ROOT, "  %-8s %-14s %s%n", mark, PlainText.line(rule), PlainText.line(text));
+    }
+}

@@ -1,0 +1,63 @@
+package io.minos.scenarios.cli.internal.run;
+
+import io.minos.scenarios.cli.internal.Subcommand;
+import io.minos.scenarios.internal.run.CampaignRuns;
+import io.minos.scenarios.internal.run.ClassPath;
+import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.suite.Shard;
+import io.minos.scenarios.suite.Suite;
+import io.minos.scenarios.suite.SuiteFile;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "campaign",
+        description = {
+            "Runs a suite of scenarios across targets and seeds.",
+            "Repeat the command to resume an unfinished campaign."
+        },
+        footer = {
+            "  minos campaign suite.yaml --out nightly --time-limit 2h",
+            "  minos campaign suite.yaml --out nightly --shard 3/8   # on one of 8 machines",
+            "  minos merge nightly --out whole                       # combine the shards",
+            "",
+            "Exit codes: 0 valid, 1 invalid, 2 unknown or incomplete, 254 usage error,",
+            "  255 harness error."
+        })
+public final class CampaignCommand extends Subcommand {
+    @Parameters(index = "0", paramLabel = "SUITE",
+            description = "YAML file that lists the scenarios, targets and seeds.")
+    private Path suite;
+
+    @Option(names = "--out", required = true, paramLabel = "DIR",
+            description = "Campaign directory: new, empty, or that of the campaign to resume. Each shard writes to "
+                    + "its own subdirectory.")
+    private Path out;
+
+    @Option(names = "--shard", paramLabel = "K/N",
+            description = "Run only shard K of N, such as 3/8. With auto, read K and N from the environment of a CI "
+                    + "matrix, Kubernetes Indexed Job or Slurm array (default: the whole suite).")
+    private @Nullable String shard;
+
+    @Option(names = "--time-limit", paramLabel = "TIME",
+            description = "Time budget for this invocation, such as 2h. A run that is not expected to finish within "
+                    + "it is not started (default: no limit).")
+    private @Nullable String timeLimit;
+
+    @Option(names = "--classpath", paramLabel = "JAR[:JAR...]", description = "JARs that provide custom stores.")
+    private String classpath = "";
+
+    @Override
+    public Integer call() throws Exception {
+        try (var stores = new ClassPath(classpath)) {
+            Suite read = SuiteFile.read(suite);
+            Shard part = shard == null ? Shard.WHOLE : Shard.parse(shard, System.getenv());
+            return CampaignRuns.perform(read, part, CampaignRuns.directory(out, part),
+                    Optional.ofNullable(timeLimit).map(Overrides::duration),
+                    CampaignRuns.planner(ENVIRONMENT, classpath), terminal());
+        }
+    }
+}

@@ -1,0 +1,122 @@
+package io.minos.scenarios.cli.internal.run;
+
+import io.minos.reports.RunFacts;
+import io.minos.scenarios.cli.internal.Subcommand;
+import io.minos.scenarios.hunt.Hunt;
+import io.minos.scenarios.hunt.HuntLimits;
+import io.minos.scenarios.internal.run.CampaignRuns;
+import io.minos.scenarios.internal.run.ClassPath;
+import io.minos.scenarios.internal.run.DrawnRuns;
+import io.minos.scenarios.internal.run.RunRequest;
+import io.minos.scenarios.internal.run.RunSeries;
+import io.minos.scenarios.scenario.Hosts;
+import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.suite.Shard;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "hunt",
+        description = {
+            "Searches for bugs with randomly generated scenarios.",
+            "It generates a scenario from each seed, runs it, and shrinks the failures. Repeat the command with the "
+                    + "same --out to resume."
+        },
+        footer = {
+            "  minos hunt --target etcd --time-limit 30m --out hunt",
+            "  minos hunt mystore.yaml --time-limit 2h --out hunt --shard 3/8",
+            "  minos hunt --target etcd --seed 7 --dry-run   # print the scenario of seed 7",
+            "",
+            "Exit codes: 0 no violation found, 1 violation found, 2 too few conclusive runs,",
+            "  254 usage error, 255 harness error."
+        })
+public final class HuntCommand extends Subcommand {
+    @Parameters(arity = "0..1", paramLabel = "FILE",
+            description = "Scenario file that describes the store. Generated scenarios keep its cluster, guarantees "
+                    + "and limits.")
+    private @Nullable String file;
+
+    @Option(names = "--target", paramLabel = "TARGET", split = ",",
+            description = "Store to test (default: from FILE, otherwise reference). Add other versions, separated "
+                    + "by commas, to test mixed-version clusters. " + TARGETS_HELP)
+    private List<String> targets = List.of();
+
+    @Option(names = "--time-limit", paramLabel = "TIME",
+            description = "Start no new run after this much time, summed over all invocations (default: 30m; no limit "
+                    + "with --runs).")
+    private @Nullable String timeLimit;
+
+    @Option(names = "--runs", paramLabel = "N", description = "Stop after this many runs, summed over all invocations.")
+    private @Nullable Integer runs;
+
+    @Option(names = "--out", paramLabel = "DIR",
+            description = "Hunt directory: new, empty, or that of the hunt to resume (default: runs/<time>-hunt). "
+                    + "Each shard writes to its own subdirectory.")
+    private @Nullable Path out;
+
+    @Option(names = "--seed", paramLabel = "FIRST", description = "First seed (default: random).")
+    private @Nullable Long seed;
+
+    @Option(names = "--shard", paramLabel = "K/N",
+            description = "Run only shard K of N of the seeds, such as 3/8. With auto, read K and N from the "
+                    + "environment of a CI matrix, Kubernetes Indexed Job or Slurm array (default: all seeds).")
+    private @Nullable String shard;
+
+    @Option(names = "--shrink", paramLabel = "TIME", defaultValue = "5m",
+            description = "Maximum time to shrink each new finding; 0s disables shrinking "
+                    + "(default: ${DEFAULT-VALUE}). All shrinking together takes at most a third of --time-limit.")
+    private String shrink;
+
+    @Option(names = "--avoid-known-bugs",
+            description = "Skip requests that trigger a known bug in this version of the store.")
+    private boolean avoidKnownBugs;
+
+    @Option(names = "--fail-fast",
+            description = "Stop each run at its first violation, and stop the hunt at the first new finding.")
+    private boolean failFast;
+
+    @Option(names = "--hosts", paramLabel = "HOSTS",
+            description = "Where to run the nodes, as for 'minos run' (default: from FILE, otherwise this machine).")
+    private @Nullable String hosts;
+
+    @Option(names = "--classpath", paramLabel = "JAR[:JAR...]", description = "JARs that provide custom stores.")
+    private String classpath = "";
+
+    @Option(names = "--dry-run", description = "Print the scenario generated from the first seed, without running it.")
+    private boolean dryRun;
+
+    @Option(names = "--attach", hidden = true)
+    private @Nullable String attach;
+
+    @Override
+    public Integer call() throws Exception {
+        if (attach != null) {
+            throw new ScenarioException(DrawnRuns.NO_EXISTING_CLUSTER);
+        }
+        HuntLimits limits = DrawnRuns.limits(ENVIRONMENT, seed, Optional.ofNullable(timeLimit).map(Overrides::duration),
+                runs, Overrides.durationOrZero(shrink), failFast);
+        Shard part = shard == null ? Shard.WHOLE : Shard.parse(shard, System.getenv());
+        try (var stores = new ClassPath(classpath)) {
+            var drawn = new DrawnRuns(ENVIRONMENT, DrawnRuns.subject(ENVIRONMENT, Optional.ofNullable(file), targets,
+                    Optional.ofNullable(hosts).map(text -> Hosts.parse("--hosts", text)), avoidKnownBugs),
+                    targets.stream().skip(1).toList(), classpath, failFast);
+            if (dryRun) {
+                Optional.ofNullable(out).ifPresent(given -> drawn.useIoPoints(CampaignRuns.directory(given, part)));
+                long first = Hunt.seeds(seed != null ? seed : RunRequest.freshSeed(), part).findFirst().orElseThrow();
+                terminal().println(drawn.draw(first).text().stripTrailing());
+                return 0;
+            }
+            Path given = out != null ? out : RunSeries.directory("hunt", null);
+            String resumption = (out != null ? "" : "with --out " + RunFacts.quoted(given.toString()) + ", ")
+                    + "the same command resumes where it stopped";
+            return drawn.hunt(CampaignRuns.directory(given, part), part,
+                    seed == null ? OptionalLong.empty() : OptionalLong.of(seed), limits, resumption, terminal());
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package io.minos.scenarios.cli.internal.run;
+
+import io.minos.scenarios.cli.internal.Subcommand;
+import io.minos.scenarios.hunt.HuntMerge;
+import io.minos.scenarios.internal.run.CampaignRuns;
+import io.minos.scenarios.internal.run.DrawnRuns;
+import io.minos.scenarios.suite.CampaignState;
+import io.minos.scenarios.suite.Merge;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "merge",
+        description = {
+            "Merges the shards of a campaign or a hunt.",
+            "The order does not matter, and duplicate runs count once."
+        },
+        footer = {
+            "  minos merge nightly --out whole    # merge all shards under nightly",
+            "  minos merge shard-1-of-2 shard-2-of-2 --out whole",
+            "",
+            "Exit codes: 0 valid, 1 invalid, 2 unknown or incomplete, 254 usage error,",
+            "  255 harness error."
+        })
+public final class MergeCommand extends Subcommand {
+    @Parameters(arity = "1..*", paramLabel = "DIR",
+            description = "Shard directories, or directories that contain them.")
+    private List<Path> directories;
+
+    @Option(names = "--out", required = true, paramLabel = "DIR",
+            description = "Directory for the merged result: new, empty, or that of an earlier merge.")
+    private Path out;
+
+    @Override
+    public Integer call() throws IOException {
+        HuntMerge.requireMergeable(directories);
+        CampaignState joined = Merge.into(out, directories);
+        return joined.isHunt() ? DrawnRuns.concluded(HuntMerge.complete(out, joined, directories), terminal())
+                : CampaignRuns.concluded(joined, out, terminal());
+    }
+}

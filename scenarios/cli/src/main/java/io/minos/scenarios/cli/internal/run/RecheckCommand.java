@@ -1,0 +1,65 @@
+package io.minos.scenarios.cli.internal.run;
+
+import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.judge.Judge;
+import io.minos.checker.verdict.Judgement;
+import io.minos.reports.LongRunReports;
+import io.minos.reports.Reports;
+import io.minos.scenarios.cli.internal.CheckTimeOption;
+import io.minos.scenarios.cli.internal.Subcommand;
+import io.minos.scenarios.internal.console.Conclusion;
+import io.minos.scenarios.internal.console.PlainText;
+import io.minos.scenarios.logs.RunLogs;
+import io.minos.scenarios.runner.Run;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.segment.SegmentJudge;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "recheck",
+        description = "Checks a run's history again and regenerates its reports.",
+        footer = {
+            "  minos recheck runs/20260101-120000-default-7",
+            "  minos recheck \"$(ls -td runs/*/ | head -1)\"    # the latest run"
+        })
+public final class RecheckCommand extends Subcommand {
+    @Parameters(index = "0", paramLabel = "RUN", description = "Run directory.")
+    private Path directory;
+
+    @Mixin
+    private CheckTimeOption checkTime;
+
+    @Override
+    public Integer call() throws Exception {
+        boolean isLong = LongRunReports.isLongRun(directory);
+        if (!isLong && !Files.isRegularFile(Reports.history(directory))) {
+            throw new ScenarioException("there is no run in " + directory + ": it has no " + Reports.HISTORY);
+        }
+        try {
+            Judgement judgement = isLong ? checkSegments() : Run.judge(directory, RunLogs.in(directory), checkTime.time());
+            Conclusion.print(terminal(), judgement, directory);
+            if (LongRunReports.isSegment(judgement)) {
+                terminal().println("This is one segment. The reports of its long run change only if you recheck that run.");
+            }
+            return judgement.exitCode();
+        } catch (HarnessFailure e) {
+            throw new ScenarioException(e.getMessage()); // the file is wrong, and Minos is not
+        }
+    }
+
+    private Judgement checkSegments() throws IOException {
+        ExecutorService threads = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
+        try {
+            return SegmentJudge.recheck(directory, new Judge(threads, checkTime.time()).growing(),
+                    line -> terminal().println(PlainText.line(line)));
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package io.minos.scenarios.cli.internal.setup;
+
+import io.minos.scenarios.cli.internal.Subcommand;
+import io.minos.scenarios.internal.console.FailureLog;
+import io.minos.scenarios.internal.console.RunLine;
+import io.minos.scenarios.scenario.ScenarioException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "init",
+        description = {
+            "Creates a starter project for testing your own store.",
+            "It writes a scenario, an adapter and a placeholder store, which run as they are. Existing files are "
+                    + "never overwritten."
+        },
+        footer = {"  minos init mystore", "  minos init stores/mystore --language go"})
+public final class InitCommand extends Subcommand {
+    private static final String TEMPLATES = "/io/minos/scenarios/cli/init/";
+    /** The languages that have templates. */
+    enum Language {
+        PYTHON("adapter.py", "store.py"),
+        GO("adapter/main.go", "store/main.go", "go.mod"),
+        JAVA("Adapter.java", "Store.java");
+
+        @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
+        private final List<String> files;
+
+        Language(String... files) {
+            this.files = List.of(files);
+        }
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    @Parameters(paramLabel = "NAME",
+            description = "Directory to write to. Its last path component becomes the store's name.")
+    private Path directory = Path.of("");
+
+    @Option(names = "--language", paramLabel = "LANGUAGE",
+            description = "Language of the adapter: python, go or java (default: python).")
+    private Language language = Language.PYTHON;
+
+    @Override
+    public Integer call() throws IOException {
+        String name = String.valueOf(directory.toAbsolutePath().normalize().getFileName());
+        if (directory.toString().isEmpty() || directory.toAbsolutePath().normalize().getParent() == null
+                || !name.matches("[A-Za-z0-9][A-Za-z0-9-]*")) {
+            throw new ScenarioException("\"" + directory + "\" cannot name a store: use letters, digits and dashes,"
+                    + " as in my-store");
+        }
+        Path scenario = directory.resolve(name + ".yaml");
+        Map<Path, String> files = new LinkedHashMap<>();
+        files.put(scenario, template("scenario.yaml").replace("NAME", name)
+                .replace("COMMANDS\n", template(language + "/commands.yaml").indent(2)));
+        for (String file : language.files) {
+            files.put(directory.resolve(file), template(language + "/" + file));
+        }
+        write(files);
+        files.keySet().forEach(file -> terminal().println("wrote " + file));
+        terminal().println();
+        terminal().println("Try it as it is, then put your store in place of the placeholder, and try again:");
+        terminal().println("  " + new RunLine("doctor", scenario.toString()));
+        terminal().println("  " + new RunLine("run", scenario.toString()));
+        return 0;
+    }
+
+    private static String template(String path) throws IOException {
+        try (InputStream text = Objects.requireNonNull(InitCommand.class.getResourceAsStream(TEMPLATES + path), path)) {
+            return new String(text.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    /** Writes all files or none. */
+    private static void write(Map<Path, String> files) {
+        files.keySet().stream().filter(file -> Files.exists(file, LinkOption.NOFOLLOW_LINKS)).findFirst()
+                .ifPresent(file -> {
+                    throw new ScenarioException(file + " exists already, so nothing was written; give another name");
+                });
+        List<Path> created = new ArrayList<>();
+        try {
+            for (Map.Entry<Path, String> file : files.entrySet()) {
+                Path parent = file.getKey().toAbsolutePath().getParent();
+                if (!Files.isDirectory(parent)) {
+                    Files.createDirectories(parent);
+                }
+                created.add(Files.createFile(file.getKey()));
+                Files.writeString(file.getKey(), file.getValue(), StandardOpenOption.WRITE);
+            }
+        } catch (IOException e) {
+            created.forEach(file -> file.toFile().delete());
+            throw new ScenarioException("nothing was written: " + FailureLog.line(e) + "; give another name");
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package io.minos.scenarios;
+
+import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.verdict.Verdict;
+import io.minos.scenarios.hunt.HuntLimits;
+import io.minos.scenarios.internal.console.PlainText;
+import io.minos.scenarios.internal.run.DrawnRuns;
+import io.minos.scenarios.internal.run.RunEnvironment;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.suite.Shard;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Searches for bugs with drawn scenarios from a Java program, as {@code minos hunt} does. It is not thread-safe.
+ *
+ * <pre>{@code
+ * Verdict verdict = BugHunt.ofTarget("com.example.MyStore").runs(20).run(Path.of("runs/hunt"));
+ * }</pre>
+ */
+public final class BugHunt {
+    private final RunEnvironment environment = new RunEnvironment() {};
+    private final Optional<String> file;
+    private final List<String> targets;
+    private Optional<Duration> time = Optional.empty();
+    private @Nullable Integer runs;
+    private @Nullable Long seed;
+    private Duration shrink = Duration.ofMinutes(5);
+    private PrintWriter output = new PrintWriter(Writer.nullWriter());
+
+    private BugHunt(Optional<String> file, List<String> targets) {
+        this.file = file;
+        this.targets = targets;
+    }
+
+    /** @param target the store, as {@code --target} names it */
+    public static BugHunt ofTarget(String target) {
+        return new BugHunt(Optional.empty(), List.of(target));
+    }
+
+    /** @param scenario the file that describes the store; drawn scenarios keep its cluster, guarantees and limits */
+    public static BugHunt ofFile(Path scenario) {
+        return new BugHunt(Optional.of(scenario.toString()), List.of());
+    }
+
+    /** Starts no run after this time. It is half an hour if {@link #runs} is not set either. */
+    public BugHunt timeLimit(Duration limit) {
+        time = Optional.of(limit);
+        return this;
+    }
+
+    /** Stops after this many runs. */
+    public BugHunt runs(int limit) {
+        runs = limit;
+        return this;
+    }
+
+    /** Sets the first seed, which is random by default. */
+    public BugHunt seed(long first) {
+        seed = first;
+        return this;
+    }
+
+    /** Shrinks each new finding for at most this time, five minutes by default. Zero turns shrinking off. */
+    public BugHunt shrinkTime(Duration limit) {
+        shrink = limit;
+        return this;
+    }
+
+    /** Prints there what the command line prints. By default nothing is printed. */
+    public BugHunt printingTo(PrintWriter out) {
+        output = PlainText.on(out);
+        return this;
+    }
+
+    /**
+     * Begins or resumes the hunt. The limits count all that was done in the directory.
+     *
+     * @param directory new, empty, or that of the hunt to resume; it gets the runs, the findings and their page
+     * @return INVALID if a violation was found, and UNKNOWN if too few runs were conclusive
+     * @throws ScenarioException if the hunt is refused; nothing was started
+     * @throws HarnessFailure if Minos itself failed
+     */
+    public Verdict run(Path directory) throws IOException, InterruptedException {
+        HuntLimits limits = DrawnRuns.limits(environment, seed, time, runs, shrink, false);
+        Scenario subject = DrawnRuns.subject(environment, file, targets, Optional.empty(), false);
+        int code = new DrawnRuns(environment, subject, List.of(), "", false).hunt(directory, Shard.WHOLE,
+                seed == null ? OptionalLong.empty() : OptionalLong.of(seed), limits,
+                "the hunt resumes in " + directory, output);
+        return Stream.of(Verdict.values()).filter(verdict -> verdict.exitCode() == code).findFirst()
+                .orElseThrow(() -> new HarnessFailure("The hunt's runs failed; their reasons are in " + directory + "."));
+    }
+}

@@ -1,0 +1,86 @@
+package io.minos.scenarios;
+
+import io.minos.checker.verdict.Judgement;
+import io.minos.scenarios.internal.console.PlainText;
+import io.minos.scenarios.internal.run.RunEnvironment;
+import io.minos.scenarios.internal.run.RunRequest;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.YamlText;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a scenario from a Java program, as {@code minos run} does. What is not set is taken from the scenario. It is not
+ * thread-safe.
+ *
+ * <pre>{@code
+ * Judgement judgement = ScenarioRun.of("kills").target("com.example.MyStore").seed(7).run(Path.of("runs/kills"));
+ * }</pre>
+ */
+public final class ScenarioRun {
+    private final RunRequest request = new RunRequest(new RunEnvironment() {});
+    private final String scenario;
+    private @Nullable Long seed;
+    private PrintWriter output = new PrintWriter(Writer.nullWriter());
+
+    private ScenarioRun(String scenario) {
+        this.scenario = scenario;
+    }
+
+    /** @param scenario the name of a built-in scenario, or the path of a YAML file */
+    public static ScenarioRun of(String scenario) {
+        return new ScenarioRun(scenario);
+    }
+
+    /** Sets the store, as {@code --target} names it. */
+    public ScenarioRun target(String target) {
+        request.target(target);
+        return this;
+    }
+
+    public ScenarioRun nodes(int nodes) {
+        request.nodes(nodes);
+        return this;
+    }
+
+    /** Replaces the scenario's workloads by these kinds, with their defaults. */
+    public ScenarioRun workloads(String... kinds) {
+        request.workloads(List.of(kinds));
+        return this;
+    }
+
+    /** Sets the duration of the load, to which the schedule of faults is scaled. */
+    public ScenarioRun timeLimit(Duration load) {
+        request.timeLimit(YamlText.duration(load));
+        return this;
+    }
+
+    /** Sets the seed. If neither this nor the scenario has one, it is random. */
+    public ScenarioRun seed(long value) {
+        seed = value;
+        return this;
+    }
+
+    /** Prints there what the command line prints. By default nothing is printed. */
+    public ScenarioRun printingTo(PrintWriter out) {
+        output = PlainText.on(out);
+        return this;
+    }
+
+    /**
+     * Performs the run, and returns its judgement.
+     *
+     * @param directory new or empty; it gets the history and the reports
+     * @throws ScenarioException if the run is refused; nothing was started
+     * @throws IOException if the store cannot be started, or the directory cannot be written
+     * @throws InterruptedException if this thread is interrupted; the nodes are stopped first
+     */
+    public Judgement run(Path directory) throws IOException, InterruptedException {
+        return request.perform(scenario, seed != null ? seed : request.defaultSeed(scenario), directory, output);
+    }
+}

@@ -1,0 +1,60 @@
+package io.minos.scenarios.internal.run;
+
+import io.minos.checker.verdict.Judgement;
+import io.minos.scenarios.attach.Access;
+import io.minos.scenarios.attach.ExistingCluster;
+import io.minos.scenarios.internal.console.Interruption;
+import io.minos.scenarios.internal.console.ProgressLine;
+import io.minos.scenarios.plan.Plan;
+import io.minos.scenarios.runner.Faults;
+import io.minos.scenarios.runner.Options;
+import io.minos.scenarios.runner.Run;
+import io.minos.scenarios.scenario.Endpoints;
+import io.minos.scenarios.scenario.Scenario;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/**
+ * One scenario with one seed, against a cluster that runs already.
+ *
+ * @param again the command line that does it again
+ * @param written the scenario as its file has it
+ */
+public record AttachedRun(RunEnvironment environment, Plan plan, Endpoints endpoints, long seed, String again, Access access,
+        boolean failFast, Duration checkTime, Scenario written) implements RunSeries.Part {
+    private Scenario scenario() {
+        return plan.scenario();
+    }
+
+    /** As directories are called. */
+    @Override
+    public String name() {
+        return scenario().name() + "-" + seed;
+    }
+
+    @Override
+    public Duration length() {
+        return scenario().expectedRunTime();
+    }
+
+    @Override
+    public Judgement perform(Path directory, PrintWriter terminal) {
+        var options = new Options(scenario(), seed, again, directory, false, failFast, checkTime, written);
+        return ToldRun.perform(environment, options, ExistingCluster.STORE, String.join("\n", plan.differences()),
+                terminal, told -> perform(told, terminal));
+    }
+
+    private Judgement perform(Options options, PrintWriter terminal) throws Exception {
+        var progress = ProgressLine.withNotices(terminal);
+        try (var cluster = new ExistingCluster(scenario(), endpoints, access, options.directory());
+                var interruption = new Interruption(terminal, () -> cluster.leave().orElse("the run's keys are deleted") + "; what was recorded is in " + options.directory());
+                var printer = ProgressLine.printer(progress::line, terminal)) {
+            try {
+                return new Run(plan, options, cluster, (recorder, random) -> Faults.of(cluster.nemesis(recorder, random)), progress).perform();
+            } finally {
+                cluster.leave().ifPresent(remains -> terminal.println("\n" + remains));
+            }
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package io.minos.scenarios.internal.run;
+
+import io.minos.checker.verdict.Judgement;
+import io.minos.scenarios.internal.console.Interruption;
+import io.minos.scenarios.internal.console.PlainText;
+import io.minos.scenarios.scenario.YamlText;
+import io.minos.scenarios.suite.CampaignDirectory;
+import io.minos.scenarios.suite.CampaignState;
+import io.minos.scenarios.suite.Shard;
+import io.minos.scenarios.suite.Suite;
+import io.minos.scenarios.suite.SuiteRun;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Performs the runs of a campaign. */
+public final class CampaignRuns {
+    private CampaignRuns() {}
+
+    /** Returns how the suite's runs are performed, each with the command line that repeats it. */
+    public static Function<SuiteRun, RunSeries.Part> planner(RunEnvironment environment, String classpath) {
+        var planner = new RunPlanner(environment);
+        return run -> planner.plan(run.source(), run.scenario()).run().with(run.seed(), new RunRequest(environment)
+                .target(run.target()).classpath(classpath).timeLimit(YamlText.duration(run.scenario().duration()))
+                .rate(run.scenario().rate()).command(run.source(), run.seed()));
+    }
+
+    /** A shard has a directory of its own in {@code --out}. */
+    public static Path directory(Path out, Shard part) {
+        return part.equals(Shard.WHOLE) ? out : out.resolve("shard-" + part.index() + "-of-" + part.count());
+    }
+
+    /**
+     * Runs what is left of the campaign in {@code directory}.
+     *
+     * @param planned how a run is done; what is wrong with one is found out here, before anything starts
+     * @return the exit code, for all runs of the shard
+     */
+    public static int perform(Suite suite, Shard shard, Path directory, Optional<Duration> timeLimit, Function<SuiteRun, RunSeries.Part> planned, PrintWriter terminal) {
+        try (var campaign = CampaignDirectory.open(directory, suite.campaign(shard))) {
+            Set<String> names = campaign.left();
+            List<Recorded> left = suite.runs().stream().filter(run -> names.contains(run.name())).map(run -> new Recorded(run.name(), planned.apply(run), campaign)).toList();
+            terminal.println(campaign.campaign().sentence());
+            try (var interruption = new Interruption(terminal, () -> "the same command resumes where it stopped: " + campaign.campaign().sentence())) {
+                new RunSeries(left, campaign::begin, timeLimit, terminal).perform();
+            }
+            return concluded(campaign.campaign(), directory, terminal);
+        }
+    }
+
+    public static int concluded(CampaignState campaign, Path directory, PrintWriter terminal) {
+        terminal.println();
+        campaign.unusable().forEach(each -> terminal.println("not counted: " + PlainText.line(each)));
+        terminal.println(campaign.ending().name() + ": " + campaign.sentence());
+        terminal.println("summary " + directory.resolve("summary.md"));
+        return campaign.ending().exitCode();
+    }
+
+    /** A run whose end the campaign takes down, however it ends. */
+    private record Recorded(String name, RunSeries.Part run, CampaignDirectory campaign) implements RunSeries.Part {
+        @Override
+        public Duration length() {
+            return run.length();
+        }
+
+        @Override
+        public Judgement perform(Path directory, PrintWriter terminal) {
+            try {
+                return run.perform(directory, terminal);
+            } finally {
+                campaign.end(name);
+            }
+        }
+    }
+}

@@ -1,0 +1,285 @@
+package io.minos.scenarios.internal.run;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.minos.checker.judge.JudgementFile;
+import io.minos.checker.verdict.Verdict;
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.fault.IoPoints;
+import io.minos.reports.Reports;
+import io.minos.scenarios.catalogue.Catalogue;
+import io.minos.scenarios.draw.DrawnScenario;
+import io.minos.scenarios.draw.Feature;
+import io.minos.scenarios.draw.ScenarioDraw;
+import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.files.Sha256;
+import io.minos.scenarios.hunt.Hunt;
+import io.minos.scenarios.hunt.HuntLimits;
+import io.minos.scenarios.hunt.HuntResult;
+import io.minos.scenarios.hunt.HuntRunner;
+import io.minos.scenarios.hunt.HuntRunner.ShrinkOutput;
+import io.minos.scenarios.hunt.HuntSubject;
+import io.minos.scenarios.hunt.HuntSubject.UnsupportedFeature;
+import io.minos.scenarios.internal.console.Console;
+import io.minos.scenarios.internal.console.ExitCodes;
+import io.minos.scenarios.internal.console.FailureLog;
+import io.minos.scenarios.internal.console.Interruption;
+import io.minos.scenarios.internal.console.PlainText;
+import io.minos.scenarios.internal.console.ProgressLine;
+import io.minos.scenarios.maelstrom.cluster.MaelstromFile;
+import io.minos.scenarios.maelstrom.cluster.MaelstromProgram;
+import io.minos.scenarios.scenario.Endpoints;
+import io.minos.scenarios.scenario.Hosts;
+import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.Programs;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.ScenarioText;
+import io.minos.scenarios.shrink.ShrinkResult;
+import io.minos.scenarios.shrink.Shrinking;
+import io.minos.scenarios.shrink.Symptom;
+import io.minos.scenarios.store.Executables;
+import io.minos.scenarios.store.StoreProgram;
+import io.minos.scenarios.suite.Shard;
+import io.minos.scenarios.suite.Suite;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Draws the runs of a hunt and performs them on real processes, exactly as their replay commands would. */
+public final class DrawnRuns implements HuntRunner {
+    public static final String NO_EXISTING_CLUSTER = "a hunt cannot attach to an existing cluster, since it chooses the nodes "
+            + "and their settings; give --target, or test the cluster with run --attach";
+
+    /** The file in a run's directory that takes what the run would print. */
+    public static final String TRANSCRIPT = "console.log";
+
+    /** Without a file, the cluster is that of this built-in scenario. */
+    private static final String PLAIN = "smoke";
+    private static final Duration DEFAULT_TIME = Duration.ofMinutes(30);
+    /** Leaves room for all seeds that follow the first. */
+    private static final long SEED_MAX = 1_000_000_000_000_000_000L;
+
+    private final RunEnvironment environment;
+
+    private final Scenario subject;
+    private final List<String> otherVersions;
+    private final String classpath;
+    private final boolean failFast;
+    private volatile ScenarioDraw draw;
+
+    public DrawnRuns(RunEnvironment environment, Scenario subject, List<String> otherVersions, String classpath,
+            boolean failFast) {
+        this.environment = environment;
+        this.subject = subject;
+        this.otherVersions = otherVersions;
+        this.classpath = classpath;
+        this.failFast = failFast;
+        this.draw = ScenarioDraw.of(subject, otherVersions);
+    }
+
+    /**
+     * Returns the scenario that describes the store.
+     *
+     * @throws ScenarioException if the store cannot be started here
+     */
+    public static Scenario subject(RunEnvironment environment, Optional<String> file, List<String> targets,
+            Optional<Hosts> hosts, boolean avoidKnownBugs) {
+        targets.forEach(environment::requireTarget);
+        Optional<String> target = targets.stream().findFirst();
+        String source = file.or(() -> target.filter(named -> named.startsWith(Scenario.Cluster.MAELSTROM))
+                .map(named -> named.substring(Scenario.Cluster.MAELSTROM.length())).filter(Catalogue::isFile))
+                .orElse(PLAIN);
+        Scenario subject = Catalogue.find(source,
+                new Overrides(target, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), hosts));
+        if (Endpoints.of(subject.cluster().target()).isPresent()) {
+            throw new ScenarioException(NO_EXISTING_CLUSTER);
+        }
+        if (subject.cluster().isMaelstrom()) {
+            if (targets.size() > 1) {
+                throw new ScenarioException("a hunt cannot mix versions of a Maelstrom program; give one --target");
+            }
+            new RunPlanner(environment).plan(source, subject);
+        } else {
+            Stream.concat(Stream.of(subject.cluster().target()), targets.stream()).forEach(environment::program);
+        }
+        return avoidKnownBugs ? subject.avoidingKnownBugs() : subject;
+    }
+
+    /** The digest covers the builds, so that a hunt does not go on with another and count the time of the old one. */
+    public HuntSubject described() {
+        String target = subject.cluster().target();
+        List<Path> files = new ArrayList<>();
+        String title;
+        if (subject.cluster().isMaelstrom()) {
+            MaelstromProgram program = MaelstromFile.of(subject.cluster());
+            files.addAll(Executables.filesOf(program.command(), program.directory()));
+            title = program.title();
+        } else {
+            List<StoreProgram> programs = Stream.concat(Stream.of(target), otherVersions.stream())
+                    .map(environment::program).toList();
+            programs.forEach(program -> files.addAll(program.files()));
+            title = programs.stream().map(program -> (program.name() + " " + program.version()).strip())
+                    .collect(Collectors.joining(" with "));
+        }
+        Map<String, String> parts = new LinkedHashMap<>();
+        parts.put("the target, scenario file or options", ScenarioText.of(subject).toString());
+        parts.put("the other versions", otherVersions.toString());
+        parts.put("the planted bug", environment.mutant().orElse(""));
+        parts.put("the store's build", Sha256.ofFiles(files).orElse(""));
+        Stream.of(Programs.TARGET, Scenario.Cluster.MAELSTROM).filter(target::startsWith).forEach(prefix ->
+                parts.put("the store's commands", ScenarioFile.clusterText(Path.of(target.substring(prefix.length())))));
+        if (target.startsWith(Programs.TARGET)) {
+            parts.put("the adapter", Sha256.ofFiles(adapterFiles(Path.of(target.substring(Programs.TARGET.length())))).orElse(""));
+        }
+        String identity = Sha256.ofText("hunt\n" + String.join("\n", parts.values()));
+        parts.replaceAll((name, text) -> Sha256.ofText(text));
+        return new HuntSubject(title, target, identity, parts, List.copyOf(draw.possible()),
+                draw.impossible().entrySet().stream()
+                        .map(each -> new UnsupportedFeature(each.getKey(), each.getValue())).toList());
+    }
+
+    /** An executable that is named by its path is left out, since the store's commands may be what builds it. */
+    private static List<Path> adapterFiles(Path description) {
+        Programs programs = ScenarioFile.programs(description);
+        List<String> words = programs.adapter().words();
+        List<Path> executable = words.get(0).contains("/") ? Executables.filesOf(words.subList(0, 1), programs.directory()) : List.of();
+        return Executables.filesOf(words, programs.directory()).stream().filter(file -> !executable.contains(file)).toList();
+    }
+
+    /** Aims the faults {@code io-point} at the store's points, which are learned once for a hunt's directory. */
+    private void learnIoPoints(Hunt hunt, Path directory, Consumer<String> console) throws IOException {
+        if (!draw.possible().contains(Feature.of(FaultKind.IO_POINT))) {
+            return; // the hunt lists it among what it cannot reach, with the reason
+        }
+        if (!Files.exists(directory.resolve(IoPointLearning.FILE))) {
+            console.accept("Learning the store's I/O points, which takes about 15 s.");
+            long startNanos = System.nanoTime();
+            try {
+                IoPointLearning.cached(environment, subject, directory);
+            } catch (IOException | RuntimeException e) {
+                console.accept("No I/O points were learned, so io-point aims at any call: " + FailureLog.line(e));
+            }
+            clearLearningRun(hunt, directory, Duration.ofNanos(System.nanoTime() - startNanos));
+        }
+        useIoPoints(directory);
+    }
+
+    /** The run counts for the hunt only if it shows a violation. Otherwise a gate must not find it. */
+    private static void clearLearningRun(Hunt hunt, Path directory, Duration took) throws IOException {
+        Path run = directory.resolve(IoPointLearning.RUN);
+        Path result = run.resolve(Reports.RESULT);
+        if (Files.exists(result) && JudgementFile.read(result).verdict() == Verdict.INVALID) {
+            hunt.adopt(run, took);
+        } else if (Files.exists(directory.resolve(IoPointLearning.FILE))) {
+            FileTrees.delete(run);
+        } else { // its logs say why nothing was learned
+            Files.deleteIfExists(result);
+            Files.deleteIfExists(run.resolve(Reports.HISTORY));
+        }
+    }
+
+    /** Takes the points that a hunt in this directory has learned, if there are any. */
+    public void useIoPoints(Path directory) {
+        Path file = directory.resolve(IoPointLearning.FILE);
+        try {
+            draw = Files.exists(file) ? draw.with(IoPoints.read(file)) : draw;
+        } catch (IOException e) {
+            throw new ScenarioException(FailureLog.line(e));
+        }
+    }
+
+    @Override
+    public DrawnScenario draw(long seed) {
+        return draw.draw(seed);
+    }
+
+    @Override
+    public void run(Path scenarioFile, long seed) throws IOException {
+        Path directory = scenarioFile.resolveSibling("");
+        environment.logInto(directory);
+        RunSeries.Part run = new RunRequest(environment).classpath(classpath).failFast(failFast)
+                .unsegmented(scenarioFile.toString(), seed);
+        try (var transcript = PlainText.on(Console.on(Files.newOutputStream(directory.resolve(TRANSCRIPT)), UTF_8))) {
+            run.perform(directory, transcript);
+        }
+    }
+
+    @Override
+    public ShrinkOutput shrink(Path run, Symptom symptom, Path out, Duration budget) {
+        ShrinkResult result = Shrinking.of(run, symptom).within(budget).into(out, new ShrinkRuns(environment));
+        Map<String, Path> files = new LinkedHashMap<>();
+        files.put("scenario", result.scenario());
+        files.put("report", result.report());
+        files.put("draft", result.issue());
+        return new ShrinkOutput(result.sentence(), files);
+    }
+
+    /**
+     * Begins or resumes the hunt in a directory, and returns its exit code.
+     *
+     * @param resumption tells a person who interrupts the hunt how to resume it
+     */
+    public int hunt(Path directory, Shard shard, OptionalLong seed, HuntLimits limits, String resumption, PrintWriter terminal)
+            throws IOException, InterruptedException {
+        Optional<HuntResult> result;
+        try (var hunt = Hunt.open(directory, described(), shard, seed, RunRequest::freshSeed, this, limits,
+                        line -> print(line, terminal));
+                var interruption = new Interruption(terminal, () -> stopped(hunt) + resumption);
+                var status = ProgressLine.exclusive(hunt::status)) {
+            learnIoPoints(hunt, directory, line -> print(line, terminal));
+            result = hunt.perform();
+        }
+        return result.map(ended -> concluded(ended, terminal)).orElse(ExitCodes.HARNESS_FAILED);
+    }
+
+    /**
+     * Returns the limits of a hunt, which takes half an hour if neither its time nor its runs are limited.
+     *
+     * @throws ScenarioException if the first seed or the number of runs is out of range
+     */
+    public static HuntLimits limits(RunEnvironment environment, @Nullable Long seed, Optional<Duration> time,
+            @Nullable Integer runs, Duration shrink, boolean failFast) {
+        if (seed != null && (seed < 0 || seed > SEED_MAX)) {
+            throw new ScenarioException(
+                    environment.parameter("--seed") + " must be from 0 to " + SEED_MAX + ", not " + seed);
+        } else if (runs != null && (runs < 1 || runs > Suite.RUNS_MAX)) {
+            throw new ScenarioException(
+                    environment.parameter("--runs") + " must be from 1 to " + Suite.RUNS_MAX + ", not " + runs);
+        }
+        return runs == null ? new HuntLimits(time.or(() -> Optional.of(DEFAULT_TIME)), Suite.RUNS_MAX, shrink, failFast)
+                : new HuntLimits(time, runs, shrink, failFast);
+    }
+
+    private static String stopped(Hunt hunt) {
+        try {
+            hunt.stop();
+            return "";
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            return "the last run could not be removed (" + FailureLog.line(e) + "); ";
+        }
+    }
+
+    public static int concluded(HuntResult result, PrintWriter terminal) {
+        result.lines().forEach(line -> print(line, terminal));
+        return result.exitCode();
+    }
+
+    private static void print(String line, PrintWriter terminal) {
+        ProgressLine.clear();
+        terminal.println(" ".repeat(line.length() - line.stripLeading().length()) + PlainText.line(line));
+    }
+}

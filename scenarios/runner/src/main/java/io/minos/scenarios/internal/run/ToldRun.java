@@ -1,0 +1,49 @@
+package io.minos.scenarios.internal.run;
+
+import io.minos.checker.verdict.Judgement;
+import io.minos.scenarios.internal.console.Conclusion;
+import io.minos.scenarios.internal.console.FailureLog;
+import io.minos.scenarios.runner.Options;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.YamlText;
+import java.io.PrintWriter;
+import java.util.Locale;
+
+/** A run with its words on the terminal: its seed first and last, and the judgement. */
+final class ToldRun {
+    /** What is done in between. */
+    interface Deed {
+        Judgement perform(Options options) throws Exception;
+    }
+
+    private ToldRun() {}
+
+    /**
+     * Performs it; what goes wrong is written down in the run's directory.
+     *
+     * @param store as people call it
+     * @param leftOut a sentence about what is not done; empty: all is
+     */
+    static Judgement perform(RunEnvironment environment, Options options, String store, String leftOut,
+            PrintWriter terminal, Deed deed) {
+        environment.logInto(options.directory());
+        environment.prepareDriver();
+        Scenario scenario = options.scenario();
+        terminal.printf(Locale.ROOT, "seed %d, scenario %s, %d %s nodes, load %s s%n", options.seed(), scenario.name(), scenario.cluster().nodes(), store,
+                YamlText.number(scenario.duration().toMillis() / 1e3));
+        if (!leftOut.isEmpty()) {
+            terminal.println(leftOut);
+        }
+        try {
+            Judgement judgement = deed.perform(options);
+            Conclusion.print(terminal, judgement, options.directory());
+            terminal.println("seed " + options.seed());
+            return judgement;
+        } catch (ScenarioException e) {
+            throw e;
+        } catch (Exception | Error e) {
+            throw FailureLog.written(e, options.directory());
+        }
+    }
+}
