@@ -2,8 +2,12 @@ package io.minos.reports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.check.Ruling;
+import io.minos.checker.history.History;
+import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.txn.Phenomenon;
 import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.AnomalyKind;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Shapes;
@@ -41,14 +45,17 @@ class ViolationHeadlineTest {
 
     private static Judgement violating(String check, String kind) {
         var anomaly = new Anomaly(kind, "It was seen.", null, List.of(), List.of());
-        var result = new CheckResult(check, RULE, Verdict.INVALID, anomaly.summary(), List.of(anomaly), 1, Map.of(), 0);
+        return judgement(new CheckResult(check, RULE, Verdict.INVALID, anomaly.summary(), List.of(anomaly), 1, Map.of(), 0));
+    }
+
+    private static Judgement judgement(CheckResult result) {
         return new Judgement(1, Verdict.INVALID, result.reason(), Map.of(), List.of(result), List.of(),
                 new Judgement.Availability(List.of(), List.of(), List.of()), new Judgement.Counts(0, 0, 0, 0, Map.of()));
     }
 
     private static List<String> keys() throws IOException {
         return Files.readAllLines(Path.of("src/main/resources/io/minos/reports/internal/headlines.txt")).stream()
-                .filter(line -> line.contains(" | ") && !line.startsWith("#")).map(line -> line.substring(0, line.indexOf(' '))).toList();
+                .filter(line -> line.contains(" | ") && !line.contains("| |") && !line.startsWith("#")).map(line -> line.substring(0, line.indexOf(' '))).toList();
     }
 
     @Test
@@ -84,6 +91,19 @@ class ViolationHeadlineTest {
         }
 
         assertThat(invariants).contains("simulator/log-matching").isSubsetOf(keys());
+    }
+
+    @Test
+    void a_kind_that_a_check_states_keeps_its_words_through_the_result_file(@TempDir Path directory) throws IOException {
+        var kind = new AnomalyKind("lost", "Lost ticket", "a sold ticket is gone", "A sold ticket must stay sold.");
+        Ruling ruling = new Ruling("tickets", RULE, History.of(List.of()));
+        ruling.anomaly(kind, "Ticket 7 is gone.", "t/7");
+
+        Reports.write(directory, judgement(ruling.result("")), Map.of());
+        Judgement read = JudgementFile.read(directory.resolve(Reports.RESULT));
+
+        assertThat(Headline.of(read).line()).startsWith("INVALID: Lost ticket: a sold ticket is gone.");
+        assertThat(Files.readString(directory.resolve(Reports.HTML))).contains("Expected: A sold ticket must stay sold.");
     }
 
     @Test

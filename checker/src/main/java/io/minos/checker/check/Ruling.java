@@ -5,6 +5,7 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.internal.excuse.UnexcusedExamples;
 import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.AnomalyKind;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Impasse;
@@ -100,6 +101,12 @@ public final class Ruling {
     /** @param operations that show it, each by itself */
     public void anomaly(String kind, String summary, @Nullable String key, Operation... operations) {
         anomaly(kind, summary, key, Stream.of(operations).map(Operation::index).toList(), Stream.of(operations).map(operation -> operation.describe() + ".").toList());
+    }
+
+    /** Adds an anomaly of a kind that the check states itself, with the operations that show it. */
+    public void anomaly(AnomalyKind kind, String summary, @Nullable String key, Operation... operations) {
+        anomaly(new Anomaly(kind, summary, key, Stream.of(operations).map(Operation::index).distinct().sorted().toList(),
+                Stream.of(operations).map(operation -> operation.describe() + ".").toList()));
     }
 
     /** @param impossible what of it cannot be, where more is known than that the last of the operations is wrong */

@@ -21,11 +21,12 @@ import org.jspecify.annotations.Nullable;
  * @param cycle of transactions, each before the next and the last before the first; empty: it is none
  * @param prelude what happened to the cluster before it was seen; null: nothing did, or its time is not known
  * @param linearization a longest valid order with its states; null if the violation is of another kind, or none was found
+ * @param wording the words that the check states for its kind; null if the kind is one that checks share
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Anomaly(String kind, String summary, @Nullable String key, List<Long> operations, List<String> steps, @Nullable Impasse impasse, List<Call> calls,
         @Nullable String shape, @Nullable KnownBug looksLike, @Nullable Impossible impossible, List<Precedence> cycle, @Nullable Prelude prelude,
-        @Nullable Linearization linearization) {
+        @Nullable Linearization linearization, @Nullable AnomalyKind wording) {
     /** The prefix of the keys with which Minos itself probes a cluster. No workload uses it. */
     public static final String PROBE_PREFIX = "p/";
 
@@ -35,6 +36,17 @@ public record Anomaly(String kind, String summary, @Nullable String key, List<Lo
         steps = Brief.each(steps);
         calls = Parts.list(calls);
         cycle = Parts.list(cycle);
+    }
+
+    public Anomaly(String kind, String summary, @Nullable String key, List<Long> operations, List<String> steps, @Nullable Impasse impasse, List<Call> calls,
+            @Nullable String shape, @Nullable KnownBug looksLike, @Nullable Impossible impossible, List<Precedence> cycle, @Nullable Prelude prelude,
+            @Nullable Linearization linearization) {
+        this(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude, linearization, null);
+    }
+
+    /** Creates an anomaly of a kind that the check states itself. */
+    public Anomaly(AnomalyKind kind, String summary, @Nullable String key, List<Long> operations, List<String> steps) {
+        this(kind.id(), summary, key, operations, steps, null, List.of(), null, null, null, List.of(), null, null, kind);
     }
 
     public Anomaly(String kind, String summary, @Nullable String key, List<Long> operations, List<String> steps, @Nullable Impasse impasse, List<Call> calls,
@@ -57,7 +69,7 @@ public record Anomaly(String kind, String summary, @Nullable String key, List<Lo
 
     /** The same, with its operations as they are to be drawn. */
     public Anomaly with(List<Call> calls) {
-        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude, linearization);
+        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude, linearization, wording);
     }
 
     /** Returns whether a probe of Minos shows it. That is usually a consequence of something that happened to the load's keys. */
@@ -67,36 +79,36 @@ public record Anomaly(String kind, String summary, @Nullable String key, List<Lo
 
     /** Returns the same anomaly with this key. */
     public Anomaly about(@Nullable String key) {
-        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude, linearization);
+        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude, linearization, wording);
     }
 
     /** The same, of this shape. */
     public Anomaly shaped(@Nullable String shape) {
-        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude, linearization);
+        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude, linearization, wording);
     }
 
     /** The same, with what it looks like; null: no known bug. */
     public Anomaly like(@Nullable KnownBug bug) {
-        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, bug, impossible, cycle, prelude, linearization);
+        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, bug, impossible, cycle, prelude, linearization, wording);
     }
 
     /** The same, and what of it cannot be. */
     public Anomaly with(@Nullable Impossible impossible) {
-        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude, linearization);
+        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude, linearization, wording);
     }
 
     /** The same, with the cycle that it is. */
     public Anomaly around(List<Precedence> cycle) {
-        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude, linearization);
+        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude, linearization, wording);
     }
 
     /** Returns the same with a longest valid order. */
     public Anomaly ordered(@Nullable Linearization linearization) {
-        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude, linearization);
+        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude, linearization, wording);
     }
 
     /** Returns the same with what happened before it. */
     public Anomaly after(Prelude prelude) {
-        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude, linearization);
+        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude, linearization, wording);
     }
 }

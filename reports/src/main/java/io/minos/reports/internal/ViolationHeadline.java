@@ -1,11 +1,13 @@
 package io.minos.reports.internal;
 
 import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.AnomalyKind;
 import io.minos.checker.verdict.CheckResult;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -13,24 +15,29 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Says what went wrong in a violation, in the same words on the console, in reports and in drafts. The words are in
- * {@code headlines.txt}.
+ * Says what went wrong in a violation and what was expected, in the same words on the console, in reports and in
+ * drafts. The words are those of the anomaly's {@link AnomalyKind}, or else in {@code headlines.txt}.
  *
  * @param name the anomaly's usual name, such as {@code Lost update}
  * @param clause what the store did, such as {@code a watch misses an event}
+ * @param expected a sentence that says what the guarantee demands
  */
-public record ViolationHeadline(String name, String clause) {
-    private static final Map<String, ViolationHeadline> BY_KEY = read();
+public record ViolationHeadline(String name, String clause, String expected) {
+    private static final Map<String, List<String>> ROWS = read();
 
-    /** Returns the headline of an anomaly. That of a check which is not part of Minos has the anomaly's kind. */
+    /** Returns the headline of an anomaly. If nobody has words for the anomaly's kind, the headline names the kind. */
     public static ViolationHeadline of(CheckResult check, Anomaly anomaly) {
-        return Stream.of(anomaly.shape(), anomaly.kind(), "*").filter(Objects::nonNull)
-                .flatMap(key -> find(check.check(), key).stream()).findFirst().orElseGet(() -> new ViolationHeadline(
-                        "Violation", "the check " + check.check() + " finds an anomaly of the kind " + anomaly.kind()));
+        AnomalyKind own = anomaly.wording();
+        if (own != null) return new ViolationHeadline(own.name(), own.clause(), own.expected());
+        List<List<String>> rows = Stream.of(anomaly.shape(), anomaly.kind(), "*").filter(Objects::nonNull)
+                .flatMap(key -> Stream.of(check.check() + "/" + key, key)).map(ROWS::get).filter(Objects::nonNull).toList();
+        return new ViolationHeadline(column(rows, 1).orElse("Violation"),
+                column(rows, 2).orElse("the check " + check.check() + " finds an anomaly of the kind " + anomaly.kind()),
+                column(rows, 3).orElse(check.promise()));
     }
 
-    private static Optional<ViolationHeadline> find(String check, String key) {
-        return Optional.ofNullable(BY_KEY.getOrDefault(check + "/" + key, BY_KEY.get(key)));
+    private static Optional<String> column(List<List<String>> rows, int column) {
+        return rows.stream().flatMap(row -> row.stream().skip(column).limit(1)).filter(text -> !text.isEmpty()).findFirst();
     }
 
     /** Returns {@code Lost write: an acknowledged write is lost.} */
@@ -38,11 +45,11 @@ public record ViolationHeadline(String name, String clause) {
         return name + ": " + clause + ".";
     }
 
-    private static Map<String, ViolationHeadline> read() {
+    private static Map<String, List<String>> read() {
         try (InputStream table = Objects.requireNonNull(ViolationHeadline.class.getResourceAsStream("headlines.txt"))) {
             return new String(table.readAllBytes(), StandardCharsets.UTF_8).lines()
-                    .filter(line -> !line.isEmpty() && !line.startsWith("#")).map(line -> line.split(" \\| "))
-                    .collect(Collectors.toMap(row -> row[0], row -> new ViolationHeadline(row[1], row[2])));
+                    .filter(line -> !line.isEmpty() && !line.startsWith("#")).map(line -> List.of(line.split(" ?\\| ?")))
+                    .collect(Collectors.toMap(row -> row.get(0), row -> row));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
