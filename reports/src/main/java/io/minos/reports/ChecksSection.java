@@ -1,5 +1,6 @@
 package io.minos.reports;
 
+import io.minos.checker.internal.excuse.Excuse;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.SkippedCheck;
@@ -30,7 +31,10 @@ record ChecksSection(Markup page, Judgement judgement) {
         page.leaf("strong", check.check()).leaf("span", check.reason(), "class", "reason").close();
         page.leaf("p", check.promise());
         page.open("p", "class", "figures");
-        check.facts().forEach((name, value) -> page.open("span").text(Fact.label(name) + " ").leaf("b", Fact.text(name, value)).close().text(" "));
+        check.facts().forEach((name, value) -> {
+            if (name.equals(Excuse.FACT)) return; // another fact says the same in sentences
+            page.open("span").text(Fact.label(name) + " ").leaf("b", Fact.text(name, value)).close().text(" ");
+        });
         page.open("span").text("took ").leaf("b", check.millis() == 0 ? "<1 ms" : Units.millis(check.millis())).close();
         page.close().close();
     }

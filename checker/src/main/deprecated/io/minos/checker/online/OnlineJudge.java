@@ -3,11 +3,11 @@ package io.minos.checker.online;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.check.Check;
 import io.minos.checker.check.ExcusingCheck;
-import io.minos.checker.check.FaultEffects;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
+import io.minos.checker.internal.events.FaultFacts;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.registry.CheckContext;
 import io.minos.checker.registry.CheckDefinition;
@@ -17,10 +17,8 @@ import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -52,9 +50,8 @@ public final class OnlineJudge {
     public void accept(Event event) {
         JsonNode fault = event.f().equals(F.FAULT_INJECT) ? event.value() : null;
         if (fault != null) {
-            Map<String, String> parameters = new TreeMap<>();
-            fault.path("parameters").properties().forEach(one -> parameters.put(one.getKey(), one.getValue().asText()));
-            injected.addAll(FaultEffects.kinds(fault.path("kind").asText(), parameters));
+            injected.add(fault.path("kind").asText());
+            injected.addAll(FaultFacts.read(fault).amountsTo());
         }
         window.accept(event);
     }

@@ -1,9 +1,8 @@
 package io.minos.checker.availability;
 
-import io.minos.checker.history.Event;
-import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
+import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.facts.Changes;
 import io.minos.checker.verdict.Judgement.Availability;
 import io.minos.checker.verdict.Judgement.FaultRecord;
@@ -46,9 +45,7 @@ public final class AvailabilityReckoning {
 
     private AvailabilityReckoning(History history) {
         this.faults = Faults.of(history);
-        for (Event active : history.notes(F.FAULT_ACTIVE)) {
-            if (active.value() != null) inForceNanos.putIfAbsent(active.value().path("id").asText(), active.timeNanos());
-        }
+        EventIndex.of(history).faults().forEach(fault -> inForceNanos.put(fault.id(), fault.inForceNanos()));
         // Before and after these phases, Minos itself pauses between requests, such as to start the clients.
         long begun = history.phaseIndex("load").orElse(0);
         long ended = Math.min(history.resumedIndex(), history.phaseIndex("final").orElse(NEVER));

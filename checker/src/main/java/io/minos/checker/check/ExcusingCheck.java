@@ -2,7 +2,8 @@ package io.minos.checker.check;
 
 import io.minos.checker.history.History;
 import io.minos.checker.history.Quantity;
-import io.minos.checker.internal.excuse.ExcusePeriods;
+import io.minos.checker.internal.excuse.Excuse;
+import io.minos.checker.internal.excuse.ViolationExcuses;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.txn.Phenomenon;
 import io.minos.checker.verdict.Anomaly;
@@ -67,10 +68,9 @@ public record ExcusingCheck(Check check, Scope scope, boolean violatedByLoss) im
     public CheckResult check(History history, Budget budget) {
         CheckResult whole = check.check(history, budget.share(2));
         if (whole.verdict() != Verdict.INVALID) return whole;
-        Guarantees guarantees = Guarantees.of(history);
-        var periods = new ExcusePeriods(history, kind -> isExcusedBy(kind, guarantees));
+        var periods = new ViolationExcuses(history, violatedByLoss);
         if (periods.isEmpty()) return whole;
-        var uncovered = new ExcusePeriods(history, kind -> !guarantees.covers(kind));
+        var uncovered = new ViolationExcuses(history, false);
         List<Anomaly> standing = whole.anomalies().stream().filter(anomaly -> isBeyondLoss(anomaly)
                 ? uncovered.excuse(anomaly).isEmpty()
                 : scope == Scope.WHOLE_HISTORY && periods.excuse(anomaly).isEmpty()).toList();
@@ -96,8 +96,11 @@ public record ExcusingCheck(Check check, Scope scope, boolean violatedByLoss) im
         if (scope == Scope.WHOLE_HISTORY && whole.facts().get(Ruling.UNFINISHED) instanceof String reason) {
             ruling.unfinished(reason);
         }
-        String excused = excused(whole, periods, guarantees);
+        List<Excuse> excuses = whole.anomalies().stream().map(periods::grant).toList();
+        String excused = Quantity.of(whole.anomalyCount(), "violation") + " excused; the first came "
+                + excuses.get(0).clause();
         ruling.fact(EXCUSED, excused);
+        Excuse.record(excuses, ruling);
         if (passed > 0) {
             return ruling.result("held in " + Quantity.of(passed, "period") + " that no fault excuses; " + excused);
         }
@@ -121,15 +124,5 @@ public record ExcusingCheck(Check check, Scope scope, boolean violatedByLoss) im
         if (doubt != null) return Ruling.alsoUnknown(standing, doubt.toString());
         return standing.anomalyCount() >= whole.anomalyCount() ? standing
                 : Ruling.alsoUnknown(standing, "it found further violations, which faults outside the guarantees may excuse");
-    }
-
-    private static String excused(CheckResult whole, ExcusePeriods periods, Guarantees guarantees) {
-        Anomaly first = whole.anomalies().get(0);
-        String cause = periods.excuse(first).map(fault -> "after fault " + fault.describe()
-                + (FaultEffects.kinds(fault.kind(), fault.parameters()).stream().allMatch(guarantees::covers)
-                        ? ", since writes are not guaranteed to be durable"
-                        : ", which the guarantees do not cover")).orElse("after faults that the guarantees do not cover");
-        return Quantity.of(whole.anomalyCount(), "violation") + " excused; the first came " + cause + ": "
-                + first.summary();
     }
 }

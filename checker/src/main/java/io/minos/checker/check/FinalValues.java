@@ -5,8 +5,8 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.internal.durability.SettledReads;
+import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.facts.FinalReads;
-import io.minos.checker.internal.watch.WatchCheck;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +32,7 @@ public final class FinalValues {
 
     private FinalValues(History history) {
         guarantees = Guarantees.of(history);
-        healedNanos = WatchCheck.healedNanos(history);
+        healedNanos = EventIndex.of(history).allHealedNanos();
         Map<List<String>, Operation> last = new LinkedHashMap<>();
         for (Operation operation : history.operations(Action.Range.class)) {
             Action.Range range = (Action.Range) operation.action();

@@ -12,8 +12,9 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
-import io.minos.checker.internal.FaultStates;
 import io.minos.checker.internal.etcd.api.HeldBackRequests;
+import io.minos.checker.internal.events.EventIndex;
+import io.minos.checker.internal.events.RecordedFault;
 import io.minos.checker.known.Circumstances;
 import io.minos.checker.known.KnownBugs;
 import io.minos.checker.linear.Budget;
@@ -127,11 +128,10 @@ public final class Judge {
         Judgement judgement = judgeAsRecorded(recorded, checks, logs, notRun);
         if (judgement.verdict() != Verdict.INVALID) return judgement;
         // A violation must also stand if the faults whose heals are unconfirmed have stayed in force.
-        return FaultStates.withUnconfirmedFailed(recorded).map(failed -> judgeAsRecorded(failed, checks, logs, notRun)).orElse(judgement);
+        return EventIndex.withUnconfirmedFailed(recorded).map(failed -> judgeAsRecorded(failed, checks, logs, notRun)).orElse(judgement);
     }
 
-    private Judgement judgeAsRecorded(History recorded, List<Check> checks, Map<String, Supplier<Stream<String>>> logs, List<SkippedCheck> notRun) {
-        History history = FaultStates.keptInForce(recorded);
+    private Judgement judgeAsRecorded(History history, List<Check> checks, Map<String, Supplier<Stream<String>>> logs, List<SkippedCheck> notRun) {
         History main = HeldBackRequests.without(history);
         List<CompletableFuture<CheckResult>> running = checks.stream()
                 .map(check -> CompletableFuture.supplyAsync(() -> run(check, check instanceof HeldBackRequests ? history : main), executor)).toList();
@@ -178,7 +178,8 @@ public final class Judge {
     }
 
     private static List<String> harnessFailures(History history, List<CheckResult> results) {
-        return Stream.concat(FaultStates.of(history).unhealed().stream().map(FaultStates.State::warning),
+        return Stream.concat(EventIndex.of(history).faults(RecordedFault.Stage.UNHEALED).stream()
+                        .flatMap(fault -> fault.warning().stream()),
                 results.stream().filter(CheckResult::crashed).map(result -> "In " + result.check() + ", " + result.reason())).toList();
     }
 

@@ -3,6 +3,7 @@ package io.minos.checker.judge;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.history.SegmentEnd;
+import io.minos.checker.internal.excuse.Excuse;
 import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
@@ -23,6 +24,7 @@ final class SegmentedCheck {
     private final List<Anomaly> anomalies = new ArrayList<>();
     private final Map<Fingerprint, Violations> violations = new LinkedHashMap<>();
     private final List<String> excusedCrashes = new ArrayList<>();
+    private final List<Map<Object, Object>> excuses = new ArrayList<>();
     /** The first result with the gravest verdict, or the last one while all are VALID. */
     private CheckResult shown;
     private int shownSegment;
@@ -63,6 +65,13 @@ final class SegmentedCheck {
                         .limit(Math.max(0, LOGGED_MAX - anomalies.size())).forEach(anomalies::add);
             }
         }
+        if (result.facts().get(Excuse.FACT) instanceof Collection<?> granted) {
+            granted.stream().limit(EXCUSED_MAX - excuses.size()).forEach(excuse -> {
+                Map<Object, Object> fields = new LinkedHashMap<>((Map<?, ?>) excuse);
+                fields.put(SegmentEnd.SEGMENT, segment);
+                excuses.add(fields);
+            });
+        }
         if (result.facts().get(NodeLogs.EXCUSED) instanceof Collection<?> crashes && result.check().equals(NodeLogs.NAME)) {
             crashes.stream().limit(EXCUSED_MAX - excusedCrashes.size())
                     .forEach(crash -> excusedCrashes.add("segment " + segment + ": " + crash));
@@ -81,6 +90,9 @@ final class SegmentedCheck {
 
     CheckResult result() {
         Map<String, Object> facts = new LinkedHashMap<>(Map.of(SegmentEnd.SEGMENTS, segments));
+        if (!excuses.isEmpty()) {
+            facts.put(Excuse.FACT, List.copyOf(excuses));
+        }
         if (!excusedCrashes.isEmpty()) {
             facts.put(NodeLogs.EXCUSED, List.copyOf(excusedCrashes));
         }

@@ -1,13 +1,14 @@
 package io.minos.checker.known;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.minos.checker.availability.Faults;
-import io.minos.checker.check.FaultEffects;
 import io.minos.checker.history.AuthCall;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.WatchStream;
+import io.minos.checker.internal.events.EventIndex;
+import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.internal.events.NodeExit;
+import io.minos.checker.internal.events.RecordedFault;
 import io.minos.checker.logs.LogClock;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Call;
@@ -19,7 +20,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -32,8 +32,6 @@ import org.jspecify.annotations.Nullable;
  * The history and the logs are read at the first question. Not thread-safe.
  */
 public final class Circumstances {
-    /** Java reports a process that etcd's handler of SIGTERM ended as 143. */
-    private static final Pattern ORDERLY_EXIT = Pattern.compile("exit status (0|143)$");
     private static final String DEFRAGMENTATION_BEGINS = "\"starting defragment\"";
     private static final Pattern DEFRAGMENTATION_ENDS = Pattern.compile("\"(finished|failed to) defragment\"");
     /** Covers the next commit of the database, which etcd makes every 100 ms, and the delay until an exit is noted. */
@@ -47,8 +45,6 @@ public final class Circumstances {
 
     /** The first words of etcd, with either logger, and of ZooKeeper about a leader's snapshot. */
     private static final Pattern SNAPSHOT = Pattern.compile("applying snapshot|Getting a snapshot from leader");
-    /** The faults under which a process lives on and does not get to its work. A command may be any fault. */
-    private static final Set<String> STALLING = Set.of("pause", "stall-thread", "cpu-throttle", "slow-disk", "failpoint", "command");
     /** How long the consequences of a stall or an election may take to show. */
     private static final long AFTERMATH_NANOS = Duration.ofSeconds(10).toNanos();
     /** The runner polls for the leader, and may see a new one only after its first responses. */
@@ -88,7 +84,10 @@ public final class Circumstances {
     /** Returns whether a leader was stalled by a fault and replaced meanwhile, during the anomaly or just before it. */
     boolean deposedStalledLeader(Anomaly anomaly) {
         List<Event> leaders = history.get().notes(F.LEADER);
-        return Faults.of(history.get()).stream().filter(fault -> kinds(fault).anyMatch(STALLING::contains)).anyMatch(fault -> {
+        // A command may be any fault.
+        Stream<FaultRecord> stalls = EventIndex.of(history.get()).faults().stream()
+                .filter(fault -> fault.mayHave(FaultTrait.STALLS, FaultTrait.RUNS_COMMAND)).map(RecordedFault::record);
+        return stalls.anyMatch(fault -> {
             long endNanos = fault.healedNanos() == null ? Long.MAX_VALUE : fault.healedNanos() + AFTERMATH_NANOS;
             return fault.injectedNanos() < seenNanos(anomaly) && firstNanos(anomaly) <= endNanos
                     && IntStream.range(1, leaders.size()).anyMatch(i -> fault.target().contains(node(leaders.get(i - 1)))
@@ -122,10 +121,6 @@ public final class Circumstances {
         return note.value() == null ? "" : note.value().path("node").asText();
     }
 
-    private static Stream<String> kinds(FaultRecord fault) {
-        return FaultEffects.kinds(fault.kind(), fault.parameters()).stream();
-    }
-
     private static long firstNanos(Anomaly anomaly) {
         return anomaly.calls().stream().mapToLong(Call::invokedNanos).min().orElse(seenNanos(anomaly));
     }
@@ -148,10 +143,12 @@ public final class Circumstances {
         boolean hasAuth = run.operations().stream().anyMatch(operation -> operation.f().equals(AuthCall.CHANGE));
         Map<String, List<Long>> crashes = crashes(run);
         crashes.forEach((node, times) -> add(found, crash, node, times.get(0)));
-        for (FaultRecord fault : Faults.of(run)) {
-            kinds(fault).flatMap(kind -> kind.equals("power-cut") ? Stream.of(Circumstance.POWER_CUT)
-                            : kind.startsWith("clock-") ? Stream.of(Circumstance.CLOCK_FAULT) : Stream.empty())
-                    .forEach(met -> fault.target().forEach(node -> add(found, met, node, fault.injectedNanos())));
+        for (RecordedFault fault : EventIndex.of(run).faults()) {
+            for (String node : fault.targets()) {
+                long nanos = fault.injectedNanos();
+                if (fault.mayHave(FaultTrait.LOSES_UNSYNCED_DATA)) add(found, Circumstance.POWER_CUT, node, nanos);
+                if (fault.mayHave(FaultTrait.SKEWS_CLOCK)) add(found, Circumstance.CLOCK_FAULT, node, nanos);
+            }
         }
         new TreeMap<>(logs).forEach((node, log) -> {
             MemberLog read = new MemberLog(LogClock.of(run, node));
@@ -185,12 +182,8 @@ public final class Circumstances {
 
     private static Map<String, List<Long>> crashes(History run) {
         Map<String, List<Long>> crashes = new TreeMap<>();
-        for (Event note : run.notes(F.NODE_STATE)) {
-            JsonNode value = note.value();
-            if (value != null && value.path("state").asText().equals("exited")
-                    && !ORDERLY_EXIT.matcher(value.path("detail").asText()).find()) {
-                crashes.computeIfAbsent(value.path("node").asText(), absent -> new ArrayList<>()).add(note.timeNanos());
-            }
+        for (NodeExit exit : EventIndex.of(run).exits()) {
+            if (!exit.isOrderly()) crashes.computeIfAbsent(exit.node(), absent -> new ArrayList<>()).add(exit.nanos());
         }
         return crashes;
     }

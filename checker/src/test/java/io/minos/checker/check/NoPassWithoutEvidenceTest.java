@@ -13,11 +13,11 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.Notation;
 import io.minos.checker.internal.durability.Convergence;
 import io.minos.checker.internal.durability.SetCheck;
+import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.evidence.EnoughEvidence;
 import io.minos.checker.internal.liveness.RecoveryCheck;
 import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.internal.logs.RaftLog;
-import io.minos.checker.internal.watch.WatchCheck;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.registry.CheckRegistry;
@@ -123,7 +123,7 @@ class NoPassWithoutEvidenceTest {
                 .put("what", "not-injected").put("detail", "the load ended before it was due");
         History history = History.of(events);
 
-        assertThat(WatchCheck.healedNanos(history)).isLessThanOrEqualTo(history.operations().get(0).invokedNanos());
+        assertThat(EventIndex.of(history).allHealedNanos()).isLessThanOrEqualTo(history.operations().get(0).invokedNanos());
     }
 
     @ParameterizedTest(name = "{0}: {1}")

@@ -2,7 +2,7 @@ package io.minos.reports.gate;
 
 import static java.util.stream.Collectors.joining;
 
-import io.minos.checker.internal.RunPlace;
+import io.minos.checker.internal.events.RunHeader;
 import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Candidate;
 import io.minos.reports.runs.Provenance;
@@ -83,7 +83,7 @@ public record CandidateSummary(Candidate candidate, String files, Optional<Perio
         note(notes, runs, run -> run.started().isEmpty(), "The start time is not recorded in %s.");
         note(notes, runs, run -> run.fact("seed").isEmpty(),
                 "The seed is not recorded in %s, so repeats cannot be recognised.");
-        note(notes, runs, run -> !run.isAttached() && RunPlace.isRemote(run.fact("hosts")),
+        note(notes, runs, run -> !run.isAttached() && RunHeader.isRemote(run::fact),
                 "The nodes of %s ran with --hosts. The SHA-256 is that of the program on the machine of Minos.");
         return notes;
     }

@@ -10,16 +10,17 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.events.EventIndex;
+import io.minos.checker.internal.events.EvidenceKind;
+import io.minos.checker.internal.events.RecordedFault;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -68,7 +69,7 @@ public final class Backups implements Check {
 
     @Override
     public boolean concerns(History history) {
-        return !evidence(history, RESTORED).isEmpty();
+        return !evidence(history, EvidenceKind.BACKUP_RESTORED).isEmpty();
     }
 
     @Override
@@ -76,7 +77,7 @@ public final class Backups implements Check {
         Ruling ruling = new Ruling(name(),
                 "A node that is restored from a backup holds everything that was acknowledged before the backup began.",
                 history);
-        List<String> differences = new ArrayList<>(evidence(history, DIFFERS));
+        List<String> differences = new ArrayList<>(evidence(history, EvidenceKind.BACKUP_DIFFERS));
         Map<Backup, Side> copies = sides(history, true);
         sides(history, false).forEach((backup, original) -> {
             Side copy = copies.get(backup);
@@ -88,7 +89,7 @@ public final class Backups implements Check {
             }
         });
         differences.forEach(summary -> ruling.anomaly(DIFFERS, summary, null, List.of(), List.of()));
-        int restored = evidence(history, RESTORED).size();
+        int restored = evidence(history, EvidenceKind.BACKUP_RESTORED).size();
         ruling.fact(RESTORED, restored);
         if (restored == 0) ruling.doubt("no backup was restored");
         return ruling.result(Quantity.of(restored, "backup") + " restored, with the keys that the cluster had");
@@ -118,18 +119,8 @@ public final class Backups implements Check {
                         + copy.keys().getOrDefault(key, MISSING));
     }
 
-    /** Returns the details of all evidence of this kind. A fault may repeat its evidence. */
-    private static List<String> evidence(History history, String what) {
-        Set<List<String>> found = new LinkedHashSet<>();
-        for (Event note : history.notes()) {
-            JsonNode value = note.f().equals(F.FAULT_ACTIVE) || note.f().equals(F.FAULT_HEALED) ? note.value() : null;
-            if (value == null) continue;
-            for (JsonNode seen : value.path("evidence")) {
-                if (seen.path("what").asText().equals(what)) {
-                    found.add(List.of(value.path("id").asText(), seen.path("detail").asText()));
-                }
-            }
-        }
-        return found.stream().map(seen -> seen.get(1)).toList();
+    private static List<String> evidence(History history, EvidenceKind wanted) {
+        return EventIndex.of(history).faults().stream().flatMap(fault -> fault.evidence(wanted).stream())
+                .map(RecordedFault.Observation::detail).toList();
     }
 }

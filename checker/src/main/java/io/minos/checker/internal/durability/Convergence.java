@@ -9,11 +9,11 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.facts.FinalReads;
 import io.minos.checker.internal.facts.Lists;
 import io.minos.checker.internal.facts.Told;
 import io.minos.checker.internal.revision.RevisionMonotonic;
-import io.minos.checker.internal.watch.WatchCheck;
 import io.minos.checker.internal.weak.FinalAgreement;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
@@ -81,7 +81,7 @@ public final class Convergence implements Check {
         Set<String> nodes = new TreeSet<>();
         history.run().path("nodes").forEach(node -> nodes.add(node.isObject() ? node.path("name").asText() : node.asText()));
         reads.values().forEach(byNode -> nodes.addAll(byNode.keySet()));
-        long healed = WatchCheck.healedNanos(history);
+        long healed = EventIndex.of(history).allHealedNanos();
         long compared = 0;
         Set<String> answering = new TreeSet<>();
         for (Map.Entry<String, Map<String, Operation>> entry : reads.entrySet()) {

@@ -30,7 +30,16 @@ public record FaultFacts(Set<FaultTrait> traits, List<String> amountsTo) {
         if (!amountsTo.isEmpty()) amountsTo.forEach(injection.putArray(AMOUNTS_TO)::add);
     }
 
-    static FaultFacts read(JsonNode injection) {
+    /** Returns whether the fault has the trait, and without a condition. */
+    public boolean has(FaultTrait trait) {
+        return traits.contains(trait) && !traits.contains(FaultTrait.CONDITIONAL);
+    }
+
+    /** Reads the value of a {@code fault-inject} event of any version. */
+    public static FaultFacts read(JsonNode injection) {
+        if (!injection.has(FaultTrait.FIELD)) {
+            return OlderHistories.fault(injection.path("kind").asText(), RecordedFault.parameters(injection));
+        }
         List<String> kinds = new ArrayList<>();
         injection.path(AMOUNTS_TO).forEach(kind -> kinds.add(kind.asText()));
         return new FaultFacts(FaultTrait.read(injection), kinds);

@@ -25,7 +25,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -34,7 +37,18 @@ import java.util.stream.Stream;
  */
 public final class OlderHistories {
 
+    private static final Pattern EXIT = Pattern.compile("(unexpected|wanted), exit status (\\d{1,9})");
+
     private OlderHistories() {}
+
+    static Optional<ExitFacts> exit(JsonNode state) {
+        return Optional.of(EXIT.matcher(state.path("detail").asText())).filter(Matcher::matches)
+                .map(exit -> ExitFacts.of(exit.group(1).equals("wanted"), Integer.parseInt(exit.group(2))));
+    }
+
+    static boolean isRemote(String hosts) {
+        return !hosts.isEmpty() && !hosts.contains(": a network namespace, ");
+    }
 
     /** Returns what a fault of an earlier version would have stated. */
     public static FaultFacts fault(String kind, Map<String, ?> parameters) {

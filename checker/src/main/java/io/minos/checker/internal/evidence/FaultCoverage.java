@@ -1,12 +1,11 @@
 package io.minos.checker.internal.evidence;
 
 import io.minos.checker.availability.Faults;
-import io.minos.checker.check.BackendNodes;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
+import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.facts.RunOrigin;
-import io.minos.checker.internal.watch.WatchCheck;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import java.time.Duration;
 import java.util.HashSet;
@@ -42,7 +41,7 @@ final class FaultCoverage {
         } else if (answeredDuring == 0 && nanosWithHealthyMajority() >= ANSWERS_WITHIN.toNanos()) {
             ruling.doubt("no request of the load was answered while a fault was in force, although a majority of the nodes was not hit");
         }
-        long healed = WatchCheck.healedNanos(history);
+        long healed = EventIndex.of(history).allHealedNanos();
         List<Operation> after = load.stream().filter(operation -> operation.ok() && operation.invokedNanos() >= healed).toList();
         // Runs of versions that did not name their workloads did not resume the load after the heal either.
         boolean resumes = history.run().has(EnoughEvidence.WORKLOADS);
@@ -72,9 +71,9 @@ final class FaultCoverage {
 
     /** Returns the longest time without interruption in which faults were in force and spared a majority of the nodes. */
     private long nanosWithHealthyMajority() {
-        int nodes = history.run().path("nodes").size();
+        int nodes = EventIndex.of(history).header().nodes().size();
         long[] times = faults.stream().flatMapToLong(fault -> LongStream.of(fault.injectedNanos(), end(fault))).sorted().toArray();
-        List<String> backends = BackendNodes.of(history);
+        List<String> backends = EventIndex.of(history).header().backends();
         long longest = 0;
         for (int i = 1; i < times.length; i++) {
             long from = times[i - 1];

@@ -1,18 +1,18 @@
 package io.minos.checker.internal.evidence;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.availability.Faults;
 import io.minos.checker.check.Check;
 import io.minos.checker.check.Ruling;
-import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
+import io.minos.checker.internal.events.EventIndex;
+import io.minos.checker.internal.events.EvidenceKind;
+import io.minos.checker.internal.events.RecordedFault;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement.FaultRecord;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Every fault that was injected took effect, by evidence; one that did not makes the run worth less than it claims:
@@ -40,10 +40,10 @@ public final class FaultsEffective implements Check {
     public CheckResult check(History history, Budget budget) {
         Ruling ruling = new Ruling(name(), "Every fault that was injected took effect, and there is evidence of it.", history);
         List<FaultRecord> faults = Faults.of(history);
-        Map<String, String> reasons = firstCounterEvidence(history);
-        for (FaultRecord fault : faults) {
+        for (RecordedFault recorded : EventIndex.of(history).faults()) {
+            FaultRecord fault = recorded.record();
             if (fault.healedNanos() == null) ruling.doubt("fault " + fault.describe() + " was never healed" + (fault.effective() ? "" : ", so whether it took effect is not known"));
-            else if (!fault.effective() && !fault.missed()) ruling.doubt("fault " + fault.describe() + " has no evidence that it took effect" + reasons.getOrDefault(fault.id(), ""));
+            else if (!fault.effective() && !fault.missed()) ruling.doubt("fault " + fault.describe() + " has no evidence that it took effect" + counterEvidence(recorded));
         }
         ruling.fact("injected", faults.size());
         ruling.fact("effective", faults.stream().filter(FaultRecord::effective).count());
@@ -57,19 +57,10 @@ public final class FaultsEffective implements Check {
                 + (missed == 0 ? "" : "; " + missed + " optional missed"));
     }
 
-    /** Returns, by the id of a fault, the first observation that speaks against it, a malfunction before others. */
-    private static Map<String, String> firstCounterEvidence(History history) {
-        Map<String, String> reasons = new HashMap<>();
-        Map<String, String> malfunctions = new HashMap<>();
-        for (Event note : history.notes()) {
-            JsonNode value = note.value();
-            if (value == null || !(note.f().equals(F.FAULT_ACTIVE) || note.f().equals(F.FAULT_HEALED))) continue;
-            for (JsonNode seen : value.path("evidence")) {
-                if (seen.path("malfunction").asBoolean()) malfunctions.putIfAbsent(value.path("id").asText(), ": " + seen.path("detail").asText());
-                if (seen.path("against").asBoolean() || seen.path("what").asText().equals("not-injected")) reasons.putIfAbsent(value.path("id").asText(), ": " + seen.path("detail").asText());
-            }
-        }
-        reasons.putAll(malfunctions);
-        return reasons;
+    /** Quotes the first observation that speaks against the fault, a malfunction before others. */
+    private static String counterEvidence(RecordedFault fault) {
+        return Stream.concat(fault.evidence().stream().filter(RecordedFault.Observation::malfunction),
+                fault.evidence().stream().filter(seen -> seen.against() || seen.facts().kind() == EvidenceKind.NOT_INJECTED))
+                .findFirst().map(seen -> ": " + seen.detail()).orElse("");
     }
 }

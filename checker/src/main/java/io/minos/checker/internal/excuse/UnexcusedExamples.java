@@ -22,11 +22,11 @@ public final class UnexcusedExamples {
         if (!guarantees.allowsExcuses()) {
             return;
         }
-        var uncovered = new ExcusePeriods(history, kind -> !guarantees.covers(kind));
+        var uncovered = new ViolationExcuses(history, false);
         wanted.add(anomaly -> uncovered.excuse(anomaly).isEmpty());
         wanted.add(anomaly -> ExcusingCheck.isBeyondLoss(anomaly) && uncovered.excuse(anomaly).isEmpty());
         if (!guarantees.durable()) {
-            var all = new ExcusePeriods(history, kind -> true);
+            var all = new ViolationExcuses(history, true);
             wanted.add(anomaly -> all.excuse(anomaly).isEmpty());
         }
     }

@@ -3,6 +3,7 @@ package io.minos.checker.internal.facts;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
+import io.minos.checker.internal.events.EventIndex;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -26,7 +27,9 @@ public final class Calm {
             String id = note.value() == null ? "" : note.value().path("id").asText();
             switch (note.f()) {
                 case F.FAULT_INJECT -> active.add(id);
-                case F.FAULT_HEALED -> active.remove(id);
+                case F.FAULT_HEALED -> {
+                    if (EventIndex.of(history).endsFault(note)) active.remove(id);
+                }
                 case F.LEADER, F.NODE_STATE -> { }
                 default -> {
                     continue;

@@ -5,6 +5,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
+import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.revision.RevisionMonotonic;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -40,7 +41,7 @@ public final class ForeignWrites {
             if (note.f().equals(F.FAULT_INJECT)) {
                 active.add(id);
                 if (from < 0 && RevisionMonotonic.writesItself(note)) from = note.index();
-            } else if (note.f().equals(F.FAULT_HEALED) && active.remove(id) && active.isEmpty() && from >= 0) {
+            } else if (EventIndex.of(history).endsFault(note) && active.remove(id) && active.isEmpty() && from >= 0) {
                 // Another fault may have held back one of the writes, so the period lasts until no fault is in force.
                 periods.add(new Period(from, untilDisarmed(note.index(), history)));
                 from = -1;

@@ -6,7 +6,7 @@ import io.minos.checker.availability.AvailabilityReckoning;
 import io.minos.checker.check.Check;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
-import io.minos.checker.internal.FaultStates;
+import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement.FaultRecord;
@@ -45,7 +45,7 @@ public final class AvailabilityCheck implements Check {
         Ruling ruling = new Ruling(NAME, "No outage lasts longer than the scenario allows.", history);
         AvailabilityReckoning reckoning = AvailabilityReckoning.of(history);
         List<String> within = new ArrayList<>();
-        OptionalLong overdueNanos = FaultStates.of(history).overdueNanos();
+        OptionalLong overdueNanos = EventIndex.of(history).overdueNanos();
         overdueNanos.ifPresent(nanos -> ruling.doubt("a heal failed at " + moment(nanos) + ", so later outages say nothing about the store"));
         for (Map.Entry<String, JsonNode> limit : history.run().path(LIMITS).properties()) {
             Measure measure = Measure.of(limit.getKey()).orElse(null);

@@ -1,17 +1,17 @@
 package io.minos.checker.internal.liveness;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.check.Check;
 import io.minos.checker.check.CrashLoop;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
-import io.minos.checker.internal.FaultStates;
+import io.minos.checker.internal.events.EventIndex;
+import io.minos.checker.internal.events.NodeExit;
+import io.minos.checker.internal.events.RecordedFault;
 import io.minos.checker.internal.facts.Changes;
 import io.minos.checker.internal.facts.RunOrigin;
 import io.minos.checker.internal.facts.Told;
-import io.minos.checker.internal.watch.WatchCheck;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
@@ -77,18 +77,20 @@ public final class RecoveryCheck implements Check {
     public CheckResult check(History history, Budget budget) {
         Ruling ruling = new Ruling(NAME, "Within " + BOUND.toSeconds() + " s after the last fault is healed, every node accepts writes "
                 + "and answers reads.", history);
-        long healed = WatchCheck.healedNanos(history);
-        Optional<String> unhealed = failedHeal(history).or(() -> Optional.of("a fault was never healed").filter(any -> healed == Long.MAX_VALUE));
+        EventIndex events = EventIndex.of(history);
+        long healed = events.allHealedNanos();
+        Optional<String> unhealed = events.faults(RecordedFault.Stage.UNHEALED).stream().findFirst()
+                .map(fault -> "fault " + fault.id() + " could not be healed")
+                .or(() -> Optional.of("a fault was never healed").filter(any -> healed == Long.MAX_VALUE));
         List<Operation> since = history.operations().stream().filter(operation -> operation.invokedNanos() >= healed && needsQuorum(operation)).toList();
         String when = healed == 0 ? "although no fault was injected" : "after the last fault was healed";
         Map<String, List<Operation>> subjects = new LinkedHashMap<>();
         subjects.put("", since.stream().filter(operation -> !Changes.requested(operation).isEmpty()).toList());
-        for (JsonNode node : history.run().path("nodes")) {
-            String name = node.isObject() ? node.path("name").asText() : node.asText();
+        for (String name : events.header().nodes()) {
             subjects.put(name, since.stream().filter(operation -> name.equals(operation.node())).toList());
         }
-        Set<String> looping = inCrashLoop(history, subjects, healed);
-        boolean majorityLoops = looping.size() > history.run().path("nodes").size() / 2;
+        Set<String> looping = inCrashLoop(events, subjects, healed);
+        boolean majorityLoops = looping.size() > events.header().nodes().size() / 2;
         Set<String> down = new HashSet<>();
         subjects.forEach((node, requests) -> outage(requests).ifPresent(outage -> {
             String what = (node.isEmpty() ? "The cluster accepted no write" : node + " answered no request") + " for "
@@ -98,7 +100,7 @@ public final class RecoveryCheck implements Check {
             if ((outage.nanos() >= BOUND.toNanos() || !cause.isEmpty()) && unhealed.isEmpty()) {
                 down.add(node);
                 String logged = looping.stream().filter(other -> other.equals(node) || majorityLoops && !looping.contains(node))
-                        .sorted().findFirst().flatMap(other -> CrashLoop.lastCause(history, other)).map(" "::concat).orElse("");
+                        .sorted().findFirst().flatMap(other -> lastCause(events, other)).map(" "::concat).orElse("");
                 ruling.anomaly(node.isEmpty() ? "no-writes" : "node-down", what + ", and did not recover" + cause + outage.ending()
                         + logged, null, outage.first(), outage.last());
             } else if (requests.stream().noneMatch(Operation::ok)) {
@@ -142,12 +144,14 @@ public final class RecoveryCheck implements Check {
     }
 
     /** Returns the nodes that have been in a crash loop since the heal and since their last success. */
-    private static Set<String> inCrashLoop(History history, Map<String, List<Operation>> requests, long healedNanos) {
+    private static Set<String> inCrashLoop(EventIndex events, Map<String, List<Operation>> requests, long healedNanos) {
         Set<String> looping = new HashSet<>();
         requests.forEach((node, ofNode) -> {
             long servedNanos = ofNode.stream().filter(Operation::ok).mapToLong(Operation::invokedNanos).max()
                     .orElse(healedNanos);
-            if (CrashLoop.isShownBy(CrashLoop.exitsNanos(history, node, servedNanos))) looping.add(node);
+            List<Long> exitsNanos = events.exits(node).stream().filter(NodeExit::isUnexpected).map(NodeExit::nanos)
+                    .filter(nanos -> nanos >= servedNanos).toList();
+            if (CrashLoop.isShownBy(exitsNanos)) looping.add(node);
         });
         return looping;
     }
@@ -165,7 +169,10 @@ public final class RecoveryCheck implements Check {
         return first == requests.size() ? Optional.empty() : Optional.of(new Outage(requests.get(first), requests.get(requests.size() - 1)));
     }
 
-    private static Optional<String> failedHeal(History history) {
-        return FaultStates.of(history).unhealed().stream().findFirst().map(fault -> "fault " + fault.id() + " could not be healed");
+    /** Returns a sentence that quotes why the node last exited by itself; empty if the history does not say. */
+    private static Optional<String> lastCause(EventIndex events, String node) {
+        return events.exits(node).stream().map(NodeExit::logged).filter(logged -> !logged.isEmpty())
+                .reduce((earlier, later) -> later)
+                .map(logged -> node + " logged: " + logged + (logged.endsWith(".") ? "" : "."));
     }
 }

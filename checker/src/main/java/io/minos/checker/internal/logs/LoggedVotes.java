@@ -1,23 +1,21 @@
 package io.minos.checker.internal.logs;
 
-import io.minos.checker.availability.Faults;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
-import io.minos.checker.internal.RunPlace;
-import io.minos.checker.internal.excuse.CrashExcuses;
+import io.minos.checker.internal.events.EventIndex;
+import io.minos.checker.internal.excuse.Excuse;
+import io.minos.checker.internal.excuse.ExcuseEngine;
 import io.minos.checker.internal.logs.ElectionLines.Kind;
 import io.minos.checker.internal.logs.ElectionLines.Line;
 import io.minos.checker.internal.logs.ElectionLines.Vote;
 import io.minos.checker.verdict.Anomaly;
-import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Prelude;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,28 +26,26 @@ final class LoggedVotes {
     static final String VOTED_TWICE = "voted-twice";
     static final String VOTE_FORGOTTEN = "vote-forgotten";
     static final String TERM_FORGOTTEN = "term-forgotten";
-    /** A user's command may do anything to a node's files. */
-    private static final Set<String> DAMAGING = Set.of("bit-flip", "wipe", "torn-end", "roll-back", "command");
 
     private final ElectionLines lines;
     private final Ruling ruling;
     private final boolean durable;
     private final boolean clockIsOurs;
-    private final List<FaultRecord> damage;
+    private final ExcuseEngine engine;
+    private final List<Excuse> excuses = new ArrayList<>();
 
     LoggedVotes(ElectionLines lines, History history, Ruling ruling) {
         this.lines = lines;
         this.ruling = ruling;
         durable = Guarantees.of(history).durable();
-        clockIsOurs = !RunPlace.isRemote(history.run().path("hosts").asText());
-        // Lasting damage is either one that the store guarantees to detect, or it excuses the whole check.
-        damage = Faults.of(history).stream()
-                .filter(fault -> DAMAGING.contains(fault.kind()) && !CrashExcuses.asksToStay(fault)).toList();
+        clockIsOurs = !EventIndex.of(history).header().remote();
+        engine = new ExcuseEngine(history);
     }
 
     /** Reports the violations, and returns the number of votes that were logged. */
     long check() {
         lines.members().forEach(this::check);
+        Excuse.record(excuses, ruling);
         return lines.members().stream().flatMap(List::stream).filter(line -> line.kind() == Kind.CASTS).count();
     }
 
@@ -65,7 +61,7 @@ final class LoggedVotes {
         for (int i = 0; i < log.size(); i++) {
             Line line = log.get(i);
             if (line.kind() == Kind.STARTS) {
-                binding = durable && !mayFollowDamage(line) ? onDisk : null;
+                binding = durable && onDisk != null && !isExcused(line) ? onDisk : null;
                 restart = line;
             }
             if (binding != null) compare(binding, restart, line);
@@ -78,10 +74,10 @@ final class LoggedVotes {
         }
     }
 
-    private boolean mayFollowDamage(Line start) {
-        long nanos = clockIsOurs ? start.nanos().orElse(Long.MAX_VALUE) : Long.MAX_VALUE;
-        return damage.stream().anyMatch(fault -> fault.target().contains(start.node())
-                && nanos >= fault.injectedNanos() - CrashExcuses.CLOCK_ERROR_NANOS);
+    private boolean isExcused(Line start) {
+        Optional<Excuse> excuse = engine.forVotes(start.node(), start.text(), start.nanos().orElse(Long.MAX_VALUE));
+        excuse.ifPresent(excuses::add);
+        return excuse.isPresent();
     }
 
     /** @param restart the member's last start, if that came after the vote */

@@ -5,6 +5,7 @@ import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.excuse.CrashExcuses;
+import io.minos.checker.internal.excuse.Excuse;
 import io.minos.checker.internal.excuse.UnloggedExits;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.logs.LogClock;
@@ -130,13 +131,13 @@ public final class NodeLogs implements Check {
         Ruling ruling = new Ruling(name(), routine ? "No node panics or dies of a fatal error."
                 : "No node panics, dies of a fatal error or prints a stack trace.", history);
         long lines = 0;
-        List<String> excused = new ArrayList<>();
+        List<Excuse> granted = new ArrayList<>();
         Set<String> crashed = new HashSet<>();
         Map<String, List<Long>> excusedNanos = new HashMap<>();
         long handled = 0;
         String firstHandled = "";
         for (Map.Entry<String, Supplier<Stream<String>>> log : logs.entrySet()) {
-            Reader reader = new Reader(log.getKey(), history, excused, ruling);
+            Reader reader = new Reader(log.getKey(), history, granted, ruling);
             try (Stream<String> all = log.getValue().get()) {
                 Iterator<String> rest = all.iterator();
                 for (; rest.hasNext() && budget.spend(0); lines++) reader.judge(rest.next());
@@ -147,13 +148,15 @@ public final class NodeLogs implements Check {
             if (handled == 0) firstHandled = reader.firstHandled;
             handled += reader.handled;
         }
-        excused.addAll(UnloggedExits.check(history, crashed, excusedNanos, ruling));
+        granted.addAll(UnloggedExits.check(history, crashed, excusedNanos, ruling));
+        List<String> excused = granted.stream().map(Excuse::clause).toList();
         if (handled > 0) {
             ruling.fact(HANDLED_TRACES, "The logs have " + Quantity.of(handled, "stack trace") + " without a crash, which is no violation. "
                     + firstHandled);
         }
         ruling.fact("lines", lines);
         if (!excused.isEmpty()) ruling.fact(EXCUSED, excused);
+        Excuse.record(granted, ruling);
         if (lines == 0) ruling.doubt("no node's log was given, or all are empty");
         String read = Quantity.of(lines, "line") + " of " + Quantity.of(logs.size(), "node")
                 + (routine ? " without a panic or fatal error" : " without a panic, fatal error or stack trace");
@@ -173,7 +176,7 @@ public final class NodeLogs implements Check {
         private final String node;
         private final LogClock clock;
         private final CrashExcuses excuses;
-        private final List<String> excused;
+        private final List<Excuse> excused;
         private final Ruling ruling;
         private final boolean routineTraces;
         private OptionalLong previous = OptionalLong.empty();
@@ -198,7 +201,7 @@ public final class NodeLogs implements Check {
         /** Of the last panic that was excused, until Go has printed it. */
         private Optional<String> lastWords = Optional.empty();
 
-        Reader(String node, History history, List<String> excused, Ruling ruling) {
+        Reader(String node, History history, List<Excuse> excused, Ruling ruling) {
             this.node = node;
             this.clock = LogClock.of(history, node);
             this.excuses = new CrashExcuses(history, node);
@@ -304,7 +307,7 @@ public final class NodeLogs implements Check {
                 ruling.anomaly(decision.nanos().isEmpty() ? anomaly : anomaly.after(new Prelude(decision.nanos().getAsLong(), List.of())));
                 return;
             }
-            if (decision.outcome() == CrashExcuses.Outcome.EXCUSED) excused.add(decision.why());
+            if (decision.excuse().isPresent()) excused.add(decision.excuse().get());
             else ruling.doubt(node + " logged \"" + shown.strip() + "\", and " + decision.why());
             decision.nanos().ifPresent(excusedNanos::add);
             crash = new Crash(line);

@@ -14,6 +14,8 @@ import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.history.SegmentEnd;
 import io.minos.checker.history.WatchStream;
+import io.minos.checker.internal.events.FaultFacts;
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.facts.Changes;
 import io.minos.checker.internal.facts.Timeline;
 import io.minos.checker.internal.facts.Told;
@@ -163,7 +165,7 @@ public final class RevisionMonotonic implements Check {
     public static boolean writesItself(Event note) {
         JsonNode value = note.value();
         if (value == null) return false;
-        return note.f().equals(F.RUN) ? isShared(value) : note.f().equals(F.FAULT_INJECT) && value.path("kind").asText().equals("disk-full");
+        return note.f().equals(F.RUN) ? isShared(value) : note.f().equals(F.FAULT_INJECT) && FaultFacts.read(value).has(FaultTrait.FILLS_DISK);
     }
 
     /** @param run what the run event says */

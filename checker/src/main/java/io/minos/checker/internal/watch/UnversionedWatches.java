@@ -8,6 +8,7 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.history.WatchStream;
+import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.facts.Changes;
 import io.minos.checker.internal.facts.Changes.Change;
 import io.minos.checker.internal.facts.ForeignWrites;
@@ -61,7 +62,7 @@ final class UnversionedWatches {
     UnversionedWatches(String check, History history, long liveBoundNanos) {
         this.history = history;
         this.liveBoundNanos = liveBoundNanos;
-        this.healedNanos = history.notes(F.PHASE).isEmpty() ? Long.MAX_VALUE : WatchCheck.healedNanos(history);
+        this.healedNanos = history.notes(F.PHASE).isEmpty() ? Long.MAX_VALUE : EventIndex.of(history).allHealedNanos();
         this.ruling = new Ruling(check, "A watch delivers every change of a key that is made after it began, once, "
                 + "in the same order as all other watches, and in time.", history);
         for (Change change : Changes.of(history)) {

@@ -1,6 +1,5 @@
 package io.minos.checker.internal.watch;
 
-import io.minos.checker.availability.Faults;
 import io.minos.checker.check.Check;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.check.WatchLimits;
@@ -9,7 +8,7 @@ import io.minos.checker.history.Quantity;
 import io.minos.checker.history.WatchStream;
 import io.minos.checker.internal.etcd.api.KeySpaceEvents;
 import io.minos.checker.internal.etcd.api.KeySpaces;
-import io.minos.checker.internal.excuse.ExcusePeriods;
+import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.facts.Timeline;
 import io.minos.checker.internal.facts.Told;
 import io.minos.checker.internal.revision.CompactionRequests;
@@ -79,7 +78,7 @@ public final class WatchCheck implements Check {
         Stream.concat(Stream.of(Timeline.of(history)), spaces.values().stream().map(KeySpaceEvents::timeline))
                 .flatMap(timeline -> timeline.contradictions().stream()).forEach(contradiction -> contradiction(contradiction, ruling));
         List<WatchStream> negative = history.watches().stream().filter(WatchCheck::wasAcceptedFromNegativeRevision).toList();
-        long healed = healedNanos(history);
+        long healed = EventIndex.of(history).allHealedNanos();
         List<UndatedDeletions.Deletion> undated = UndatedDeletions.of(history);
         long events = 0;
         long expected = 0;
@@ -139,12 +138,5 @@ public final class WatchCheck implements Check {
         if (one.source() != Timeline.Source.WATCHED && other.source() != Timeline.Source.WATCHED) return;
         ruling.anomaly("contradiction", "Two accounts of revision " + one.revision() + " of " + one.key() + " differ: " + one + ", and " + other + ".", one.key(), List.of(one.proof(), other.proof()),
                 List.of("#" + one.proof() + " says: " + one + ".", "#" + other.proof() + " says: " + other + "."));
-    }
-
-    /** When the last fault was healed; never, if one was not. */
-    public static long healedNanos(History history) {
-        Set<String> notInjected = ExcusePeriods.notInjected(history);
-        return Faults.of(history).stream().filter(fault -> !notInjected.contains(fault.id()))
-                .mapToLong(fault -> fault.healedNanos() == null ? Long.MAX_VALUE : fault.healedNanos()).max().orElse(0);
     }
 }

@@ -1,6 +1,6 @@
 package io.minos.scenarios.cluster;
 
-import io.minos.checker.internal.RunPlace;
+import io.minos.checker.internal.events.RunHeader;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.cluster.Packets;
@@ -104,7 +104,8 @@ final class InNamespaces extends LocalNodes {
     @Override
     public Map<String, String> facts() {
         Map<String, String> facts = new LinkedHashMap<>();
-        facts.put("hosts", names.stream().map(node -> node + RunPlace.IN_NAMESPACE + address(node))
+        facts.put(RunHeader.REMOTE, "false");
+        facts.put("hosts", names.stream().map(node -> node + ": a network namespace, " + address(node))
                 .collect(Collectors.joining("; ")));
         facts.putAll(super.facts());
         facts.put("network", "between namespaces, with nftables; all TCP through " + fabric().describe()

@@ -1,10 +1,12 @@
 package io.minos.scenarios.cluster;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.minos.checker.check.CrashLoop;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
+import io.minos.checker.internal.events.ExitFacts;
+import io.minos.checker.internal.events.NodeExit;
 import io.minos.nemesis.cluster.Processes;
 import io.minos.scenarios.process.Pause;
 import io.minos.scenarios.scenario.Passwords;
@@ -140,8 +142,10 @@ final class NodeLifecycle implements Processes {
 
     void launch(Member member) throws IOException {
         if (member.process().start()) {
-            record(member.name(), "started", member.process().pid().isPresent() ? "pid " + member.process().pid().getAsLong() : "",
-                    Map.of("command", member.start().described()));
+            OptionalLong pid = member.process().pid();
+            ObjectNode value = state(member.name(), "started", pid.isPresent() ? "pid " + pid.getAsLong() : "");
+            String command = member.start().described();
+            record(command.isEmpty() ? value : value.put("command", command));
         }
     }
 
@@ -170,8 +174,9 @@ final class NodeLifecycle implements Processes {
     }
 
     void exited(String node, int status, boolean wanted) {
-        Event exit = record(node, "exited", (wanted ? "wanted" : "unexpected") + ", exit status " + status,
-                wanted ? Map.of() : Map.of(CrashLoop.LOGGED, Passwords.masked(roster.member(node).process().lastError())));
+        ObjectNode value = ExitFacts.of(wanted, status).writeTo(JsonNodeFactory.instance.objectNode().put("node", node));
+        String logged = wanted ? "" : Passwords.masked(roster.member(node).process().lastError());
+        Event exit = record(logged.isEmpty() ? value : value.put(NodeExit.LOGGED, logged));
         if (exit != null && !wanted) {
             crashesNanos.merge(node, List.of(exit.timeNanos()),
                     (earlier, last) -> Stream.concat(earlier.stream(), last.stream()).toList());
@@ -182,20 +187,17 @@ final class NodeLifecycle implements Processes {
         return crashesNanos.getOrDefault(node, List.of());
     }
 
-    private @Nullable Event record(String node, String state, String detail) {
-        return record(node, state, detail, Map.of());
+    private static ObjectNode state(String node, String state, String detail) {
+        return JsonNodeFactory.instance.objectNode().put("node", node).put("state", state).put("detail", detail);
     }
 
-    /** @param optional further fields, which are omitted if they are empty */
-    private @Nullable Event record(String node, String state, String detail, Map<String, String> optional) {
+    private void record(String node, String state, String detail) {
+        record(state(node, state, detail));
+    }
+
+    private @Nullable Event record(ObjectNode value) {
         Recorder to = recorder;
-        if (to != null) {
-            var value = JsonNodeFactory.instance.objectNode().put("node", node).put("state", state).put("detail", detail);
-            optional.entrySet().stream().filter(field -> !field.getValue().isEmpty())
-                    .forEach(field -> value.put(field.getKey(), field.getValue()));
-            return to.record(Event.RUNNER, null, Event.Type.INFO, F.NODE_STATE, value, null, null);
-        }
-        return null;
+        return to == null ? null : to.record(Event.RUNNER, null, Event.Type.INFO, F.NODE_STATE, value, null, null);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.minos.scenarios.cluster;
 
+import io.minos.checker.internal.events.RunHeader;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Packets;
 import io.minos.nemesis.fault.FaultKind;
@@ -178,6 +179,7 @@ final class OtherHosts implements Placement {
     @Override
     public Map<String, String> facts() {
         Map<String, String> facts = new LinkedHashMap<>();
+        facts.put(RunHeader.REMOTE, "true");
         facts.put("hosts", seats.values().stream().map(seat -> seat.name() + ": " + Passwords.masked(seat.called()) + ", " + seat.address()).collect(Collectors.joining("; ")));
         facts.put("network", network.describe());
         facts.put("disk", "a directory on each host");

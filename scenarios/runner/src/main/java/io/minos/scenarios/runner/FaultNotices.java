@@ -2,9 +2,10 @@ package io.minos.scenarios.runner;
 
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
-import io.minos.checker.internal.FaultStates;
-import io.minos.checker.internal.FaultStates.Stage;
-import io.minos.checker.internal.FaultStates.State;
+import io.minos.checker.internal.events.EventIndex;
+import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.internal.events.RecordedFault;
+import io.minos.checker.internal.events.RecordedFault.Stage;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -15,7 +16,7 @@ import java.util.stream.Collectors;
 final class FaultNotices {
     private static final int HEALED_NAMED_MAX = 20;
 
-    private final FaultStates states = new FaultStates();
+    private final EventIndex events = new EventIndex();
     private final Consumer<String> console;
     private final Set<String> warned = new HashSet<>();
     private volatile boolean commandFailed;
@@ -26,22 +27,25 @@ final class FaultNotices {
 
     /** Takes each event of the history as it is recorded. */
     void observe(Event event) {
-        states.observe(event);
-        if (event.f().equals(F.FAULT_ACTIVE) || event.f().equals(F.FAULT_HEALED)) {
-            states.all().stream().filter(FaultNotices::needsWarning).forEach(this::warnOnce);
+        // The clients' events are many, and need no lock.
+        if (event.process().equals(Event.NEMESIS) || event.f().equals(F.NODE_STATE)) {
+            follow(event);
         }
     }
 
-    private static boolean needsWarning(State state) {
-        return state.stage() != Stage.IN_FORCE && state.stage() != Stage.HEALED;
+    private synchronized void follow(Event event) {
+        events.observe(event);
+        if (event.f().equals(F.FAULT_ACTIVE) || event.f().equals(F.FAULT_HEALED)) {
+            events.faults().forEach(fault -> fault.warning().ifPresent(warning -> warnOnce(fault, warning)));
+        }
     }
 
-    private synchronized void warnOnce(State state) {
-        if (state.isCommand() && state.stage() != Stage.UNCONFIRMED) {
+    private void warnOnce(RecordedFault fault, String warning) {
+        if (fault.has(FaultTrait.RUNS_COMMAND) && fault.stage() != Stage.UNCONFIRMED) {
             commandFailed = true;
         }
-        if (warned.add(state.id())) {
-            console.accept(state.warning());
+        if (warned.add(fault.id())) {
+            console.accept(warning);
         }
     }
 
@@ -51,23 +55,25 @@ final class FaultNotices {
     }
 
     /** Returns whether a command fault is left that only a person can heal. */
-    boolean needsPerson() {
-        return states.unhealed().stream().anyMatch(State::isCommand);
+    synchronized boolean needsPerson() {
+        return events.faults(Stage.UNHEALED).stream().anyMatch(fault -> fault.has(FaultTrait.RUNS_COMMAND));
     }
 
     /** Prints the state of each fault. */
-    void printStates() {
-        List<State> all = states.all();
-        List<State> healed = all.stream().filter(state -> state.stage() == Stage.HEALED).toList();
+    synchronized void printStates() {
+        List<RecordedFault> all = events.faults().stream()
+                .filter(fault -> !fault.targets().isEmpty() || fault.warning().isPresent()).toList();
+        List<RecordedFault> healed = all.stream().filter(fault -> fault.stage() == Stage.HEALED).toList();
         if (all.isEmpty()) {
             console.accept("No fault was injected.");
         } else if (!healed.isEmpty()) {
             String more = healed.size() > HEALED_NAMED_MAX ? ", and " + (healed.size() - HEALED_NAMED_MAX) + " more" : "";
-            console.accept(healed.stream().limit(HEALED_NAMED_MAX).map(State::name)
+            console.accept(healed.stream().limit(HEALED_NAMED_MAX).map(fault -> fault.record().describe())
                     .collect(Collectors.joining(", ", "Healed: ", more + ".")));
         }
-        all.stream().filter(state -> state.stage() == Stage.IN_FORCE).forEach(state -> console.accept("Fault "
-                + state.name() + " ends with Minos, which removes its network rules and stops the nodes that it started."));
-        all.stream().filter(FaultNotices::needsWarning).map(State::warning).forEach(console);
+        all.stream().filter(fault -> fault.stage() == Stage.IN_FORCE)
+                .forEach(fault -> console.accept("Fault " + fault.record().describe()
+                        + " ends with Minos, which removes its network rules and stops the nodes that it started."));
+        all.forEach(fault -> fault.warning().ifPresent(console));
     }
 }

@@ -5,6 +5,7 @@ import io.minos.checker.history.Action.Administration;
 import io.minos.checker.history.Action.Alarm;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
+import io.minos.checker.internal.events.FaultTrait;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -16,7 +17,6 @@ import java.util.stream.Stream;
 /** Checks every field of the answers to {@code alarms} and {@code disarm}. */
 final class AlarmAnswers {
     private static final String CORRUPT = "CORRUPT";
-    static final String DAMAGING = "bit-flip|torn-end|roll-back|wipe";
 
     private final History history;
     private final AlarmTimeline timeline;
@@ -94,7 +94,7 @@ final class AlarmAnswers {
 
     private void requireCause(Operation answer, Alarm alarm) {
         if (!AlarmTimeline.isNoSpace(alarm)) {
-            if (timeline.healedNanos(DAMAGING, answer).findAny().isEmpty()) {
+            if (timeline.healedNanos(FaultTrait.DAMAGES_FILES, answer).findAny().isEmpty()) {
                 report("corrupt", answer, "the store finds its data corrupt, and no fault has damaged any file", answer);
             }
             return;
@@ -114,7 +114,7 @@ final class AlarmAnswers {
     private boolean mayHaveRunOutOfSpace(Operation absent, Operation answer, Alarm alarm) {
         long disarmed = timeline.disarmingsAfter(answer, alarm).filter(Operation::ok).mapToLong(Operation::completed)
                 .min().orElse(Long.MAX_VALUE);
-        return timeline.healedNanos("disk-full", answer).anyMatch(healed -> !timeline.hasSettled(healed, absent))
+        return timeline.healedNanos(FaultTrait.FILLS_DISK, answer).anyMatch(healed -> !timeline.hasSettled(healed, absent))
                 || history.operations().stream().anyMatch(write -> write.index() < disarmed && mayHaveBeenRefused(write)
                         && !timeline.hasSettled(write.completedNanos(), absent));
     }

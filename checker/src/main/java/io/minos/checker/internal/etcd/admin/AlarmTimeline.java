@@ -1,12 +1,13 @@
 package io.minos.checker.internal.etcd.admin;
 
-import io.minos.checker.availability.Faults;
 import io.minos.checker.history.Action.Administration;
 import io.minos.checker.history.Action.Alarm;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
+import io.minos.checker.internal.events.EventIndex;
+import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.internal.events.RecordedFault;
 import io.minos.checker.internal.facts.Calm;
-import io.minos.checker.verdict.Judgement.FaultRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -36,12 +37,12 @@ final class AlarmTimeline {
     private final Calm calm;
     private final List<Operation> listings;
     private final List<Operation> disarmings;
-    private final List<FaultRecord> faults;
+    private final EventIndex events;
     private final List<Standing> standings = new ArrayList<>();
 
     AlarmTimeline(History history) {
         calm = Calm.of(history);
-        faults = Faults.of(history);
+        events = EventIndex.of(history);
         listings = history.operations(Administration.Alarms.class).stream().filter(Operation::ok).toList();
         disarmings = history.operations(Administration.Disarm.class).stream().filter(one -> !one.failed()).toList();
         for (Operation listing : listings) {
@@ -106,10 +107,9 @@ final class AlarmTimeline {
         return calm.sinceNanos(operation.invokedNanos()) != 0 && !hasSettled(0, operation);
     }
 
-    /** Returns, for each fault of these kinds that was injected before the operation ended, when it was healed. */
-    LongStream healedNanos(String kinds, Operation operation) {
-        return faults.stream()
-                .filter(fault -> fault.kind().matches(kinds) && fault.injectedNanos() <= operation.completedNanos())
-                .mapToLong(fault -> fault.healedNanos() == null ? Long.MAX_VALUE : fault.healedNanos());
+    /** Returns, for each fault with this trait that was injected before the operation ended, when it was healed. */
+    LongStream healedNanos(FaultTrait trait, Operation operation) {
+        return events.faults(trait).stream().filter(fault -> fault.injectedNanos() <= operation.completedNanos())
+                .mapToLong(RecordedFault::healedNanos);
     }
 }

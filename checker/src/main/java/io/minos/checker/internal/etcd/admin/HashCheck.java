@@ -4,13 +4,14 @@ import io.minos.checker.check.Check;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.ApiCall;
-import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.MaintenanceAction.HashKv;
 import io.minos.checker.history.MaintenanceAction.Status;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.durability.Convergence;
+import io.minos.checker.internal.events.EventIndex;
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.facts.Changes;
 import io.minos.checker.internal.facts.NodeLives;
 import io.minos.checker.internal.lease.Leases;
@@ -146,8 +147,7 @@ public final class HashCheck implements Check {
     }
 
     private static Function<Operation, Optional<String>> versions(History history) {
-        if (history.notes(F.FAULT_INJECT).stream()
-                .noneMatch(fault -> fault.value() != null && fault.value().path("kind").asText().equals("upgrade"))) {
+        if (EventIndex.of(history).faults(FaultTrait.CHANGES_VERSION).isEmpty()) {
             return response -> Optional.of("");
         }
         NodeLives lives = NodeLives.of(history);

@@ -3,11 +3,12 @@ package io.minos.checker.internal.etcd.admin;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Action.Administration;
-import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.MaintenanceAction.HashKv;
 import io.minos.checker.history.MaintenanceAction.Status;
 import io.minos.checker.history.Operation;
+import io.minos.checker.internal.events.EventIndex;
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.facts.NodeLives;
 import io.minos.checker.internal.facts.Told;
 import io.minos.checker.internal.revision.CompactionRequests;
@@ -59,10 +60,10 @@ public final class MaintenanceResponses {
     private Set<String> possibleAlarms() {
         Set<String> kinds = new HashSet<>();
         history.operations(Administration.Alarms.class).forEach(list -> AlarmTimeline.shown(list).forEach(alarm -> kinds.add(alarm.kind())));
-        if (hasFault("disk-full") || new Quota().concerns(history)) {
+        if (hasFault(FaultTrait.FILLS_DISK) || new Quota().concerns(history)) {
             kinds.add("NOSPACE");
         }
-        if (hasFault(AlarmAnswers.DAMAGING)) {
+        if (hasFault(FaultTrait.DAMAGES_FILES)) {
             kinds.add("CORRUPT");
         }
         return kinds;
@@ -71,13 +72,12 @@ public final class MaintenanceResponses {
     /** Returns what {@code etcd --version} printed, if all members ran that program all the time. */
     private Optional<String> onlyVersion() {
         boolean isOneEtcd = history.run().path("target").asText().equals("etcd") && !history.run().has("upgradedTo")
-                && !hasFault("upgrade|downgrade");
+                && !hasFault(FaultTrait.CHANGES_VERSION);
         return Optional.of(history.run().path("targetVersion").asText()).filter(version -> isOneEtcd && version.matches("\\d\\S*"));
     }
 
-    private boolean hasFault(String kinds) {
-        return history.notes(F.FAULT_INJECT).stream()
-                .anyMatch(fault -> fault.value() != null && fault.value().path("kind").asText().matches(kinds));
+    private boolean hasFault(FaultTrait trait) {
+        return !EventIndex.of(history).faults(trait).isEmpty();
     }
 
     /** A member hashes its own state, which may lag behind the cluster, and starts at an older revision after a restart. */

@@ -5,11 +5,11 @@ import io.minos.checker.check.Check;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Action.Administration;
-import io.minos.checker.history.Event;
-import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.events.EventIndex;
+import io.minos.checker.internal.events.NodeExit;
 import io.minos.checker.internal.facts.Changes;
 import io.minos.checker.internal.logs.RaftLogs;
 import io.minos.checker.internal.response.ListedAttributes;
@@ -136,11 +136,9 @@ public final class Members implements Check {
          * when it has acknowledged a write.
          */
         private static boolean mayBeReplaying(Operation list, History history) {
-            OptionalLong exited = history.notes(F.NODE_STATE).stream()
-                    .filter(note -> note.index() < list.completed() && note.value() != null
-                            && note.value().path("node").asText().equals(list.node())
-                            && note.value().path("state").asText().equals("exited"))
-                    .mapToLong(Event::index).max();
+            OptionalLong exited = EventIndex.of(history).exits().stream()
+                .filter(exit -> exit.index() < list.completed() && exit.node().equals(list.node()))
+                .mapToLong(NodeExit::index).max();
             return exited.isPresent() && history.operations().stream().noneMatch(write -> write.ok()
                     && write.index() > exited.getAsLong() && write.completed() < list.index()
                     && Objects.equals(write.node(), list.node()) && goesThroughTheLog(write));

@@ -14,6 +14,7 @@ import io.minos.checker.history.LockAction;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.etcd.admin.AlarmTimeline.Standing;
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.facts.Changes;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
@@ -148,7 +149,7 @@ public final class Quota implements Check {
         // The alarm is raised through the log, which takes a while.
         boolean listed = lists(next) || later.stream().anyMatch(listing -> lists(listing) && !timeline.hasSettled(refused.completedNanos(), listing));
         if (listed || timeline.disarmings().stream().anyMatch(disarm -> disarm.index() < next.completed() && timeline.mayApplyAfter(disarm, refused))) return;
-        OptionalLong freedNanos = LongStream.concat(timeline.healedNanos("disk-full", refused),
+        OptionalLong freedNanos = LongStream.concat(timeline.healedNanos(FaultTrait.FILLS_DISK, refused),
                 timeline.disarmings().stream().filter(disarm -> disarm.index() < refused.index()).mapToLong(Operation::completedNanos)).max();
         boolean recently = freedNanos.isPresent() && refused.invokedNanos() - freedNanos.getAsLong() < LAGS_NANOS_MAX;
         if (!timeline.mayLag(refused)) {

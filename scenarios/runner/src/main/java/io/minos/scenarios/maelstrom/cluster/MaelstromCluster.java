@@ -6,6 +6,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.Recorder;
+import io.minos.checker.internal.events.ExitFacts;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.DataFiles;
 import io.minos.nemesis.cluster.LogFiles;
@@ -186,12 +187,15 @@ final class MaelstromCluster implements ClusterLifecycle, Nodes, Processes, Data
         process.close();
         running.remove(node);
         int status = process.process().exitValue();
-        recordState(node, "exited", "wanted, exit status " + status);
+        record(ExitFacts.of(true, status).writeTo(JsonNodeFactory.instance.objectNode().put("node", node)));
         return status;
     }
 
     private void recordState(String node, String state, String detail) {
-        var value = JsonNodeFactory.instance.objectNode().put("node", node).put("state", state).put("detail", detail);
+        record(JsonNodeFactory.instance.objectNode().put("node", node).put("state", state).put("detail", detail));
+    }
+
+    private void record(ObjectNode value) {
         long now = System.nanoTime();
         historyNanos = now - Objects.requireNonNull(recorder, "the cluster was not started")
                 .record(Event.RUNNER, null, Event.Type.INFO, F.NODE_STATE, value, null, null).timeNanos();

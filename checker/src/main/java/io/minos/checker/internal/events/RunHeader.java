@@ -1,0 +1,40 @@
+package io.minos.checker.internal.events;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/**
+ * What the first line of a history says about the cluster.
+ *
+ * @param nodes the nodes that clients reach, as they were at the start
+ * @param backends the nodes that keep the data for those, and that no client reaches
+ * @param remote whether the nodes ran on other machines, with those machines' clocks and programs
+ */
+public record RunHeader(List<String> nodes, List<String> backends, boolean remote) {
+
+    /** The field with the names of the backends, separated by commas. */
+    public static final String BACKENDS = "backends";
+    /** The field that is {@code true} or {@code false} in a run that has {@code hosts}. */
+    public static final String REMOTE = "remoteHosts";
+
+    public RunHeader {
+        nodes = List.copyOf(nodes);
+        backends = List.copyOf(backends);
+    }
+
+    static RunHeader read(JsonNode run) {
+        List<String> nodes = new ArrayList<>();
+        run.path("nodes").forEach(node -> nodes.add(node.isObject() ? node.path("name").asText() : node.asText()));
+        String backends = run.path(BACKENDS).asText();
+        return new RunHeader(nodes, backends.isEmpty() ? List.of() : List.of(backends.split(", ")),
+                isRemote(name -> run.path(name).asText()));
+    }
+
+    /** @param fields gives the text of each field of a header, and an empty text for one that is missing */
+    public static boolean isRemote(UnaryOperator<String> fields) {
+        String stated = fields.apply(REMOTE);
+        return stated.isEmpty() ? OlderHistories.isRemote(fields.apply("hosts")) : Boolean.parseBoolean(stated);
+    }
+}

@@ -1,0 +1,186 @@
+package io.minos.checker.internal.excuse;
+
+import static io.minos.checker.internal.events.FaultTrait.CHANGES_MEMBERS;
+import static io.minos.checker.internal.events.FaultTrait.CORRUPTS_FILES;
+import static io.minos.checker.internal.events.FaultTrait.CUTS_LINKS;
+import static io.minos.checker.internal.events.FaultTrait.DAMAGES_CHOSEN_FILES;
+import static io.minos.checker.internal.events.FaultTrait.DAMAGES_FILES;
+import static io.minos.checker.internal.events.FaultTrait.ENDS_PROCESS;
+import static io.minos.checker.internal.events.FaultTrait.ERASES_FILES;
+import static io.minos.checker.internal.events.FaultTrait.FAILS_DISK;
+import static io.minos.checker.internal.events.FaultTrait.FILLS_DISK;
+import static io.minos.checker.internal.events.FaultTrait.LEAVES_DAMAGE;
+import static io.minos.checker.internal.events.FaultTrait.RUNS_COMMAND;
+import static io.minos.checker.internal.events.FaultTrait.SETS_FAILPOINT;
+import static io.minos.checker.internal.events.FaultTrait.WRITE_PROTECTS_DISK;
+
+import io.minos.checker.check.Guarantees;
+import io.minos.checker.history.History;
+import io.minos.checker.internal.events.EventIndex;
+import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.internal.events.NodeExit;
+import io.minos.checker.internal.events.RecordedFault;
+import io.minos.checker.internal.excuse.Excuse.Subject;
+import io.minos.checker.internal.excuse.ExcusePeriods.Period;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * Decides which faults can excuse what, and for how long. Each rule names its causes by their traits, and gives each
+ * of them a period: from the injection until some time after the heal, and for ever if the fault left damage behind.
+ * A check says what it observed and when, and gets an {@link Excuse} if that is within a period.
+ */
+public final class ExcuseEngine {
+
+    /** A write that began under the fault may fail after it, and a busy machine starts a node slowly. */
+    static final long GRACE_NANOS = 5_000_000_000L;
+    /** Logs use the wall clock, some in whole seconds, and a history uses a monotonic clock. */
+    static final long CLOCK_ERROR_NANOS = 2_000_000_000L;
+    static final String NOT_COVERED = "the guarantees do not cover the fault";
+
+    private static final long FOR_EVER = Long.MAX_VALUE;
+    /** The signals that only a bug of the process itself raises. */
+    private static final Set<String> CRASH_SIGNALS = Set.of("SIGILL", "SIGABRT", "SIGBUS", "SIGFPE", "SIGSEGV");
+    /** A failed write to a mapped file raises SIGBUS, and many stores stop by SIGABRT. */
+    private static final Set<String> FAIL_STOP_SIGNALS = Set.of("SIGABRT", "SIGBUS");
+    /** The faults to which a node may respond by stopping. */
+    private static final List<FaultTrait> STOPPING =
+            List.of(FILLS_DISK, FAILS_DISK, WRITE_PROTECTS_DISK, CHANGES_MEMBERS, SETS_FAILPOINT, DAMAGES_FILES);
+
+    /** A message with which a node may rightly end itself under a fault that has one of these traits. */
+    private record Message(Pattern pattern, String because, List<FaultTrait> traits) {
+        Message(String regex, String because, FaultTrait... traits) {
+            this(Pattern.compile(regex), because, List.of(traits));
+        }
+    }
+
+    private static final List<Message> MESSAGES = List.of(
+            new Message("(?i)no space left on device", "it could not write to its full disk", FILLS_DISK),
+            new Message("(?i)input/output error", "a node must stop when its disk fails", FAILS_DISK),
+            // Some kernels, such as Linux 6.12, answer a write to such a disk with EIO.
+            new Message("(?i)read-only file system|input/output error",
+                    "a node must stop when its disk turns read-only", WRITE_PROTECTS_DISK),
+            new Message("failpoint panic", "the failpoint was set to panic", SETS_FAILPOINT),
+            new Message("has already been bootstrapped", "a member that lost its data must not start as a new one",
+                    ERASES_FILES),
+            new Message("crc mismatch|\\bproto: |\\bwal(pb)?: ", "a member must not start on a damaged log",
+                    CORRUPTS_FILES),
+            new Message("(?i)corrupt(ed|ion)?\\b|checksum|crc mismatch|\\bsnap: ",
+                    "a node must stop when it finds its files damaged", DAMAGES_CHOSEN_FILES, LEAVES_DAMAGE),
+            new Message("Was the raft log corrupted, truncated, or lost",
+                    "etcd stops when its log lacks entries that it acknowledged", DAMAGES_FILES),
+            new Message("\"Verification failed\"", "with ETCD_VERIFY, etcd checks the damaged files when it stops",
+                    DAMAGES_FILES),
+            new Message("\"Verification failed\".*must be <= WAL\\.HardState\\.commit.*embed\\.StartEtcd",
+                    "with ETCD_VERIFY, a start that fails checks files that it has not recovered yet",
+                    FILLS_DISK, FAILS_DISK),
+            new Message("failed to find local ID", "etcd stops when it gets a request after its removal",
+                    CHANGES_MEMBERS, DAMAGES_FILES),
+            new Message("\"listener failed\",\"error\":\"server is stopping\"",
+                    "etcd stops when it learns of its removal while it starts", CHANGES_MEMBERS, DAMAGES_FILES));
+
+    private final EventIndex events;
+    private final Guarantees guarantees;
+
+    public ExcuseEngine(History history) {
+        events = EventIndex.of(history);
+        guarantees = Guarantees.of(history);
+    }
+
+    /** Returns the periods in which the node may crash with this line in its log. */
+    ExcusePeriods forCrash(String node, String line) {
+        List<RecordedFault> faults = events.faultsOf(node);
+        List<Period> periods = new ArrayList<>();
+        for (Message message : MESSAGES) {
+            faults.stream().filter(fault -> hadAny(fault, node, message.traits()))
+                    .filter(fault -> message.pattern().matcher(line).find())
+                    .forEach(fault -> periods.add(period(fault, GRACE_NANOS, Subject.CRASH, message.because())));
+        }
+        faults.stream().filter(fault -> fault.has(DAMAGES_CHOSEN_FILES, LEAVES_DAMAGE) && !isCovered(fault))
+                .forEach(fault -> periods.add(period(fault, GRACE_NANOS, Subject.CRASH,
+                        "the store does not guarantee to detect such damage")));
+        return new ExcusePeriods(periods);
+    }
+
+    /** Returns the excuse for an exit, whatever the node's log says about it. */
+    Optional<Excuse> forExit(NodeExit exit, String what) {
+        return exitPeriods(events.faultsOf(exit.node()), fault -> mayEnd(fault, exit))
+                .last(exit.nanos(), exit.nanos()).map(period -> period.grant(exit.node(), what, exit.nanos()));
+    }
+
+    /**
+     * Returns the excuse for a node that has started without its earlier votes. A user's command may do anything to a
+     * node's files. Lasting damage is either one that the store guarantees to detect, or it excuses the whole check.
+     *
+     * @param loggedNanos the timestamp of the start in the node's log; {@link Long#MAX_VALUE} if it has none
+     */
+    public Optional<Excuse> forVotes(String node, String what, long loggedNanos) {
+        long nanos = events.header().remote() ? Long.MAX_VALUE : loggedNanos;
+        return new ExcusePeriods(events.faults().stream().filter(fault -> fault.targets().contains(node)
+                        && fault.has(DAMAGES_FILES, RUNS_COMMAND) && !fault.has(LEAVES_DAMAGE))
+                .map(fault -> period(fault, FOR_EVER, Subject.VOTES, "that fault may have damaged its files")).toList())
+                .last(plus(nanos, CLOCK_ERROR_NANOS), nanos).map(period -> period.grant(node, what, nanos));
+    }
+
+    /**
+     * Returns the periods in which faults may violate a guarantee, each until the store had to settle.
+     *
+     * @param byLoss whether a lost write explains the violation, so that every fault excuses if writes are not durable
+     */
+    ExcusePeriods forViolations(boolean byLoss) {
+        long settle = guarantees.settle().toNanos();
+        return new ExcusePeriods(events.faults().stream()
+                .filter(fault -> fault.wasInjected() && (!isCovered(fault) || (byLoss && !guarantees.durable())))
+                .map(fault -> isCovered(fault)
+                        ? period(fault, settle, Subject.LOSS, "writes are not guaranteed to be durable")
+                        : period(fault, settle, Subject.VIOLATION, NOT_COVERED)).toList());
+    }
+
+    static boolean isCrash(NodeExit exit) {
+        return CRASH_SIGNALS.contains(exit.signal());
+    }
+
+    private boolean mayEnd(RecordedFault fault, NodeExit exit) {
+        // A store that does not guarantee to survive damage may crash on what it reads.
+        if (fault.has(RUNS_COMMAND) || (fault.has(DAMAGES_FILES) && !isCovered(fault))) return true;
+        if (isCrash(exit) && !FAIL_STOP_SIGNALS.contains(exit.signal())) return false;
+        // A process that a fault has started must recover.
+        return hadAny(fault, exit.node(), STOPPING)
+                || (fault.has(ENDS_PROCESS) && (exit.startNanos() < fault.injectedNanos() || mayLackBackend(exit)));
+    }
+
+    /** A node that cannot reach its backend when it starts may give up, and leave it to a supervisor to try again. */
+    private boolean mayLackBackend(NodeExit exit) {
+        List<String> backends = events.header().backends();
+        return !isCrash(exit) && !backends.isEmpty() && !backends.contains(exit.node())
+                && exitPeriods(events.faults(), fault -> fault.has(CUTS_LINKS, RUNS_COMMAND)
+                        || fault.targets().stream().anyMatch(backends::contains))
+                        .last(exit.nanos(), exit.nanos()).isPresent();
+    }
+
+    private static ExcusePeriods exitPeriods(List<RecordedFault> faults, Predicate<RecordedFault> isCause) {
+        return new ExcusePeriods(faults.stream().filter(isCause)
+                .map(fault -> period(fault, GRACE_NANOS, Subject.EXIT, "that fault may end it")).toList());
+    }
+
+    private static boolean hadAny(RecordedFault fault, String node, List<FaultTrait> traits) {
+        return traits.stream().anyMatch(trait -> fault.hadOn(node, trait));
+    }
+
+    private boolean isCovered(RecordedFault fault) {
+        return fault.kinds().stream().allMatch(guarantees::covers);
+    }
+
+    private static Period period(RecordedFault fault, long graceNanos, Subject subject, String because) {
+        return new Period(fault.record(), fault.injectedNanos(),
+                fault.leftDamage() ? FOR_EVER : plus(fault.healedNanos(), graceNanos), subject, because);
+    }
+
+    private static long plus(long nanos, long moreNanos) {
+        return nanos > FOR_EVER - moreNanos ? FOR_EVER : nanos + moreNanos;
+    }
+}

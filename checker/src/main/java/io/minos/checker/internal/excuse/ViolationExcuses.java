@@ -1,0 +1,133 @@
+package io.minos.checker.internal.excuse;
+
+import io.minos.checker.history.Action;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
+import io.minos.checker.history.History;
+import io.minos.checker.history.KeyProjection;
+import io.minos.checker.history.ObjectAction;
+import io.minos.checker.history.Operation;
+import io.minos.checker.history.Sorted;
+import io.minos.checker.history.Value;
+import io.minos.checker.history.Values;
+import io.minos.checker.internal.excuse.ExcusePeriods.Period;
+import io.minos.checker.verdict.Anomaly;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Compares violations with the periods in which {@link ExcuseEngine} excuses them. Damage lasts, so an excuse extends
+ * to every key that was in use by the end of its period, and to no other.
+ */
+public final class ViolationExcuses {
+
+    private final History history;
+    private final ExcusePeriods periods;
+    /** When a request first named each key; {@link Long#MIN_VALUE} for those of leases and locks. */
+    private final NavigableMap<String, Long> firstUseNanos = new TreeMap<>();
+
+    /** @param byLoss whether a lost write explains them, so that every fault excuses if writes are not durable */
+    public ViolationExcuses(History history, boolean byLoss) {
+        this.history = history;
+        this.periods = new ExcuseEngine(history).forViolations(byLoss);
+        for (Operation operation : history.operations()) {
+            if (operation.action() instanceof Action.Range) continue;
+            KeyProjection.timedKeys(operation.action(), key -> firstUseNanos.put(key, Long.MIN_VALUE));
+            keys(operation, key -> firstUseNanos.putIfAbsent(key, operation.invokedNanos()));
+        }
+    }
+
+    private static void keys(Operation operation, Consumer<String> consumer) {
+        if (operation.action() instanceof ObjectAction object) object.keys().forEach(consumer);
+        else KeyProjection.keys(operation.action(), consumer);
+    }
+
+    /** Returns the excuse by the last fault before the anomaly was observed, if it can have damaged its keys. */
+    public Optional<Excuse> excuse(Anomaly anomaly) {
+        List<Operation> operations =
+                anomaly.operations().stream().map(history::operation).flatMap(Optional::stream).toList();
+        long observed = operations.stream().mapToLong(Operation::completedNanos).max().orElse(Long.MAX_VALUE);
+        List<String> keys = new ArrayList<>();
+        if (anomaly.key() != null && firstUseNanos.containsKey(anomaly.key())) keys.add(anomaly.key());
+        else operations.forEach(operation -> observedKeys(operation, keys::add));
+        long firstUse = keys.stream().mapToLong(key -> firstUseNanos.getOrDefault(key, Long.MIN_VALUE)).min()
+                .orElse(Long.MIN_VALUE);
+        return periods.last(observed, firstUse).map(period -> period.grant("", anomaly.summary(), observed));
+    }
+
+    /** Returns the excuse for an anomaly that no part of the history outside the periods shows. */
+    public Excuse grant(Anomaly anomaly) {
+        return excuse(anomaly).orElseGet(() -> new Excuse(Excuse.Subject.VIOLATION, "", anomaly.summary(),
+                Long.MAX_VALUE, null, firstNanos(),
+                periods.all().stream().mapToLong(Period::toNanos).max().orElseThrow(), ExcuseEngine.NOT_COVERED));
+    }
+
+    private long firstNanos() {
+        return periods.all().stream().mapToLong(Period::fromNanos).min().orElse(Long.MAX_VALUE);
+    }
+
+    /** A range also observes the keys that it does not return, and a fault may have taken just those. */
+    private void observedKeys(Operation operation, Consumer<String> consumer) {
+        keys(operation, consumer);
+        if (operation.action() instanceof Action.Range range) {
+            firstUseNanos.tailMap(range.prefix()).keySet().stream().takeWhile(key -> key.startsWith(range.prefix())).forEach(consumer);
+        }
+    }
+
+    public boolean isEmpty() {
+        return periods.all().isEmpty();
+    }
+
+    /** Returns the beginning of the history, up to and including the injection that starts the first period. */
+    public History beforeFirst() {
+        long first = firstNanos();
+        long last = history.notes(F.FAULT_INJECT).stream().filter(note -> note.timeNanos() == first)
+                .mapToLong(Event::index).findFirst().orElse(-1);
+        List<Event> events = history.events().stream().takeWhile(event -> event.index() <= last).toList();
+        return history.isWhole() ? History.of(events) : History.part(events);
+    }
+
+    /** Returns, for each span between the periods, what happened in it to the keys that were first used in it. */
+    public List<History> unexcusedParts() {
+        List<History> parts = new ArrayList<>();
+        long from = 0;
+        for (Period period : periods.all()) {
+            if (from < period.fromNanos()) parts.add(part(from, period.fromNanos()));
+            from = Math.max(from, period.toNanos());
+        }
+        if (from < Long.MAX_VALUE) parts.add(part(from, Long.MAX_VALUE));
+        return parts;
+    }
+
+    /** An operation that completes after the end is left open, which makes it indeterminate. */
+    private History part(long fromNanos, long toNanos) {
+        Predicate<String> isNew = key -> firstUseNanos.getOrDefault(key, Long.MIN_VALUE) >= fromNanos;
+        List<Event> events =
+                new ArrayList<>(history.notes().stream().filter(note -> note.timeNanos() < toNanos).toList());
+        Values values = new Values();
+        List<Operation> all = history.operations();
+        for (Operation operation : all.subList(Sorted.firstNotBelow(fromNanos, all, Operation::invokedNanos),
+                Sorted.firstNotBelow(toNanos, all, Operation::invokedNanos))) {
+            Value completed = operation.f().equals(F.WATCH) ? null : KeyProjection.onto(isNew, operation.action());
+            if (completed == null) continue;
+            Event invocation =
+                    history.events().get(Sorted.firstNotBelow(operation.index(), history.events(), Event::index));
+            events.add(new Event(operation.index(), operation.invokedNanos(), operation.process(), operation.node(),
+                    Event.Type.INVOKE, operation.f(), KeyProjection.onto(isNew, values.action(invocation, null)),
+                    null, null));
+            if (!operation.indefinite() && operation.completedNanos() < toNanos) {
+                events.add(new Event(operation.completed(), operation.completedNanos(), operation.process(),
+                        operation.answeredBy(), operation.outcome(), operation.f(), operation.ok() ? completed : null,
+                        operation.error(), operation.facts()));
+            }
+        }
+        events.sort(Comparator.comparingLong(Event::index));
+        return History.part(events);
+    }
+}
