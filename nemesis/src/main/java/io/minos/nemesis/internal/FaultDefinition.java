@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -84,6 +85,8 @@ public final class FaultDefinition {
         private Function<Map<String, String>, FaultFacts> byParameters = given -> FaultFacts.of();
         private Reach reach = FaultDefinition::links;
         private HostNeed need = HostNeed.NONE;
+        private Optional<DrawRule> drawRule = Optional.empty();
+        private String whyNotDrawn = "";
 
         private Builder(Part part, boolean breaks, Making making, List<Parameter<?>> parameters) {
             this.part = part;
@@ -124,6 +127,18 @@ public final class FaultDefinition {
         /** Puts it on other ways than those between the targets and the other nodes. */
         public Builder on(Reach ways) {
             reach = ways;
+            return this;
+        }
+
+        /** States how a hunt draws it. */
+        public Builder drawn(DrawRule rule) {
+            drawRule = Optional.of(rule);
+            return this;
+        }
+
+        /** @param reason follows the kind's name in a hunt's coverage */
+        public Builder notDrawn(String reason) {
+            whyNotDrawn = reason;
             return this;
         }
 
@@ -184,6 +199,15 @@ public final class FaultDefinition {
     /** Returns whether it can have an effect only in a cluster of several nodes. */
     public boolean needsPeers() {
         return stated.part == Part.LINKS || stated.capabilities.contains(Capability.LEADER);
+    }
+
+    public Optional<DrawRule> drawRule() {
+        return stated.drawRule;
+    }
+
+    /** Returns the empty string for a kind that a hunt can draw. */
+    public String whyNotDrawn() {
+        return stated.whyNotDrawn;
     }
 
     public Making making() {

@@ -1,5 +1,8 @@
 package io.minos.nemesis.internal.clock;
 
+import static io.minos.nemesis.internal.Aim.LEADER;
+import static io.minos.nemesis.internal.Aim.RANDOM;
+
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.clock.Lie;
 import io.minos.nemesis.clock.ProcessClocks;
@@ -8,6 +11,7 @@ import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.Parameter;
 import io.minos.nemesis.internal.Attempts;
+import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
@@ -27,10 +31,12 @@ public final class FalseClock implements Fault {
     public static final FaultDefinition JUMP = FaultDefinition.breaking(Part.CLOCK, it -> new FalseClock(it.cluster(), it.targets(), BY.in(it.spec().parameters()), 0), BY)
             .needs(Capability.CLOCKS).needing(ProcessClocks::missing)
             .traits(FaultTrait.SKEWS_CLOCK)
+            .drawn(Role.CONDITION.of(0.7, LEADER, LEADER, RANDOM).with("by", "-600s", "-5s", "5s", "600s"))
             .says("The targets' wall clocks jump, and are then corrected.");
     public static final FaultDefinition DRIFT = FaultDefinition.breaking(Part.CLOCK, it -> new FalseClock(it.cluster(), it.targets(), Duration.ZERO, GAINING.in(it.spec().parameters())), GAINING)
             .needs(Capability.CLOCKS).needing(ProcessClocks::missing)
             .traits(FaultTrait.SKEWS_CLOCK)
+            .drawn(Role.CONDITION.of(0.2, LEADER, RANDOM).with("by", "-50%", "100%"))
             .says("The targets' wall clocks run too fast or too slow, and are then corrected.");
 
     /** How exactly a clock is known before it drifts, so that little is seen soon. */

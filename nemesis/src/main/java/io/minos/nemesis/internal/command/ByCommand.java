@@ -49,6 +49,7 @@ public final class ByCommand implements Fault {
             FaultDefinition.breaking(Part.COMMANDS, it -> new ByCommand(it.id(), it.spec(), it.targets(), it.cluster(), it.overlapped()),
                     INJECT, HEAL, EVIDENCE, TIMEOUT, WHERE)
             .needs(Capability.COMMANDS).traits(FaultTrait.RUNS_COMMAND)
+            .notDrawn("needs commands of yours, in a scenario file")
             .says("Your own commands inject a fault and heal it.");
 
     private static final Logger log = LoggerFactory.getLogger(ByCommand.class);

@@ -1,5 +1,10 @@
 package io.minos.nemesis.internal.disk;
 
+import static io.minos.nemesis.internal.Aim.ALL;
+import static io.minos.nemesis.internal.Aim.FOLLOWER;
+import static io.minos.nemesis.internal.Aim.FOLLOWERS;
+import static io.minos.nemesis.internal.Aim.LEADER;
+
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
@@ -11,6 +16,7 @@ import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.Parameter;
 import io.minos.nemesis.internal.Attempts;
 import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Mechanism;
@@ -38,11 +44,14 @@ public final class BadSyncs implements Fault {
             .needing(IoTracer::missing)
             .needs(Capability.DISKS)
             .traits(FaultTrait.STALLS).by(Mechanism.TRACER)
+            .drawn(Role.CONDITION.of(4, FOLLOWERS, FOLLOWERS, LEADER, FOLLOWER, ALL)
+                    .with("factor", "10", "30", "50", "80"))
             .says("Syncs of the targets' disks take many times as long.");
     public static final FaultDefinition FAILING = FaultDefinition.breaking(Part.DISK, it -> new BadSyncs(it, 0))
             .needing(IoTracer::missing)
             .needs(Capability.DISKS)
             .traits(FaultTrait.FAILS_DISK).by(Mechanism.TRACER)
+            .drawn(Role.OUTAGE.of(0.7, LEADER, FOLLOWER))
             .says("Syncs of the targets' disks fail with an input/output error.");
 
     /** Of a good disk. In memory, where the nodes' disks are, a sync takes no time, and many times as long would be none either. */

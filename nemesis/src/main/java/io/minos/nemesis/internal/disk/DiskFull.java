@@ -1,5 +1,8 @@
 package io.minos.nemesis.internal.disk;
 
+import static io.minos.nemesis.internal.Aim.FOLLOWER;
+import static io.minos.nemesis.internal.Aim.LEADER;
+
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
@@ -9,6 +12,7 @@ import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.Parameter;
 import io.minos.nemesis.internal.Attempts;
 import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
@@ -39,6 +43,7 @@ public final class DiskFull implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.DISK, DiskFull::fault, LEAVE, QUOTA)
             .needs(Capability.DISKS)
             .traits(FaultTrait.FILLS_DISK)
+            .drawn(Role.EXCLUSIVE.of(2.5, LEADER, FOLLOWER).with("quota", "true", "true", "false").withoutLargeValues())
             .says("The targets' file systems are full, or the store's quota is.");
 
     public static final String PROBE_KEY = "minos/disk-full/probe";

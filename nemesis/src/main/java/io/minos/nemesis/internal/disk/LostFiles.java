@@ -1,5 +1,8 @@
 package io.minos.nemesis.internal.disk;
 
+import static io.minos.nemesis.internal.Aim.FOLLOWER;
+import static io.minos.nemesis.internal.Aim.LEADER;
+
 import io.minos.checker.internal.events.EvidenceFacts;
 import io.minos.checker.internal.events.EvidenceKind;
 import io.minos.checker.internal.events.FaultFacts;
@@ -13,6 +16,7 @@ import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Parameter;
 import io.minos.nemesis.internal.Attempts;
 import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
@@ -58,19 +62,25 @@ public final class LostFiles implements Fault {
             .needing(HostNeed.programs("find", "od", "awk", "dd"))
             .needs(Capability.PROCESSES, Capability.FILES)
             .traits(FaultTrait.CORRUPTS_FILES)
+            .drawn(Role.EXCLUSIVE.of(1.5, LEADER, FOLLOWER).ifNodeCanBeLost())
             .says("The targets stop, a bit of an old record in their logs flips, and new members replace them.");
     public static final FaultDefinition WIPE = kind((it, files) -> pattern(it.spec().parameters()).isEmpty() ? files.wipe() : files.deleteMatching(),
             FILES, STAYS, MemberChange.LEARNER)
             .needing(HostNeed.programs("find"))
             .needs(Capability.PROCESSES, Capability.FILES)
             .traits(FaultTrait.ERASES_FILES)
+            .drawn(Role.EXCLUSIVE.of(2, LEADER, FOLLOWER).ifNodeCanBeLost())
             .says("The targets stop, their disks are wiped, and new members replace them.");
     public static final FaultDefinition TORN_END = kind((it, files) -> files.cutEnd(BYTES.in(it.spec().parameters())), BYTES, FILES, STAYS, MemberChange.LEARNER)
             .needing(HostNeed.programs("find", "od", "awk", "dd"))
-            .needs(Capability.PROCESSES, Capability.FILES).says("The targets stop, their logs lose the last bytes, and new members replace them.");
+            .needs(Capability.PROCESSES, Capability.FILES)
+            .drawn(Role.EXCLUSIVE.of(1, LEADER, FOLLOWER).with("bytes", "7", "64", "600").ifNodeCanBeLost())
+            .says("The targets stop, their logs lose the last bytes, and new members replace them.");
     public static final FaultDefinition ROLL_BACK = kind((it, files) -> files.rollBack(), BY, MemberChange.LEARNER)
             .needing(HostNeed.programs("find", "tar", "gzip", "cksum"))
-            .needs(Capability.PROCESSES, Capability.FILES).says("The targets stop, their files are replaced by an older copy, and new members replace them.");
+            .needs(Capability.PROCESSES, Capability.FILES)
+            .drawn(Role.EXCLUSIVE.of(0.5, LEADER, FOLLOWER).with("by", "1s").ifNodeCanBeLost())
+            .says("The targets stop, their files are replaced by an older copy, and new members replace them.");
 
     /** A node that has just started may need a leader before it answers. */
     private static final Duration STAYING_ANSWERS_WITHIN = Duration.ofSeconds(5);

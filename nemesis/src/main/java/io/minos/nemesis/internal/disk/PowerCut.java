@@ -1,5 +1,9 @@
 package io.minos.nemesis.internal.disk;
 
+import static io.minos.nemesis.internal.Aim.ALL;
+import static io.minos.nemesis.internal.Aim.FOLLOWER;
+import static io.minos.nemesis.internal.Aim.LEADER;
+
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
@@ -7,6 +11,7 @@ import io.minos.nemesis.disk.Devices;
 import io.minos.nemesis.disk.NodeDisks;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.internal.Attempts;
+import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Mechanism;
@@ -34,6 +39,7 @@ public final class PowerCut implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, PowerCut::new)
             .needs(Capability.PROCESSES, Capability.DISKS)
             .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CRASHES, FaultTrait.LOSES_UNSYNCED_DATA).by(Mechanism.DEVICES)
+            .drawn(Role.OUTAGE.of(4, LEADER, FOLLOWER, ALL, ALL, ALL))
             .says("The targets lose power: they are killed, and unsynced data is lost.");
 
     private static final String WRITTEN = "power-cut-written";

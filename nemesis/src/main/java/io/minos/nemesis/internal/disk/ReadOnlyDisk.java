@@ -1,11 +1,15 @@
 package io.minos.nemesis.internal.disk;
 
+import static io.minos.nemesis.internal.Aim.FOLLOWER;
+import static io.minos.nemesis.internal.Aim.LEADER;
+
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.NodeDisks;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.internal.Attempts;
+import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Mechanism;
@@ -33,6 +37,7 @@ public final class ReadOnlyDisk implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.DISK, ReadOnlyDisk::new)
             .needs(Capability.DISKS)
             .traits(FaultTrait.WRITE_PROTECTS_DISK).by(Mechanism.DEVICES)
+            .drawn(Role.EXCLUSIVE.of(0.5, LEADER, FOLLOWER))
             .says("The targets' file systems turn read-only and lose what was not synced, until a repair and a restart.");
 
     /** Some kernels, such as Linux 6.12, shut such a file system down, and its writes then fail with EIO. */

@@ -1,5 +1,8 @@
 package io.minos.nemesis.internal.etcd;
 
+import static io.minos.nemesis.internal.Aim.FOLLOWER;
+import static io.minos.nemesis.internal.Aim.LEADER;
+
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
@@ -8,6 +11,7 @@ import io.minos.nemesis.fault.Operators;
 import io.minos.nemesis.fault.Parameter;
 import io.minos.nemesis.internal.Attempts;
 import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
@@ -33,6 +37,8 @@ public final class Failpoint implements Fault {
             it -> new Failpoint(it.cluster(), it.targets(), NAME.in(it.spec().parameters()), TERM.in(it.spec().parameters()), it.random()), NAME, TERM)
             .needs(Capability.FAILPOINTS)
             .traits(FaultTrait.SETS_FAILPOINT, FaultTrait.STALLS)
+            .drawn(Role.OUTAGE.of(8, LEADER, FOLLOWER).with(dice ->
+                    Map.of("name", "*", "term", dice.oneOf("panic", "panic", "sleep(\"100ms\")", "sleep(\"1s\")"))))
             .says("A failpoint that was compiled into the store sleeps, fails or panics.");
 
     /** Most are passed with each write. */

@@ -1,11 +1,14 @@
 package io.minos.nemesis.internal.members;
 
+import static io.minos.nemesis.internal.Aim.RANDOM;
+
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.Membership;
 import io.minos.nemesis.fault.Parameter;
+import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
@@ -22,6 +25,7 @@ public final class ExtraMember implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.MEMBERSHIP, ExtraMember::new, PROMOTE)
             .needs(Capability.MEMBERS, Capability.SPARE_NODE)
             .traits(FaultTrait.CHANGES_MEMBERS, FaultTrait.ADDS_NODE)
+            .drawn(Role.EXCLUSIVE.of(1.5, RANDOM).with("promote", "true", "false"))
             .says("An operator adds a learner, which may become a voter, and removes it again.");
 
     private final Capabilities cluster;

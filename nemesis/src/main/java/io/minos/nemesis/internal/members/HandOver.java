@@ -1,11 +1,14 @@
 package io.minos.nemesis.internal.members;
 
+import static io.minos.nemesis.internal.Aim.FOLLOWER;
+
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.fault.Operators;
 import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
@@ -18,7 +21,9 @@ import java.util.function.Consumer;
 /** The leader is asked to hand over, to the target if that is another node. There is nothing to heal. */
 public final class HandOver implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.MEMBERSHIP, it -> new HandOver(it.cluster(), it.targets().get(0)))
-            .needs(Capability.LEADER, Capability.OPERATORS).says("Leadership is transferred, to the target if another node leads.");
+            .needs(Capability.LEADER, Capability.OPERATORS)
+            .drawn(Role.OPERATION.of(3, FOLLOWER))
+            .says("Leadership is transferred, to the target if another node leads.");
 
     private static final Duration ANSWERS_WITHIN = Duration.ofMillis(700);
     private static final Duration LEADS_WITHIN = Duration.ofSeconds(5);

@@ -1,11 +1,17 @@
 package io.minos.nemesis.internal.members;
 
+import static io.minos.nemesis.internal.Aim.ALL;
+import static io.minos.nemesis.internal.Aim.FOLLOWER;
+import static io.minos.nemesis.internal.Aim.LEADER;
+import static io.minos.nemesis.internal.Aim.RANDOM;
+
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.fault.Operators;
 import io.minos.nemesis.fault.Parameter;
+import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
@@ -22,11 +28,17 @@ public final class Housekeeping implements Fault {
     private static final int KEPT_MAX = 1_000_000;
     private static final Parameter<Integer> KEEP = Parameters.whole("keep", "200", 0, KEPT_MAX);
     public static final FaultDefinition COMPACT = of(it -> (operators, node) -> operators.compact(node, KEEP.in(it.spec().parameters())), KEEP)
-            .needs(Capability.OPERATORS).says("The store compacts all but its latest revisions.");
+            .needs(Capability.OPERATORS)
+            .drawn(Role.OPERATION.of(2, RANDOM).with("keep", "1", "20", "200"))
+            .says("The store compacts all but its latest revisions.");
     public static final FaultDefinition DEFRAGMENT = of(it -> Operators::defragment)
-            .needs(Capability.OPERATORS).says("The targets' databases are defragmented, during which etcd does not serve.");
+            .needs(Capability.OPERATORS)
+            .drawn(Role.OPERATION.of(3, LEADER, FOLLOWER, ALL))
+            .says("The targets' databases are defragmented, during which etcd does not serve.");
     public static final FaultDefinition SNAPSHOT = of(it -> (operators, node) -> snapshot(it, operators, node))
-            .needs(Capability.OPERATORS).says("A snapshot of the targets' databases is taken, and checked by its hash.");
+            .needs(Capability.OPERATORS)
+            .drawn(Role.OPERATION.of(1, RANDOM))
+            .says("A snapshot of the targets' databases is taken, and checked by its hash.");
 
     interface Request {
         /** What was seen to come of it. */

@@ -1,5 +1,8 @@
 package io.minos.nemesis.internal.members;
 
+import static io.minos.nemesis.internal.Aim.FOLLOWER;
+import static io.minos.nemesis.internal.Aim.LEADER;
+
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
@@ -7,6 +10,7 @@ import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.Membership;
 import io.minos.nemesis.fault.Parameter;
 import io.minos.nemesis.internal.Attempts;
+import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
@@ -26,10 +30,12 @@ public final class MemberChange implements Fault {
     public static final FaultDefinition REPLACE = FaultDefinition.breaking(Part.PROCESS, it -> new MemberChange(it, true, LEARNER.in(it.spec().parameters())), LEARNER)
             .needs(Capability.FILES, Capability.MEMBERS)
             .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CHANGES_MEMBERS)
+            .drawn(Role.EXCLUSIVE.of(3, LEADER, FOLLOWER).with("learner", "true", "false").ifNodeCanBeLost())
             .says("An operator removes the targets and adds new members in their place.");
     public static final FaultDefinition REMOVE = FaultDefinition.breaking(Part.PROCESS, it -> new MemberChange(it, false, false))
             .needs(Capability.FILES, Capability.MEMBERS)
             .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CHANGES_MEMBERS)
+            .drawn(Role.EXCLUSIVE.of(1.5, LEADER, FOLLOWER).ifNodeCanBeLost())
             .says("An operator removes the targets, and later adds new members.");
 
     private final Capabilities cluster;

@@ -1,5 +1,7 @@
 package io.minos.nemesis.internal.members;
 
+import static io.minos.nemesis.internal.Aim.RANDOM;
+
 import io.minos.checker.history.F;
 import io.minos.checker.internal.durability.Backups;
 import io.minos.checker.internal.events.EvidenceFacts;
@@ -9,6 +11,7 @@ import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.BackupRestorer;
 import io.minos.nemesis.fault.Contents;
 import io.minos.nemesis.fault.Evidence;
+import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
@@ -22,7 +25,9 @@ import java.util.function.Consumer;
  */
 public record Restore(Capabilities cluster, List<String> targets) implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.MEMBERSHIP, it -> new Restore(it.cluster(), it.targets()))
-            .needs(Capability.BACKUPS).says("A snapshot of the targets is restored into a new node, which must hold what they held.");
+            .needs(Capability.BACKUPS)
+            .drawn(Role.EXCLUSIVE.of(0.7, RANDOM))
+            .says("A snapshot of the targets is restored into a new node, which must hold what they held.");
 
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {

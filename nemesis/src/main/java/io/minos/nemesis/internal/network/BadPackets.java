@@ -1,11 +1,16 @@
 package io.minos.nemesis.internal.network;
 
+import static io.minos.nemesis.internal.Aim.ALL;
+import static io.minos.nemesis.internal.Aim.LEADER;
+import static io.minos.nemesis.internal.Aim.RANDOM;
+
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.Parameter;
 import io.minos.nemesis.internal.Attempts;
 import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Mechanism;
@@ -27,12 +32,15 @@ public final class BadPackets implements Fault {
     })
             .needs(Capability.PACKETS)
             .traits(FaultTrait.CUTS_LINKS)
+            .drawn(Role.CONDITION.of(1, LEADER, RANDOM, ALL).with("rate", "0.02", "0.1"))
             .says("Some messages between the targets and the other nodes are dropped.");
     public static final FaultDefinition DUPLICATE = betweenNodes("packets-duplicated", "packets were sent twice", (packets, it) -> {
         packets.duplicate(rate(it));
         return packets::hit;
     })
-            .needs(Capability.PACKETS).says("Some messages between the targets and the other nodes are duplicated.");
+            .needs(Capability.PACKETS)
+            .drawn(Role.CONDITION.of(0.3, RANDOM, ALL))
+            .says("Some messages between the targets and the other nodes are duplicated.");
     public static final FaultDefinition REORDER = betweenNodes("packets-reordered", "packets arrived out of order", (packets, it) -> {
         long before = packets.outOfOrder();
         packets.reorder(rate(it));
@@ -40,6 +48,7 @@ public final class BadPackets implements Fault {
     })
             .needs(Capability.PACKETS)
             .by(Mechanism.TRAFFIC_CONTROL)
+            .drawn(Role.CONDITION.of(0.3, RANDOM, ALL))
             .says("Some packets between the targets and the other nodes are reordered.");
     public static final FaultDefinition DNS_FAILURE = FaultDefinition.breaking(Part.NAMES, making("lookups-refused", "DNS queries were refused", (packets, it) -> {
         packets.refuseLookups(it.targets());
@@ -47,6 +56,7 @@ public final class BadPackets implements Fault {
     })).on((spec, nodes, targets) -> List.of())
             .needs(Capability.PACKETS, Capability.NAMES)
             .traits(FaultTrait.CUTS_LINKS)
+            .notDrawn("is not drawn, since it hits only a node that dials at that moment")
             .says("DNS lookups fail on the targets' hosts.");
 
     /** Later ones are looked for while it is in force. */

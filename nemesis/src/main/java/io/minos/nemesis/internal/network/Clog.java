@@ -1,8 +1,13 @@
 package io.minos.nemesis.internal.network;
 
+import static io.minos.nemesis.internal.Aim.ALL;
+import static io.minos.nemesis.internal.Aim.FOLLOWER;
+import static io.minos.nemesis.internal.Aim.LEADER;
+
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
+import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Mechanism;
@@ -27,6 +32,7 @@ public final class Clog implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.LINKS, Clog::new, NamedWays.LINKS)
             .needs(Capability.PROXIES)
             .traits(FaultTrait.CUTS_LINKS).by(Mechanism.BLOCKED_LINKS)
+            .drawn(Role.OUTAGE.of(2, LEADER, LEADER, FOLLOWER, ALL))
             .says("Traffic between the targets and the other nodes is buffered, and delivered when the fault ends.");
 
     /** Longer than any load. */

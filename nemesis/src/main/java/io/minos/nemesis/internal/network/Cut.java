@@ -1,5 +1,10 @@
 package io.minos.nemesis.internal.network;
 
+import static io.minos.nemesis.internal.Aim.FOLLOWER;
+import static io.minos.nemesis.internal.Aim.FOLLOWERS;
+import static io.minos.nemesis.internal.Aim.LEADER;
+import static io.minos.nemesis.internal.Aim.RANDOM;
+
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
@@ -7,6 +12,7 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Parameter;
 import io.minos.nemesis.internal.Attempts;
 import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Mechanism;
@@ -38,13 +44,17 @@ public final class Cut implements Fault {
     public static final FaultDefinition BETWEEN_SIDES = FaultDefinition.breaking(Part.LINKS, Cut::fault, NamedWays.GROUPS, NamedWays.LINKS).on(Cut::betweenSides)
             .needs(Capability.LINKS)
             .traits(FaultTrait.CUTS_LINKS).by(Mechanism.BLOCKED_LINKS)
+            .drawn(Role.OUTAGE.of(14, LEADER, LEADER, LEADER, FOLLOWER, RANDOM))
             .says("No byte passes between the targets and the other nodes.");
     public static final FaultDefinition ONE_WAY = FaultDefinition.breaking(Part.LINKS, Cut::fault, DIRECTION, NamedWays.LINKS).on(Cut::oneWay)
             .needs(Capability.LINKS)
             .traits(FaultTrait.CUTS_LINKS).by(Mechanism.BLOCKED_LINKS)
+            .drawn(Role.OUTAGE.of(2.5, LEADER, LEADER, FOLLOWER).with("direction", "in", "out"))
             .says("Traffic from the targets, or to them, is dropped in one direction.");
     public static final FaultDefinition FROM_CLIENTS = FaultDefinition.breaking(Part.CLIENTS, Cut::fault).on((spec, nodes, targets) -> Way.between(List.of(Way.CLIENTS), targets))
-            .needs(Capability.CLIENT_LINKS).says("Clients cannot reach the targets; the nodes reach each other.");
+            .needs(Capability.CLIENT_LINKS)
+            .drawn(Role.CONDITION.of(3, FOLLOWERS, FOLLOWERS, FOLLOWER, LEADER).fromNodes(2))
+            .says("Clients cannot reach the targets; the nodes reach each other.");
 
     private static final Duration BEFORE = Duration.ofSeconds(5);
     /** So many times as long as the slowest probe took before, and at least this: on a busy machine a late probe is no lost one. */

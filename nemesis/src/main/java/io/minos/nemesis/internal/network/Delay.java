@@ -1,9 +1,14 @@
 package io.minos.nemesis.internal.network;
 
+import static io.minos.nemesis.internal.Aim.ALL;
+import static io.minos.nemesis.internal.Aim.FOLLOWER;
+import static io.minos.nemesis.internal.Aim.LEADER;
+
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.Parameter;
+import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
@@ -35,12 +40,16 @@ public final class Delay implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.LINKS, Delay::fault, LATENCY, JITTER, NamedWays.LINKS)
             .needs(Capability.PROXIES)
             .traits(FaultTrait.CUTS_LINKS)
+            .drawn(Role.CONDITION.of(5, ALL, ALL, ALL, LEADER, FOLLOWER).with(dice ->
+                    Map.of("latency", dice.ofElection(3, 15))))
             .says("Traffic between the targets and the other nodes arrives late, each way.");
 
     private static final Parameter<Long> RATE = new Parameter<>("rate", "64KiB", "be 1KiB to 16MiB, bytes a second", Delay::rate);
     public static final FaultDefinition BY_RATE = FaultDefinition.straining(Part.LINKS, Delay::byRate, RATE, NamedWays.LINKS)
             .needs(Capability.PROXIES)
             .traits(FaultTrait.CUTS_LINKS)
+            .drawn(Role.CONDITION.of(1, FOLLOWER, FOLLOWER, LEADER)
+                    .with("rate", "64KiB", "256KiB").withoutLargeValues())
             .says("The bandwidth between the targets and the other nodes is limited.");
     private static final long RATE_MIN = 1 << 10;
     private static final long RATE_MAX = 16 << 20;

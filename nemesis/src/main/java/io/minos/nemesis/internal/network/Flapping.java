@@ -1,9 +1,13 @@
 package io.minos.nemesis.internal.network;
 
+import static io.minos.nemesis.internal.Aim.LEADER;
+import static io.minos.nemesis.internal.Aim.RANDOM;
+
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.Parameter;
+import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
@@ -16,6 +20,7 @@ import io.minos.nemesis.network.Way;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -26,6 +31,8 @@ public final class Flapping implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.LINKS, Flapping::new, DOWN, UP, NamedWays.LINKS)
             .needs(Capability.LINKS)
             .traits(FaultTrait.CUTS_LINKS)
+            .drawn(Role.OUTAGE.of(1, LEADER, RANDOM).with(dice ->
+                    Map.of("down", dice.ofElection(30, 150), "up", dice.ofElection(20, 100))))
             .says("Links between the targets and other nodes are cut and restored in turns.");
     private static final Duration UP_WITHIN = Duration.ofSeconds(5);
 

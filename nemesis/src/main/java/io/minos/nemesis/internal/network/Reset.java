@@ -1,9 +1,14 @@
 package io.minos.nemesis.internal.network;
 
+import static io.minos.nemesis.internal.Aim.ALL;
+import static io.minos.nemesis.internal.Aim.LEADER;
+import static io.minos.nemesis.internal.Aim.RANDOM;
+
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.Parameter;
+import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
@@ -25,6 +30,7 @@ public final class Reset implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.LINKS, Reset::new, INTERVAL, NamedWays.LINKS)
             .needs(Capability.PROXIES)
             .traits(FaultTrait.CUTS_LINKS)
+            .drawn(Role.CONDITION.of(1, LEADER, RANDOM, ALL).with("interval", "200ms", "1s"))
             .says("Connections between the targets and other nodes are reset, again and again.");
 
     /** Nodes that lead or follow say something in that time. */

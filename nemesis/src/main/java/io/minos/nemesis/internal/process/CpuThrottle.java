@@ -1,11 +1,15 @@
 package io.minos.nemesis.internal.process;
 
+import static io.minos.nemesis.internal.Aim.FOLLOWER;
+import static io.minos.nemesis.internal.Aim.LEADER;
+
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.Parameter;
 import io.minos.nemesis.internal.Attempts;
 import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
@@ -33,6 +37,7 @@ public final class CpuThrottle implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, it -> new CpuThrottle(it, true), PERCENT)
             .needs(Capability.PROCESSES)
             .traits(FaultTrait.STALLS)
+            .drawn(Role.CONDITION.of(2, LEADER, FOLLOWER, FOLLOWER).with("percent", "2", "5", "10"))
             .says("The targets get only a small share of one processor.");
 
     private static final String WHAT = "cpu-time";

@@ -1,11 +1,17 @@
 package io.minos.nemesis.internal.process;
 
+import static io.minos.nemesis.internal.Aim.ALL;
+import static io.minos.nemesis.internal.Aim.FOLLOWER;
+import static io.minos.nemesis.internal.Aim.LEADER;
+import static io.minos.nemesis.internal.Aim.RANDOM;
+
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.internal.Attempts;
 import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
@@ -25,6 +31,7 @@ public final class Kill implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, it -> new Kill(it.cluster(), it.targets()))
             .needs(Capability.PROCESSES)
             .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CRASHES)
+            .drawn(Role.OUTAGE.of(8, LEADER, LEADER, FOLLOWER, RANDOM, ALL, ALL))
             .says("The targets are killed by SIGKILL, and started again on the same data.");
 
     private static final int BY_SIGKILL = 128 + 9;

@@ -1,11 +1,16 @@
 package io.minos.nemesis.internal.process;
 
+import static io.minos.nemesis.internal.Aim.FOLLOWER;
+import static io.minos.nemesis.internal.Aim.LEADER;
+import static io.minos.nemesis.internal.Aim.RANDOM;
+
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.internal.Attempts;
 import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
@@ -25,6 +30,7 @@ public final class Pause implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, it -> new Pause(it.cluster(), it.targets(), it.spec().trigger().event().isPresent()))
             .needs(Capability.PROCESSES)
             .traits(FaultTrait.STALLS)
+            .drawn(Role.OUTAGE.of(7, LEADER, LEADER, LEADER, FOLLOWER, RANDOM))
             .says("The targets are paused by SIGSTOP, and resumed.");
 
     /** A thread that waits for a slow disk stops when that has answered. */

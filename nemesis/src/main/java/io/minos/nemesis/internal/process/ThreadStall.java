@@ -1,11 +1,15 @@
 package io.minos.nemesis.internal.process;
 
+import static io.minos.nemesis.internal.Aim.FOLLOWER;
+import static io.minos.nemesis.internal.Aim.LEADER;
+
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.Parameter;
 import io.minos.nemesis.internal.Attempts;
 import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Mechanism;
@@ -38,6 +42,7 @@ public final class ThreadStall implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, ThreadStall::new, THREAD)
             .needing(HostNeed.programs("strace").and(Debugging::missing)).needs(Capability.PROCESSES)
             .traits(FaultTrait.STALLS).by(Mechanism.TRACER)
+            .drawn(Role.OUTAGE.of(2.5, LEADER, LEADER, FOLLOWER))
             .says("One busy thread of each target is stalled, while its other threads keep running.");
 
     private static final String WHAT = "thread-state";

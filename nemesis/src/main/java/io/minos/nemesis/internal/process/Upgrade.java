@@ -28,6 +28,7 @@ public final class Upgrade implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.PROCESS, it -> new Upgrade(it.cluster(), it.targets(), TO.in(it.spec().parameters()), BACK.in(it.spec().parameters())), TO, BACK)
             .needs(Capability.RESTARTS)
             .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CHANGES_VERSION)
+            .notDrawn("needs several versions in --target")
             .says("Each target in turn is restarted with another program on the same data; healing rolls it back.");
 
     /** Before data can go back, the store may have to write them in their old form. */

@@ -4,6 +4,7 @@ import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
+import io.minos.nemesis.internal.Aim;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -2,6 +2,9 @@ package io.minos.scenarios.draw;
 
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.internal.Aim;
+import io.minos.nemesis.internal.DrawRule;
+import io.minos.nemesis.internal.DrawRule.Role;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -17,26 +20,26 @@ import java.util.function.Predicate;
 record FaultRecipe(FaultKind kind, Role role, double weight, List<Aim> aims, Parameters parameters,
         Predicate<Setup> applies) {
 
-    /** What a fault does for a run, which decides how it is placed among the others. */
-    enum Role {
-        /** It takes nodes or links away for about as long as an election takes. Several may overlap. */
-        OUTAGE,
-        /** It makes the cluster slow or lopsided, and lasts while outages come and go. */
-        CONDITION,
-        /** An operator asks for it, and it is over when the store has answered. */
-        OPERATION,
-        /** It changes the members or needs all other nodes, so nothing overlaps with it. */
-        EXCLUSIVE
-    }
-
     interface Parameters {
-        Parameters NONE = (dice, setup) -> Map.of();
-
         Map<String, String> draw(Dice dice, Setup setup);
     }
 
-    FaultRecipe(FaultKind kind, Role role, double weight, Aim... aims) {
-        this(kind, role, weight, List.of(aims), Parameters.NONE, setup -> true);
+    private record Choices(Dice dice, Setup setup) implements DrawRule.Choices {
+        @Override
+        public String oneOf(String... values) {
+            return dice.oneOf(values);
+        }
+
+        @Override
+        public String ofElection(int percentMin, int percentMax) {
+            return Math.max(1, dice.scaled(percentMin, percentMax) * setup.electionMillis() / 100) + "ms";
+        }
+    }
+
+    static FaultRecipe of(FaultKind kind, DrawRule rule) {
+        return new FaultRecipe(kind, rule.role(), rule.weight(), rule.aims(),
+                (dice, setup) -> rule.parameters().apply(new Choices(dice, setup)),
+                setup -> setup.nodes() >= rule.nodesMin() && (rule.withLargeValues() || !setup.hasLargeValues()));
     }
 
     /** Returns about how long it takes to inject and to heal. */
@@ -50,20 +53,12 @@ record FaultRecipe(FaultKind kind, Role role, double weight, List<Aim> aims, Par
                 && kind.definition().has(FaultTrait.ENDS_PROCESS, FaultTrait.FAILS_DISK, FaultTrait.CONDITIONAL);
     }
 
-    boolean isExclusive() {
-        return role == Role.EXCLUSIVE;
-    }
-
-    FaultRecipe with(Parameters others) {
-        return new FaultRecipe(kind, role, weight, aims, others, applies);
-    }
-
     /** Returns this recipe with one parameter, which has one of these values. */
     FaultRecipe with(String parameter, String... values) {
-        return with((dice, setup) -> Map.of(parameter, dice.oneOf(values)));
+        return new FaultRecipe(kind, role, weight, aims, (dice, setup) -> Map.of(parameter, dice.oneOf(values)), applies);
     }
 
-    FaultRecipe onlyIf(Predicate<Setup> condition) {
-        return new FaultRecipe(kind, role, weight, aims, parameters, condition);
+    boolean isExclusive() {
+        return role == Role.EXCLUSIVE;
     }
 }

@@ -5,6 +5,7 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
+import io.minos.nemesis.internal.Aim;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -51,7 +52,7 @@ final class FaultTimetable {
     }
 
     void add(FaultRecipe recipe, Aim aim, Trigger trigger, long length) {
-        add(recipe, aim.targets(setup), trigger, length);
+        add(recipe, aim.targets(setup.nodes(), setup.hasRoles()), trigger, length);
     }
 
     /** Adds one fault for each target. */

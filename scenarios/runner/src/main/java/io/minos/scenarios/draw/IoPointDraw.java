@@ -9,6 +9,8 @@ import io.minos.nemesis.fault.IoPoints;
 import io.minos.nemesis.fault.IoPoints.Point;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
+import io.minos.nemesis.internal.Aim;
+import io.minos.nemesis.internal.DrawRule.Role;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,8 +59,8 @@ final class IoPointDraw {
 
     /** Returns the recipe for single faults among others. */
     FaultRecipe recipe() {
-        return new FaultRecipe(FaultKind.IO_POINT, FaultRecipe.Role.OUTAGE, 3, Aim.LEADER, Aim.FOLLOWER)
-                .with((dice, setup) -> parameters(dice, setup, anyPoint(dice), false)).onlyIf(setup -> hasPoints());
+        return new FaultRecipe(FaultKind.IO_POINT, Role.OUTAGE, 3, List.of(Aim.LEADER, Aim.FOLLOWER),
+                (dice, setup) -> parameters(dice, setup, anyPoint(dice), false), setup -> hasPoints());
     }
 
     boolean hasPoints() {
@@ -84,7 +86,7 @@ final class IoPointDraw {
             // The visits of a point share out the actions among them, as neighbouring seeds do with other choices.
             Point point = card.point();
             Dice forVisit = Dice.of(card.visit() + 1, String.join(" ", point.activity().text(), point.call(), point.file()));
-            faults.add(new FaultSpec(FaultKind.IO_POINT, aim.targets(setup).get(0), parameters(forVisit, setup, point, light),
+            faults.add(new FaultSpec(FaultKind.IO_POINT, aim.targets(setup.nodes(), setup.hasRoles()).get(0), parameters(forVisit, setup, point, light),
                     new Trigger.After(Duration.ofMillis(first + i * stepMillis)), Duration.ofMillis(LENGTH_MILLIS), true));
         }
         // Restarts make the faults late, and the load then goes on until the last one is over.

@@ -4,6 +4,7 @@ import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.fault.Moment.Work;
+import io.minos.nemesis.internal.Aim;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

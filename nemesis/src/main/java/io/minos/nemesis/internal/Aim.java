@@ -1,11 +1,11 @@
-package io.minos.scenarios.draw;
+package io.minos.nemesis.internal;
 
 import io.minos.nemesis.fault.Target;
 import java.util.Collections;
 import java.util.List;
 
 /** Which nodes a drawn fault hits. */
-enum Aim {
+public enum Aim {
     LEADER,
     FOLLOWER,
     /** Every node but the leader. */
@@ -14,14 +14,14 @@ enum Aim {
     ALL;
 
     /** Returns a target for each line of the scenario file. Each line that names a follower hits another one. */
-    List<Target> targets(Setup setup) {
+    public List<Target> targets(int nodes, boolean hasRoles) {
         if (this == ALL) {
             return List.of(new Target.All());
-        } else if (this == RANDOM || !setup.hasRoles()) {
+        } else if (this == RANDOM || !hasRoles) {
             return List.of(new Target.Any());
         } else if (this == LEADER) {
             return List.of(new Target.Leader());
         }
-        return Collections.nCopies(this == FOLLOWERS ? setup.nodes() - 1 : 1, new Target.Follower());
+        return Collections.nCopies(this == FOLLOWERS ? nodes - 1 : 1, new Target.Follower());
     }
 }
