@@ -1,5 +1,6 @@
 package io.minos.nemesis.clock;
 
+import io.minos.nemesis.internal.ShellScripts;
 import io.minos.nemesis.process.Debugging;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.HostNeed;
@@ -19,44 +20,8 @@ import java.util.stream.Collectors;
  * process stands still for some milliseconds meanwhile. No other process notices, and neither does the clock by which time-outs go.
  */
 public final class ProcessClocks {
-    /** Prints each process with the address of its vDSO, and then the vDSO. */
-    private static final String READ = """
-            tree() { echo $1; for child in $(cat /proc/$1/task/*/children 2>/dev/null); do tree $child; done; }
-            for pid in $(tree "$1"); do
-              range=$(grep '\\[vdso]' /proc/$pid/maps 2>/dev/null) && range=${range%% *} || continue
-              start=$((0x${range%-*})) end=$((0x${range#*-}))
-              echo $pid:$start
-              [ -n "$image" ] || image=$(dd if=/proc/$pid/mem bs=4096 skip=$((start / 4096)) count=$(((end - start) / 4096)) 2>/dev/null | od -An -v -tx1)
-            done
-            echo "$image"
-            """;
-    /**
-     * Writes bytes into vDSOs: {@code $1} are processes with their addresses, {@code $2} where functions begin, and what follows are places and bytes for printf. No thread
-     * may have begun a function whose beginning changes.
-     */
-    private static final String WRITE = """
-            processes=$1 functions=$2; shift 2
-            for process in $processes; do
-              pid=${process%:*} start=${process#*:} inside=running looks=0
-              for function in $functions; do for byte in 1 2 3 4; do inside="$inside|$(printf %x $((start + function + byte)))\\$"; done; done
-              grep -q "^$(printf %x $start)-.*vdso" /proc/$pid/maps 2>/dev/null || continue # it has ended
-              resume="kill -CONT $pid"; grep -q '^State:.T' /proc/$pid/status && resume=: # somebody else has stopped it
-              trap "$resume" EXIT
-              kill -STOP $pid
-              while cat /proc/$pid/task/*/syscall 2>/dev/null | grep -qE "$inside"; do
-                looks=$((looks + 1)); [ $looks -lt 300 ] || { echo "the threads of process $pid do not stand still"; exit 1; }
-                sleep 0.01
-              done
-              place=
-              for word; do
-                if [ -z "$place" ]; then place=$word; continue; fi
-                printf %b "$word" | dd of=/proc/$pid/mem bs=1 seek=$((start + place)) conv=notrunc 2>/dev/null || { echo "the memory of process $pid cannot be written"; exit 1; }
-                place=
-              done
-              $resume
-              trap - EXIT
-            done
-            """;
+    private static final String READ = ShellScripts.read(ProcessClocks.class, "read-vdso.sh");
+    private static final String WRITE = ShellScripts.read(ProcessClocks.class, "write-vdso.sh");
     /** Those of {@link LyingCode}, whose names in the vDSO begin with {@code __vdso_}. */
     private static final List<String> FUNCTIONS = List.of("clock_gettime", "gettimeofday", "time");
     private static final byte JUMP = (byte) 0xe9;

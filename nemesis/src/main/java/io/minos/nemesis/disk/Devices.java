@@ -1,5 +1,6 @@
 package io.minos.nemesis.disk;
 
+import io.minos.nemesis.internal.ShellScripts;
 import io.minos.nemesis.process.Commands;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -18,33 +19,12 @@ public final class Devices {
      */
     public static final String SYNCED = "power-cut-synced";
 
-    /** Arguments: size and mount point of a tmpfs, which gets the image and is then covered by it. An error turns the file system read-only, as most systems have it. */
-    static final String MAKE = """
-            truncate -s "$1" "$2/image" && mkfs.ext4 -q -m 0 -b 4096 -e remount-ro "$2/image" && mount -o loop,discard,commit=300 "$2/image" "$2" &&
-              touch "$2/%1$s" && sync "$2/%1$s"
-            """.formatted(SYNCED);
-    /** The first line is the complaint. */
-    private static final String MISSING = """
-            [ -w /dev/loop-control ] || echo 'needs root and loop devices'
-            command -v mkfs.ext4 >/dev/null || echo 'needs mkfs.ext4: apt install e2fsprogs'
-            command -v xfs_io >/dev/null || echo 'needs xfs_io: apt install xfsprogs'
-            """;
+    static final String MAKE = ShellScripts.read(Devices.class, "make-device.sh").replace("SYNCED_FILE", SYNCED);
+    private static final String MISSING = ShellScripts.read(Devices.class, "devices-missing.sh");
     /** The ioctl EXT4_IOC_SHUTDOWN: from now on nothing reaches the device, not even the journal. */
     private static final String CUT_POWER = "for disk; do xfs_io -x -c shutdown \"$disk\" || exit 1; done";
-    private static final String FAIL = """
-            device=$(readlink -f "/sys/dev/block/$(mountpoint -d "$1")") && echo 'an error that Minos injects' >"/sys/fs/ext4/${device##*/}/trigger_fs_error"
-            """;
-    /** As long as the image can be seen, it is not mounted. Who was killed may hold a file for a moment longer. */
-    private static final String MOUNT_AGAIN = """
-            tries=0
-            until [ -e "$1/image" ]; do
-              said=$(umount "$1" 2>&1) && continue
-              tries=$((tries + 1)); [ $tries -lt 50 ] || { echo "$said"; exit 1; }
-              sleep 0.1
-            done
-            said=$(e2fsck -p "$1/image" 2>&1); [ $? -lt 4 ] || { echo "$said"; exit 1; }
-            mount -o loop,discard,commit=300 "$1/image" "$1"
-            """;
+    private static final String FAIL = ShellScripts.read(Devices.class, "fail-device.sh");
+    private static final String MOUNT_AGAIN = ShellScripts.read(Devices.class, "mount-again.sh");
 
     private final NodeDisks disks;
 

@@ -1,5 +1,6 @@
 package io.minos.nemesis.disk;
 
+import io.minos.nemesis.internal.ShellScripts;
 import io.minos.nemesis.process.Debugging;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.ProcessTable;
@@ -34,12 +35,7 @@ public final class IoTracer implements AutoCloseable {
 
     private static final long SECONDS_MAX = 10;
     private static final long POLL_MILLIS = 2;
-    /** PTRACE_GET_SYSCALL_INFO came with Linux 5.3. */
-    private static final String MISSING = """
-            command -v perl >/dev/null || { echo 'needs perl: apt install perl-base'; exit 0; }
-            case $(uname -m) in x86_64|aarch64) ;; *) echo 'needs an x86-64 or AArch64 processor'; exit 0;; esac
-            case $(uname -r) in [1-4].*|5.[0-2].*) echo 'needs Linux 5.3 or later';; esac
-            """;
+    private static final String MISSING = ShellScripts.read(IoTracer.class, "tracer-missing.sh");
 
     private final Process tracer;
     private final Path output;

@@ -1,5 +1,6 @@
 package io.minos.nemesis.disk;
 
+import io.minos.nemesis.internal.ShellScripts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -22,18 +23,7 @@ record NamespaceDisks(Kind kind, Path directory, List<String> nodes, long bytesE
     /** A small disk beside the nodes'. */
     private static final String TRIAL = ".trial";
     private static final int TRIAL_BYTES = 8 << 20;
-    /** Arguments: size, mount points; {@code $MORE} is done to each. A terminal's interrupt is for the run, which then closes this in order. */
-    private static final String HOLD = """
-            trap '' INT HUP TERM
-            disk() { mount -t tmpfs -o "size=$1,mode=0700" minos-disk "$2" && eval "$MORE"; }
-            all=${2%/*}; size=$1; shift
-            disk "$TRIAL_BYTES" "$all/$TRIAL" || exit 1
-            for point in "$@"; do disk "$size" "$point" && mkdir "$point/data" && sync "$point" || exit 1; done
-            echo ready
-            while read -r nothing; do :; done
-            for point in "$all/$TRIAL" "$@"; do while umount -l "$point"; do :; done; rmdir "$point"; done 2>/dev/null
-            rmdir "$all" 2>/dev/null
-            """;
+    private static final String HOLD = ShellScripts.read(NamespaceDisks.class, "hold-disks.sh");
 
     /** How the namespace is made and entered. */
     enum Kind {

@@ -1,5 +1,6 @@
 package io.minos.nemesis.disk;
 
+import io.minos.nemesis.internal.ShellScripts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,12 +12,7 @@ import java.util.List;
  * this process and deletes them when that was killed.
  */
 record PlainDisks(Path directory, List<String> nodes, long bytesEach, String whyNoBetter, Process heir) implements NodeDisks {
-    /** Arguments: the nodes' directories. A node that is killed at the same time may still write for a moment. */
-    private static final String DELETE_AFTER_US = """
-            trap '' INT HUP TERM
-            while read -r nothing; do :; done
-            for try in 1 2 3 4 5; do rm -rf "$@" && rmdir "${1%/*}" && exit; sleep 1; done 2>/dev/null
-            """;
+    private static final String DELETE_AFTER_US = ShellScripts.read(PlainDisks.class, "delete-at-exit.sh");
 
     static PlainDisks open(Path directory, List<String> nodes, long bytesEach, String whyNoBetter) throws IOException {
         List<String> command = new ArrayList<>(List.of("sh", "-c", DELETE_AFTER_US, "minos-disks"));

@@ -1,5 +1,6 @@
 package io.minos.nemesis.disk;
 
+import io.minos.nemesis.internal.ShellScripts;
 import io.minos.nemesis.process.Host;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,60 +20,19 @@ import java.util.stream.Collectors;
 public record StoppedFiles(Host machine, Path directory, String log, int choice) {
     private static final Duration WITHIN = Duration.ofSeconds(60);
 
-    private static final String WIPE = """
-            cd "$1" && files=$(find . -type f | wc -l) && find . -mindepth 1 -delete || exit 1
-            [ "$files" -eq 0 ] || echo "its $((files)) files are gone"
-            """;
-    private static final String DELETE = """
-            cd "$1" && files=$(find . -type f -path "./$2" -print -exec rm -f {} + | wc -l) || exit 1
-            [ "$files" -eq 0 ] || printf 'its %d files that match %s are gone\\n' $((files)) "$2"
-            """;
-
-    private static final String CHOSEN_FILE = """
-            cd "$1" && log=$(find . -type f -size +0 -path "./$2" -exec ls -t {} + \\
-              | awk -v choice="$4" '{ files[n++] = $0 } END { if (n > 0) print files[choice % n] }') || exit 1
-            [ -n "$log" ] || exit 0
-            """;
-    /** Flips a bit of the byte at {@code $1}, if there is one. {@code $2} may say more about it. */
-    private static final String FLIP = """
-            [ -n "$1" ] || exit 0
-            was=$(($(od -A n -t u1 -j "$1" -N 1 "$log")))
-            printf "\\\\$(printf %03o $((was ^ 4)))" | dd of="$log" bs=1 seek="$1" conv=notrunc 2>/dev/null || exit 1
-            echo "byte $1 of ${log#./} was $was and is $(($(od -A n -t u1 -j "$1" -N 1 "$log")))${2:+, in the key $2}"
-            """;
-    /**
-     * {@code od} shows 16 bytes a line. Where none of them is zero, there are contents, and not the length of a record: whoever reads that one wrong may take the
-     * rest for unwritten.
-     */
-    private static final String FLIP_BIT = CHOSEN_FILE + """
-            set -- $(od -A d -t u1 "$log" | awk -v where="$3" 'NF == 17 && !/ 0( |$)/ { at[n++] = $1 } END { if (n > 0) printf "%d", at[int(n * where / 1000)] }')
-            """ + FLIP;
-    /** With fewer than three occurrences the chosen one could be in the last record, which a store may drop as torn. */
-    private static final String FLIP_BIT_OF_KEY = CHOSEN_FILE + """
-            set -- $(tr '\\000' '\\n' < "$log" | LC_ALL=C grep -a -b -o -F -e "$(printf '%s\\n' $5)" 2>/dev/null \\
-              | awk -F : -v where="$3" '
-                { at[NR] = $1 + length($2) - 1; key[NR] = $2 }
-                END { i = int(NR * where / 1000) + 1; if (NR >= 3) printf "%d %s", at[i], key[i] }')
-            """ + FLIP;
+    private static final String WIPE = ShellScripts.read(StoppedFiles.class, "wipe.sh");
+    private static final String DELETE = ShellScripts.read(StoppedFiles.class, "delete-matching.sh");
+    private static final String CHOSEN_FILE = ShellScripts.read(StoppedFiles.class, "choose-file.sh");
+    private static final String FLIP = ShellScripts.read(StoppedFiles.class, "flip.sh");
+    private static final String FLIP_BIT =
+            CHOSEN_FILE + ShellScripts.read(StoppedFiles.class, "choose-byte.sh") + FLIP;
+    private static final String FLIP_BIT_OF_KEY =
+            CHOSEN_FILE + ShellScripts.read(StoppedFiles.class, "choose-byte-of-key.sh") + FLIP;
     private static final Pattern PLAIN_KEY = Pattern.compile("[\\w/.-]{1,100}");
-    /** Logs are often allocated beforehand: they end with the last byte that is not zero. A {@code *} stands for lines like the one before it. */
-    private static final String CUT_END = CHOSEN_FILE + """
-            end=$(od -A d -t u1 "$log" | awk '
-                $1 == "*" { again = filled; next }
-                again { end = $1; again = 0 }
-                { filled = 0; for (i = NF; i > 1; i--) if ($i != 0) { end = $1 + i - 1; filled = 1; break } }
-                END { printf "%d", end }')
-            [ "$end" -gt "$3" ] || exit 0
-            dd if=/dev/null of="$log" bs=1 seek=$((end - $3)) 2>/dev/null || exit 1
-            echo "${log#./} had $end bytes, and has $(($(wc -c < "$log")))"
-            """;
-    private static final String COPY = "$1.earlier.tar.gz";
-    private static final String SAVE = "cd \"$1\" && tar -cf - . | gzip -1 > \"" + COPY + "\"";
-    private static final String ROLL_BACK = """
-            contents() { find . -type f -exec cksum {} + | sort | cksum; }
-            cd "$1" && gzip -t "%1$s" && was=$(contents) && find . -mindepth 1 -delete && gzip -dc "%1$s" | tar -xf - && rm "%1$s" || exit 1
-            [ "$was" = "$(contents)" ] || echo "its files are an older copy of themselves"
-            """.formatted(COPY);
+    private static final String CUT_END = CHOSEN_FILE + ShellScripts.read(StoppedFiles.class, "cut-end.sh");
+    /** Writes the copy that {@code roll-back.sh} reads. */
+    private static final String SAVE = "cd \"$1\" && tar -cf - . | gzip -1 > \"$1.earlier.tar.gz\"";
+    private static final String ROLL_BACK = ShellScripts.read(StoppedFiles.class, "roll-back.sh");
 
     public StoppedFiles(Host machine, Path directory, String log) {
         this(machine, directory, log, 0);

@@ -1,5 +1,6 @@
 package io.minos.nemesis.network;
 
+import io.minos.nemesis.internal.ShellScripts;
 import io.minos.nemesis.process.Held;
 import io.minos.nemesis.process.Host;
 import java.io.IOException;
@@ -30,19 +31,7 @@ import java.util.stream.Collectors;
  * proxies of a {@link Fabric} on this machine, so that Minos itself still reaches a node that is cut off. Thread-safe.
  */
 public final class HostNetwork implements Network, AutoCloseable {
-    /**
-     * Arguments: how many seconds a probe has, and where to. Prints those that were reached, each with the seconds that it took: a node that has died refuses,
-     * and has been reached too. The shell must be bash, which can dial. The time is taken there, since a login by ssh may take a thousand times as long.
-     */
-    private static final String PROBE = """
-            export LC_ALL=C
-            within=$1; shift
-            for target in "$@"; do
-              { said=$(timeout "$within" bash -c 'TIMEFORMAT=" %3R"; time { true 3<>"/dev/tcp/${0%:*}/${0#*:}"; }' "$target" 2>&1)
-                case "$? $said" in "0 "*|*refused*) echo "$target ${said##* }";; esac; } &
-            done
-            wait
-            """;
+    private static final String PROBE = ShellScripts.read(HostNetwork.class, "probe.sh");
     private static final Pattern REACHED = Pattern.compile("(?m)^(\\S+) (\\d+)\\.(\\d{3})$");
     private static final Duration TO_REACH_HOST = Duration.ofSeconds(10);
     private static final String METER = "meter";
@@ -82,8 +71,7 @@ public final class HostNetwork implements Network, AutoCloseable {
 
     /** What this host lacks for faults between nodes, and what to do; empty: nothing. */
     public static Optional<String> missing(Host host) throws IOException {
-        String said = host.run(
-                "command -v nft >/dev/null || { echo 'needs nft: apt install nftables'; exit 0; }; nft list tables >/dev/null 2>&1 || echo 'needs root, who may change the packet filter'");
+        String said = host.run(ShellScripts.read(HostNetwork.class, "nft-missing.sh"));
         return said.isEmpty() ? Optional.empty() : Optional.of(said);
     }
 

@@ -1,5 +1,6 @@
 package io.minos.nemesis.network;
 
+import io.minos.nemesis.internal.ShellScripts;
 import io.minos.nemesis.process.Held;
 import io.minos.nemesis.process.Host;
 import java.io.IOException;
@@ -14,18 +15,8 @@ public final class NameServer {
     /** RFC 6761 keeps {@code .test} for tests. */
     private static final String DOMAIN = "minos.test";
 
-    /** Arguments: its options. dnsmasq returns when it listens. */
-    private static final String START = """
-            file=$(mktemp) || exit 1
-            dnsmasq --conf-file=/dev/null --no-resolv --no-hosts --bind-interfaces --pid-file="$file" "$@" </dev/null
-            server=$(cat "$file"); rm -f "$file"
-            [ -n "$server" ] || exit 1
-            """;
-    /** Argument: its address. The second file keeps questions from this machine's own resolver, such as systemd's. */
-    private static final String BE_ASKED = """
-            cover() { file=$(mktemp) && chmod a+r "$file" && echo "$2" >"$file" && mount --bind "$file" "$1"; covered=$?; rm -f "$file"; return $covered; }
-            cover /etc/resolv.conf "nameserver $1" && { [ ! -e /etc/nsswitch.conf ] || cover /etc/nsswitch.conf 'hosts: files dns'; }
-            """;
+    private static final String START = ShellScripts.read(NameServer.class, "start-name-server.sh");
+    private static final String BE_ASKED = ShellScripts.read(NameServer.class, "use-name-server.sh");
 
     private NameServer() {}
 

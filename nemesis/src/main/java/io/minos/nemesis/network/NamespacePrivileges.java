@@ -1,5 +1,6 @@
 package io.minos.nemesis.network;
 
+import io.minos.nemesis.internal.ShellScripts;
 import io.minos.nemesis.process.Commands;
 import io.minos.nemesis.process.Host;
 import java.io.IOException;
@@ -16,11 +17,8 @@ public final class NamespacePrivileges {
     private static final String EFFECTIVE = "CapEff:";
     /** An ordinary user's PATH lacks the directories of nft, tc and dnsmasq. */
     private static final String WITH_SBIN = "export PATH=\"$PATH:/usr/sbin:/sbin\"; ";
-    private static final String FIRST_MISSING = WITH_SBIN + """
-            for tool; do
-              command -v "${tool%:*}" >/dev/null || { echo "needs ${tool%:*}: apt install ${tool#*:}"; break; }
-            done
-            """;
+    private static final String FIRST_MISSING =
+            WITH_SBIN + ShellScripts.read(NamespacePrivileges.class, "first-missing-tool.sh");
 
     private NamespacePrivileges() {}
 

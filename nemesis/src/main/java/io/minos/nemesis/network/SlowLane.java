@@ -1,5 +1,6 @@
 package io.minos.nemesis.network;
 
+import io.minos.nemesis.internal.ShellScripts;
 import io.minos.nemesis.process.Held;
 import io.minos.nemesis.process.Host;
 import java.io.IOException;
@@ -16,18 +17,8 @@ public final class SlowLane {
     /** Fewer than it lets pass, so that it loses none. */
     static final int PACKETS_PER_SECOND_MAX = 45;
 
-    /** Arguments: where packets go. Each counts as 60,000 bytes at least, which take 20 ms at this rate. A queue of the host's owner is not replaced: adding fails then. */
-    private static final String OPEN = """
-            ours=
-            close() { for device in $ours; do tc qdisc del dev "$device" root; done; }
-            for device in $(for to in "$@"; do ip -o route get "$to" | sed 's/.* dev \\([^ ]*\\).*/\\1/'; done | sort -u); do
-              tc qdisc add dev "$device" root handle 1: htb || { echo "$device has a queue already, or the kernel has no htb"; close; exit 1; }
-              ours="$ours $device"
-              tc class add dev "$device" parent 1: classid 1:2 htb rate 24mbit overhead 60000 burst 1 cburst 1 quantum 1500 || { close; exit 1; }
-            done
-            """;
-    /** The kernel's table has a line of names and one of values. */
-    private static final String OUT_OF_ORDER = "awk '$1 == \"TcpExt:\" { if (at) print $at; for (i = 2; i <= NF; i++) if ($i == \"TCPOFOQueue\") at = i }' /proc/net/netstat";
+    private static final String OPEN = ShellScripts.read(SlowLane.class, "open-slow-lane.sh");
+    private static final String OUT_OF_ORDER = ShellScripts.read(SlowLane.class, "count-out-of-order.sh");
 
     private SlowLane() {}
 

@@ -1,5 +1,6 @@
 package io.minos.nemesis.network;
 
+import io.minos.nemesis.internal.ShellScripts;
 import io.minos.nemesis.process.InetSocket;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -17,19 +18,7 @@ import java.util.stream.Stream;
  */
 final class UnfilteredPorts implements BypassWatch {
     private static final String UDP_FOLLOWS = "udp follows";
-    /** Argument: the node's pid. Prints the open files of its session, and the kernel's tables of sockets. */
-    private static final String LIST = """
-            root=$1
-            for process in /proc/[0-9]*; do
-              { IFS= read -r stat <"$process/stat"; } 2>/dev/null || continue
-              set -- ${stat##*) }
-              [ "$4" != "$root" ] || ls -l "$process/fd" 2>/dev/null
-            done
-            cat /proc/net/tcp /proc/net/tcp6 2>/dev/null
-            echo udp follows
-            cat /proc/net/udp /proc/net/udp6 2>/dev/null
-            exit 0
-            """;
+    private static final String LIST = ShellScripts.read(UnfilteredPorts.class, "list-sockets.sh");
     private static final String REMEDY = "; faults on other hosts hit only {port} and {peer-port}: let the nodes use"
             + " these, or run with --hosts namespaces, which cuts all traffic between nodes";
 

@@ -1,20 +1,12 @@
 package io.minos.nemesis.process;
 
+import io.minos.nemesis.internal.ShellScripts;
 import java.io.IOException;
 import java.util.Optional;
 
 /** Whether a command may read and change other processes of its user, as debuggers and tracers do (ptrace(2)). */
 public final class Debugging {
-    /**
-     * Opens the memory of a process that is not its child, which takes the same right. A trial covers Yama, a
-     * container's capabilities and security modules at once.
-     */
-    private static final String TRIAL = """
-            sleep 10 >/dev/null 2>&1 &
-            dd if="/proc/$!/mem" of=/dev/null count=0 2>/dev/null || echo refused
-            kill -s KILL $! 2>/dev/null
-            exit 0
-            """;
+    private static final String TRIAL = ShellScripts.read(Debugging.class, "try-debugging.sh");
 
     private Debugging() {}
 

@@ -1,9 +1,9 @@
 package io.minos.nemesis.process;
 
+import io.minos.nemesis.internal.ShellScripts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -24,35 +24,8 @@ public final class Heartbeat {
     private static final int RENEWALS_PER_TIMEOUT = 6;
     private static final long INTERVAL_MILLIS_MAX = 1000;
     private static final int BEATS_PER_TIMEOUT_MIN = 10;
-    private static final String UNTIL_END = """
-            listen() { last=; while read -r word; do last=${word:-$last}; done; echo "$last"; }
-            """;
-    /** POSIX's {@code read} has no timeout, so the input and a ticker are merged into one pipe. */
-    private static final String UNTIL_END_OR_SILENCE = """
-            renew() { %5$s; } </dev/null >&2
-            listen() {
-              {
-                exec 4<&0 2>/dev/null
-                { while read -r word <&4; do echo "beat $word" || exit; done; echo end; } &
-                echo "reader $!"
-                while echo tick; do sleep 1; done 4<&- &
-              } | {
-                last= silent=0 ticks=0
-                while read -r event word; do
-                  case $event in
-                    reader) reader=$word;;
-                    beat) silent=0 last=${word:-$last};;
-                    end) renew "$@" && echo "$last" || echo %4$s; exit;;
-                    tick) silent=$((silent + 1)) ticks=$((ticks + 1))
-                          [ "$silent" -le %1$d ] || { last=%3$s; break; }
-                          [ $((ticks %% %2$d)) != 0 ] || renew "$@" || { last=%4$s; break; };;
-                  esac
-                done
-                kill -s KILL "$reader" 2>/dev/null
-                echo "$last"
-              }
-            }
-            """;
+    private static final String UNTIL_END = ShellScripts.read(Heartbeat.class, "listen.sh");
+    private static final String UNTIL_END_OR_SILENCE = ShellScripts.read(Heartbeat.class, "listen-for-heartbeat.sh");
 
     private Heartbeat() {}
 
@@ -72,8 +45,9 @@ public final class Heartbeat {
             return UNTIL_END;
         }
         long seconds = Math.max(1, timeout.toSeconds());
-        return String.format(Locale.ROOT, UNTIL_END_OR_SILENCE,
-                seconds, Math.max(1, seconds / RENEWALS_PER_TIMEOUT), EXPIRED, GONE, renew);
+        return UNTIL_END_OR_SILENCE.replace("TIMEOUT_SECONDS", Long.toString(seconds))
+                .replace("RENEWAL_SECONDS", Long.toString(Math.max(1, seconds / RENEWALS_PER_TIMEOUT)))
+                .replace("RENEW_COMMAND", renew);
     }
 
     /** Sends heartbeats until the process or its input ends. Each has its own thread, so none delays another. */

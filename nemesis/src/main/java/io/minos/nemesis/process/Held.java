@@ -1,5 +1,6 @@
 package io.minos.nemesis.process;
 
+import io.minos.nemesis.internal.ShellScripts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -16,22 +17,8 @@ public final class Held {
     private static final Duration WITHIN = Duration.ofSeconds(15);
     private static final long LOOK_MILLIS = 2;
     private static final String REVOKED = "revoked";
-    private static final String BEFORE = Framed.BEGIN + """
-            trap '' INT HUP TERM PIPE
-            read -r word
-            [ "$word" = hold ] || {
-              echo 'it passes no input on, and so would not learn that Minos is gone; docker and kubectl do with -i'
-              exit 1
-            }
-            """;
-    /** The arguments are the word that revokes, and the script that removes it. */
-    private static final String AFTER = """
-            heard=$(listen "$@")
-            [ "$heard" = %s ] || (:
-            %s
-            ) </dev/null >&2
-            printf '\\n--minos-removed-- %%s %%s\\n' $? "$heard"
-            """;
+    private static final String BEFORE = Framed.BEGIN + ShellScripts.read(Held.class, "hold.sh");
+    private static final String AFTER = ShellScripts.read(Held.class, "release.sh");
     private static final Pattern REMOVED = Pattern.compile("\n--minos-removed-- (\\d+) (\\w*)");
 
     private final CommandOutput output;
@@ -66,7 +53,7 @@ public final class Held {
     public static Held renewed(Host host, String make, String renew, String takeAway, String... arguments)
             throws IOException {
         String script = Heartbeat.listener(host.heartbeatTimeout(), renew) + BEFORE + make + Framed.END
-                + AFTER.formatted(REVOKED, takeAway);
+                + AFTER.replace("TAKE_AWAY_COMMAND", takeAway);
         Held held = new Held(new CommandOutput(new ProcessBuilder(host.script(script, arguments))),
                 host.heartbeatTimeout());
         Heartbeat.tell(held.script, "hold");

@@ -1,5 +1,6 @@
 package io.minos.nemesis.process;
 
+import io.minos.nemesis.internal.ShellScripts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,15 +29,8 @@ public record Host(List<String> prefix, boolean parsesAgain, Duration heartbeatT
     /** How runc, crun, nsenter, env and shells say that a program is missing. */
     private static final Pattern NO_PROGRAM =
             Pattern.compile("\\b(printf|sh)\\W{1,4}(executable file |command )?(not found|[Nn]o such file)");
-    /** Arguments: a directory of this machine, and a command that prints an archive after the first marker. */
-    private static final String UNPACK = """
-            to=$1; shift
-            unpack() {
-              while read -r line && [ "$line" != %s ]; do :; done
-              tar -C "$to" -xf - && cat >/dev/null
-            }
-            failed=$({ { "$@" 3>&- || echo yes >&3; } | unpack; } 3>&1) && [ -z "$failed" ]
-            """.formatted(Framed.BEGIN_LINE);
+    private static final String UNPACK =
+            ShellScripts.read(Host.class, "unpack.sh").replace("BEGIN_LINE", Framed.BEGIN_LINE);
 
     public Host {
         prefix = List.copyOf(prefix);

@@ -1,5 +1,6 @@
 package io.minos.nemesis.process;
 
+import io.minos.nemesis.internal.ShellScripts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,17 +14,7 @@ import java.util.stream.Stream;
  * @param began in ticks since the machine did; empty: it was gone when it was first looked at
  */
 public record HostProcess(Host host, long pid, String began) {
-    /** Prints when it began, and the states of its threads. */
-    private static final String LOOK = """
-            state() { { IFS= read -r stat <"$1/stat"; } 2>/dev/null && set -- ${stat##*) } && printf %s "$1"; }
-            { IFS= read -r stat <"/proc/$1/stat"; } 2>/dev/null || exit 0
-            process=/proc/$1
-            set -- ${stat##*) }
-            printf '%s ' "${20}"
-            state "$process"
-            for thread in "$process"/task/*; do state "$thread"; done
-            exit 0
-            """;
+    private static final String LOOK = ShellScripts.read(HostProcess.class, "process-state.sh");
 
     private record Seen(String began, String threads) {
         private static final Seen NOTHING = new Seen("", "");

@@ -1,5 +1,6 @@
 package io.minos.nemesis.process;
 
+import io.minos.nemesis.internal.ShellScripts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -8,18 +9,7 @@ import java.time.Duration;
 
 /** A command line that is run if this process ends before it is revoked, also by SIGKILL: a shell in a session of its own waits at the end of a pipe from here. */
 public final class LastWill {
-    /** Arguments: the line, and the seconds that it has. What it undoes may still be under way, for as long; then it is run once more. */
-    private static final String WAIT = """
-            trap '' INT HUP TERM
-            heard=
-            while read -r word; do heard=$word; done
-            [ "$heard" != revoked ] || exit 0
-            trap - INT HUP TERM
-            foreground=--foreground; timeout $foreground 9 true 2>/dev/null || foreground=   # BusyBox lacks the option
-            run() { printf '$ %s   # Minos is gone\\n' "$1"; timeout $foreground "$2" sh -c "$1" </dev/null; }
-            run "$@"
-            [ "$heard" = settled ] || { sleep "$2"; run "$@"; }
-            """;
+    private static final String WAIT = ShellScripts.read(LastWill.class, "last-will.sh");
     private static final String IN_ITS_SESSION = "command -v setsid >/dev/null && exec setsid \"$@\"; exec \"$@\"";
 
     private final String line;

@@ -1,5 +1,6 @@
 package io.minos.nemesis.process;
 
+import io.minos.nemesis.internal.ShellScripts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -19,15 +20,7 @@ public record NodeThreads(Host host, List<Long> pids) {
     /** The unit of times in {@code /proc} (USER_HZ), on every architecture that runs a JVM. */
     public static final Duration TICK = Duration.ofMillis(10);
 
-    /** On another host a node is a session, which its first process has begun. */
-    private static final String SESSION = """
-            root=$1
-            for process in /proc/[0-9]*; do
-              { IFS= read -r stat <"$process/stat"; } 2>/dev/null || continue
-              set -- ${stat##*) }
-              [ "$4" != "$root" ] || echo "${process#/proc/}"
-            done
-            """;
+    private static final String SESSION = ShellScripts.read(NodeThreads.class, "list-session.sh");
     private static final String THREADS = "for pid; do cat /proc/$pid/task/*/stat; done 2>/dev/null; exit 0";
     private static final String PROCESSES = "for pid; do cat /proc/$pid/stat; done 2>/dev/null; exit 0";
     private static final String SWITCHES =

@@ -1,5 +1,6 @@
 package io.minos.nemesis.process;
 
+import io.minos.nemesis.internal.ShellScripts;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -13,12 +14,7 @@ import java.util.concurrent.TimeUnit;
 public final class Shell {
     /** What it starts in the background stays, and a Ctrl-C that is meant for Minos reaches neither: they have a session of their own, where there are sessions. */
     private static final String IN_ITS_SESSION = "command -v setsid >/dev/null && exec setsid sh -c \"$1\"; exec sh -c \"$1\"";
-    /** A file takes the output, since ssh would wait for whatever the line leaves in the background. */
-    private static final String ON_HOST = """
-            file=$(mktemp) && exec 3>"$file" 4<"$file" && rm "$file" || exit 1
-            sh -c "$1" >&3 2>&3 3>&- 4<&-; status=$?
-            cat <&4; exit $status
-            """;
+    private static final String ON_HOST = ShellScripts.read(Shell.class, "run-on-host.sh");
     private static final int WORDS_BYTES_MAX = 400;
 
     /**

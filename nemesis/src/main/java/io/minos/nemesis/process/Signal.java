@@ -1,5 +1,6 @@
 package io.minos.nemesis.process;
 
+import io.minos.nemesis.internal.ShellScripts;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -12,24 +13,7 @@ public enum Signal {
     TERM,
     KILL;
 
-    /** Arguments: the signal, and the first process of a session. Who runs may start another meanwhile, and so they are looked for until none is new. */
-    private static final String TO_SESSION = """
-            signal=$1; root=$2
-            kill -s "$signal" "$root" || exit 1
-            told=" $root "; more=yes
-            while [ -n "$more" ]; do
-              more=
-              for process in /proc/[0-9]*; do
-                pid=${process#/proc/}
-                case $told in *" $pid "*) continue;; esac
-                { IFS= read -r stat <"$process/stat"; } 2>/dev/null || continue
-                set -- ${stat##*) }
-                [ "$4" = "$root" ] && [ "$1" != Z ] || continue
-                kill -s "$signal" "$pid" 2>/dev/null
-                told="$told$pid "; more=yes
-              done
-            done
-            """;
+    private static final String TO_SESSION = ShellScripts.read(Signal.class, "signal-session.sh");
 
     /**
      * To a process on a host, and to all that came of it; on another host than this machine, to its session, which it has begun.

@@ -15,6 +15,7 @@ import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.Parameters;
+import io.minos.nemesis.internal.ShellScripts;
 import io.minos.nemesis.process.Held;
 import io.minos.nemesis.process.NodeThreads;
 import java.io.IOException;
@@ -43,42 +44,8 @@ public final class CpuThrottle implements Fault {
     private static final String WHAT = "cpu-time";
     /** The kernel's default period of a quota, and that of the signals. */
     private static final int PERIOD_MILLIS = 100;
-    /** Arguments: whether to try a cgroup, its quota, how long to run and to stop, and the processes. */
-    private static final String LIMIT = """
-            try=$1 quota=$2 run=$3 stop=$4; shift 4
-            pids=$* group= parent= cycle=
-            leave() {
-              for again in 1 2 3 4 5 6 7 8 9 10; do
-                for pid in $(cat "$group/cgroup.procs"); do echo "$pid" >"$parent/cgroup.procs"; done
-                rmdir "$group" && return
-                sleep 0.2
-              done
-              return 1
-            } 2>/dev/null
-            enter() {
-              [ -f "$1/cgroup.procs" ] && mkdir "$1/minos-throttle-$$" || return 1
-              parent=$1 group=$1/minos-throttle-$$ refused=
-              if [ -f "$group/cpu.max" ]; then echo "$quota 100000" >"$group/cpu.max"
-              else [ -f "$group/cpu.cfs_quota_us" ] && echo "$quota" >"$group/cpu.cfs_quota_us"; fi || refused=yes
-              for pid in $pids; do [ -n "$refused" ] || echo "$pid" >"$group/cgroup.procs" || refused=yes; done
-              [ -z "$refused" ] || { leave; group=; return 1; }
-            } 2>/dev/null
-            own() { sed -n "s/^[0-9]*:$1://p" "/proc/${pids%% *}/cgroup" 2>/dev/null; }
-            if [ "$try" = true ] && { enter "/sys/fs/cgroup/cpu$(own 'cpu\\(,cpuacct\\)*')" \\
-                || enter "/sys/fs/cgroup$(own '')"; }; then
-              echo "$group"
-            else kill -s STOP "$1" || exit 1
-              while kill -s STOP $pids || kill -0 "$1"; do
-                sleep "$stop"; kill -s CONT $pids; sleep "$run"
-              done </dev/null >/dev/null 2>&1 &
-              cycle=$!
-            fi
-            """;
-    /** The loop may be sending its last SIGSTOP while it is killed. */
-    private static final String LIFT = """
-            if [ -n "$group" ]; then leave; else
-              kill -s KILL "$cycle"; kill -s CONT $pids; sleep 0.1; kill -s CONT $pids; true
-            fi 2>/dev/null""";
+    private static final String LIMIT = ShellScripts.read(CpuThrottle.class, "throttle.sh");
+    private static final String LIFT = ShellScripts.read(CpuThrottle.class, "unthrottle.sh");
     private static final String THROTTLED_PERIODS = "sed -n 's/^nr_throttled //p' \"$1/cpu.stat\"";
 
     private record Limit(NodeThreads threads, Held held, long sinceNanos, Duration cpuBefore) {}

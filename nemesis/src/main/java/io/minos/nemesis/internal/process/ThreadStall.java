@@ -15,6 +15,7 @@ import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
+import io.minos.nemesis.internal.ShellScripts;
 import io.minos.nemesis.process.Debugging;
 import io.minos.nemesis.process.Held;
 import io.minos.nemesis.process.HostNeed;
@@ -53,22 +54,7 @@ public final class ThreadStall implements Fault {
     private static final Duration STATE_WITHIN = Duration.ofSeconds(10);
     /** Attaching stops a thread too, but only briefly. */
     private static final long CONFIRM_MILLIS = 50;
-    /**
-     * The delay is in microseconds, the most that every strace takes. After it, the next call is delayed. strace would
-     * also keep a dying process from ending, so it is killed when no other thread is left.
-     */
-    private static final String ATTACH = """
-            strace -qq -o /dev/null -e inject=all:delay_enter=2000000000 -p "$1" </dev/null >/dev/null 2>&1 &
-            tracer=$!
-            while ! grep -q "^TracerPid:[[:space:]]*$tracer\\$" "/proc/$1/status"; do
-              grep -qs '^State:[[:space:]]*[^Z[:space:]]' "/proc/$tracer/status" || {
-                echo "strace cannot attach to thread $1: it has ended, or another fault traces it"; exit 1; }
-              sleep 0.005 2>/dev/null || sleep 1
-            done
-            { while grep -qs '^State:[[:space:]]*[RSDT]' "/proc/$1"/task/*/status; do sleep 0.2 || sleep 1; done
-              kill -s KILL "$tracer"; } </dev/null >/dev/null 2>&1 &
-            watcher=$!
-            """;
+    private static final String ATTACH = ShellScripts.read(ThreadStall.class, "stall-thread.sh");
     private static final String DETACH = "kill -s KILL \"$watcher\" \"$tracer\" 2>/dev/null || true";
 
     private record Stall(NodeThreads threads, Task task, Held tracer) {

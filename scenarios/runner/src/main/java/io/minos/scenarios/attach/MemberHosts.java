@@ -1,5 +1,6 @@
 package io.minos.scenarios.attach;
 
+import io.minos.nemesis.internal.ShellScripts;
 import io.minos.nemesis.network.HostedNode;
 import io.minos.nemesis.network.NodeAddress;
 import io.minos.nemesis.process.Host;
@@ -20,12 +21,7 @@ import java.util.regex.Pattern;
 
 /** The hosts of members that run already, whose packet filters can break the network between them. Only what goes to and from the members' peer URLs is touched. */
 final class MemberHosts {
-    /** Arguments: a host's name or address, and a port in hexadecimal. The host itself is asked for the address: names of a cluster are often known only there. */
-    private static final String FIND = """
-            case $1 in *[!0-9.]*) address=$(getent ahostsv4 "$1" | { read -r first rest; echo "$first"; });; *) address=$1;; esac
-            grep -B 1 'host LOCAL' /proc/net/fib_trie | grep -qwF -e "-- ${address:-none}" && grep -qs ":$2 0*:0000 0A" /proc/net/tcp /proc/net/tcp6 && echo "at $address"
-            exit 0
-            """;
+    private static final String FIND = ShellScripts.read(MemberHosts.class, "find-member.sh");
     private static final Pattern FOUND = Pattern.compile("(?m)^at ([0-9.]+)$");
 
     private MemberHosts() {}

@@ -1,5 +1,6 @@
 package io.minos.scenarios.cluster;
 
+import io.minos.nemesis.internal.ShellScripts;
 import io.minos.nemesis.process.Heartbeat;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.Signal;
@@ -21,32 +22,8 @@ import java.util.function.Supplier;
  * input does or the {@link Heartbeat} stops: when this process is gone, or the way to the host.
  */
 final class HostNode extends NodeProcess {
-    /**
-     * Arguments: a file for the node's pid, a script that returns when Minos is gone, and the node's command, which
-     * begins a session. In the background it would ignore SIGINT and SIGQUIT.
-     */
-    private static final String RUN = """
-            pid=$1 listen=$2; shift 2
-            exec 3<&0
-            signals='env --default-signal'; $signals true 2>/dev/null || signals=
-            $signals setsid "$@" </dev/null 3<&- &
-            node=$!
-            end='kill -s KILL -- "-$1" || kill -s KILL "$1"'
-            end() { eval "$end"; } 2>/dev/null
-            trap '' INT HUP TERM
-            echo "$node" >"$pid.new" && mv "$pid.new" "$pid"
-            setsid sh -c "$listen; $end" minos "$node" <&3 >/dev/null 2>&1 &
-            watch=$!
-            exec 3<&-
-            wait "$node" 2>/dev/null; status=$?
-            end "$node"
-            end "$watch"
-            exit "$status"
-            """;
-    /** It gives up, because the host does not end a command whose connection is lost. */
-    private static final String PID = """
-            tries=0; until [ -s "$1" ] || [ $tries = 200 ]; do tries=$((tries + 1)); sleep 0.05; done; cat "$1"
-            """;
+    private static final String RUN = ShellScripts.read(HostNode.class, "run-node.sh");
+    private static final String PID = ShellScripts.read(HostNode.class, "await-pid.sh");
     private static final long SECONDS_MAX = 5;
 
     private final String node;

@@ -1,5 +1,6 @@
 package io.minos.scenarios.cluster;
 
+import io.minos.nemesis.internal.ShellScripts;
 import io.minos.nemesis.process.Held;
 import io.minos.nemesis.process.Host;
 import java.io.IOException;
@@ -14,23 +15,7 @@ import java.util.Map;
 final class HostPorts implements AutoCloseable {
     /** Nodes listen from here on, so that a firewall can let them. */
     static final int FIRST = 23790;
-    /**
-     * Arguments: the address, the first port to try, and how many are wanted. Prints them. A claim is a link to the script's process, and so is void when that was
-     * killed. A host without a /tmp to write in gives its free ports unclaimed.
-     */
-    private static final String CLAIM = """
-            used=$(cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | while read -r number local more; do echo "${local##*:}"; done)
-            port=$(($2 - 1)) wanted=$3 mine=
-            while [ "$wanted" -gt 0 ]; do
-              port=$((port + 1))
-              case $used in *$(printf %04X "$port")*) continue;; esac
-              claim=/tmp/minos-port-$1-$port
-              [ -L "$claim" ] && [ ! -e "$(readlink "$claim")" ] && rm -f "$claim" 2>/dev/null
-              if ln -s "/proc/$$/stat" "$claim" 2>/dev/null; then mine="$mine $port"; elif [ -L "$claim" ]; then continue; fi
-              echo "port $port"
-              wanted=$((wanted - 1))
-            done
-            """;
+    private static final String CLAIM = ShellScripts.read(HostPorts.class, "claim-ports.sh");
     private static final String GIVE_UP = "for port in $mine; do rm -f \"/tmp/minos-port-$1-$port\"; done";
     private static final String PORT = "port ";
 

@@ -1,5 +1,6 @@
 package io.minos.scenarios.cluster;
 
+import io.minos.nemesis.internal.ShellScripts;
 import io.minos.nemesis.network.NameServer;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.NodeTls;
@@ -17,11 +18,7 @@ import java.util.stream.Stream;
 
 /** Gives each node of a cluster its certificate, on its own machine. */
 final class NodeCertificates {
-    /** Arguments: a directory, and the contents of its three files. */
-    private static final String WRITE = """
-            umask 077 && mkdir -p "$1" && cd "$1" &&
-            printf %s "$2" >ca.pem && printf %s "$3" >cert.pem && printf %s "$4" >key.pem
-            """;
+    private static final String WRITE = ShellScripts.read(NodeCertificates.class, "write-certificates.sh");
 
     private NodeCertificates() {}
 

@@ -4,6 +4,7 @@ import io.minos.checker.internal.events.RunHeader;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Packets;
 import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.internal.ShellScripts;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.HostNetwork;
 import io.minos.nemesis.network.HostedNode;
@@ -33,19 +34,7 @@ import java.util.stream.Collectors;
 
 /** A host for each node, reached by a prefix for commands. */
 final class OtherHosts implements Placement {
-    /**
-     * Arguments: the node's directory, its program, the address (or nothing), and how Minos itself is connected by ssh, which a host that is this machine inherits. Prints the
-     * address.
-     */
-    private static final String OPEN = """
-            command -v setsid >/dev/null || { echo 'there is no setsid: apt install util-linux'; exit 1; }
-            command -v "$2" >/dev/null || { echo "there is no $2: the program must be at the same path on each host"; exit 1; }
-            mkdir -p "$1/data" || exit 1
-            address=$3
-            [ -n "$address" ] || [ "$SSH_CONNECTION" = "$4" ] || address=$(set -- $SSH_CONNECTION; echo "$3")
-            [ -n "$address" ] || address=$(hostname -I 2>/dev/null || hostname -i)
-            echo "address ${address%% *}"
-            """;
+    private static final String OPEN = ShellScripts.read(OtherHosts.class, "open-host.sh");
     /** A node that is killed at the same time may still write for a moment. */
     private static final String CLEAR = "for try in 1 2 3 4 5; do rm -rf \"$1\" && exit; sleep 1; done";
 

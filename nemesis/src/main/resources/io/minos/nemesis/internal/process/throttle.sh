@@ -1,0 +1,33 @@
+# shellcheck shell=sh
+# Arguments: whether to try a cgroup, its quota, how long to run and to stop, and the processes.
+try=$1 quota=$2 run=$3 stop=$4; shift 4
+pids=$* group='' parent='' cycle=''
+leave() {
+  for _ in 1 2 3 4 5 6 7 8 9 10; do
+    # shellcheck disable=SC2013 # The list must be read before it changes.
+    for pid in $(cat "$group/cgroup.procs"); do echo "$pid" >"$parent/cgroup.procs"; done
+    rmdir "$group" && return
+    sleep 0.2
+  done
+  return 1
+} 2>/dev/null
+enter() {
+  [ -f "$1/cgroup.procs" ] && mkdir "$1/minos-throttle-$$" || return 1
+  parent=$1 group=$1/minos-throttle-$$ refused=
+  if [ -f "$group/cpu.max" ]; then echo "$quota 100000" >"$group/cpu.max"
+  else [ -f "$group/cpu.cfs_quota_us" ] && echo "$quota" >"$group/cpu.cfs_quota_us"; fi || refused=yes
+  for pid in $pids; do [ -n "$refused" ] || echo "$pid" >"$group/cgroup.procs" || refused=yes; done
+  [ -z "$refused" ] || { leave; group=; return 1; }
+} 2>/dev/null
+own() { sed -n "s/^[0-9]*:$1://p" "/proc/${pids%% *}/cgroup" 2>/dev/null; }
+if [ "$try" = true ] && { enter "/sys/fs/cgroup/cpu$(own 'cpu\(,cpuacct\)*')" \
+    || enter "/sys/fs/cgroup$(own '')"; }; then
+  echo "$group"
+else kill -s STOP "$1" || exit 1
+  # shellcheck disable=SC2086 # It is a list.
+  while kill -s STOP $pids || kill -0 "$1"; do
+    sleep "$stop"; kill -s CONT $pids; sleep "$run"
+  done </dev/null >/dev/null 2>&1 &
+  # shellcheck disable=SC2034 # unthrottle.sh uses it.
+  cycle=$!
+fi

@@ -1,0 +1,2 @@
+# shellcheck shell=sh
+listen() { last=; while read -r word; do last=${word:-$last}; done; echo "$last"; }
