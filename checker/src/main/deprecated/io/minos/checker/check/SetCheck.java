@@ -4,6 +4,6 @@ package io.minos.checker.check;
 @Deprecated
 public final class SetCheck extends ForwardingCheck {
     public SetCheck() {
-        super(new io.minos.checker.internal.durability.SetCheck());
+        super(new io.minos.checker.internal.workload.set.SetCheck());
     }
 }

@@ -4,6 +4,8 @@ import io.minos.checker.check.Check;
 import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.F;
+import io.minos.checker.txn.Phenomenon;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -42,7 +44,19 @@ public record CheckDefinition(String name, Function<CheckContext, Check> factory
     }
 
     /** A guarantee that a check presumes, with its name for a reader: "linearizable reads". */
-    public record Need(String description, Predicate<Guarantees> isMetBy) {}
+    public record Need(String description, Predicate<Guarantees> isMetBy) {
+        public static final Need LINEARIZABLE = new Need("linearizable reads", Guarantees::hasLinearizableReads);
+        public static final Need STRICT = new Need("strictly serializable transactions with linearizable reads",
+                Guarantees::isStrictlySerializable);
+        public static final Need SNAPSHOTS = new Need("snapshot isolation or repeatable read",
+                Guarantees::hasSnapshots);
+        public static final Need NO_LOST_UPDATES = new Need("an isolation level that forbids lost updates",
+                guarantees -> guarantees.isolation().forbids(Phenomenon.LOST_UPDATE));
+        public static final Need DURABLE = new Need("durable writes", Guarantees::durable);
+    }
+
+    /** A check's time limit in the simulator, which checks liveness by itself and knows how bad its world is. */
+    public static final Duration UNBOUNDED = Duration.ofDays(1);
 
     public CheckDefinition {
         operations = List.copyOf(operations);
@@ -50,20 +64,22 @@ public record CheckDefinition(String name, Function<CheckContext, Check> factory
         traits = Set.copyOf(traits);
     }
 
-    static CheckDefinition of(Check check, Trait... traits) {
+    public static CheckDefinition of(Check check, Trait... traits) {
         return of(context -> check, traits);
     }
 
-    static CheckDefinition of(Function<CheckContext, Check> factory, Trait... traits) {
+    public static CheckDefinition of(Function<CheckContext, Check> factory, Trait... traits) {
         return new CheckDefinition(factory.apply(CheckContext.NONE).name(), factory, List.of(), List.of(),
                 Set.of(traits));
     }
 
-    CheckDefinition judging(String... judged) {
+    /** Returns the same with these {@link #operations}. */
+    public CheckDefinition judging(String... judged) {
         return new CheckDefinition(name, factory, List.of(judged), needs, traits);
     }
 
-    CheckDefinition needing(Need... needed) {
+    /** Returns the same with these {@link #needs}. */
+    public CheckDefinition needing(Need... needed) {
         return new CheckDefinition(name, factory, operations, List.of(needed), traits);
     }
 

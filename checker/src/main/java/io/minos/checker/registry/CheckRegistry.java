@@ -1,5 +1,8 @@
 package io.minos.checker.registry;
 
+import static io.minos.checker.registry.CheckDefinition.Need.DURABLE;
+import static io.minos.checker.registry.CheckDefinition.Need.LINEARIZABLE;
+import static io.minos.checker.registry.CheckDefinition.Need.STRICT;
 import static io.minos.checker.registry.CheckDefinition.Trait.EXCUSABLE;
 import static io.minos.checker.registry.CheckDefinition.Trait.IMPLIED;
 import static io.minos.checker.registry.CheckDefinition.Trait.NEEDS_LOGS;
@@ -9,17 +12,15 @@ import static io.minos.checker.registry.CheckDefinition.Trait.PER_PERIOD;
 import static io.minos.checker.registry.CheckDefinition.Trait.SIMULATED;
 import static io.minos.checker.registry.CheckDefinition.Trait.SIMULATED_IF_NAMED;
 import static io.minos.checker.registry.CheckDefinition.Trait.VIOLATED_BY_LOSS;
+import static io.minos.checker.registry.CheckDefinition.UNBOUNDED;
 import static io.minos.checker.registry.CheckDefinition.of;
 
 import io.minos.checker.check.Check;
-import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.Guarantees.Reads;
 import io.minos.checker.check.SeenLogs;
 import io.minos.checker.check.told.NamedChecks;
-import io.minos.checker.check.told.WorkloadCheck;
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.AuthCall;
-import io.minos.checker.history.ElectionAction;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.MaintenanceAction;
@@ -28,18 +29,14 @@ import io.minos.checker.internal.durability.Convergence;
 import io.minos.checker.internal.durability.Durability;
 import io.minos.checker.internal.durability.DurableWrites;
 import io.minos.checker.internal.durability.LongLivedKeys;
-import io.minos.checker.internal.durability.SetCheck;
 import io.minos.checker.internal.etcd.admin.HashCheck;
 import io.minos.checker.internal.etcd.admin.Members;
 import io.minos.checker.internal.etcd.admin.Quota;
 import io.minos.checker.internal.etcd.api.ApiCheck;
 import io.minos.checker.internal.etcd.api.HeldBackRequests;
 import io.minos.checker.internal.etcd.auth.AuthCheck;
-import io.minos.checker.internal.etcd.election.ElectionCheck;
 import io.minos.checker.internal.evidence.EnoughEvidence;
 import io.minos.checker.internal.evidence.FaultsEffective;
-import io.minos.checker.internal.lease.LeaseCheck;
-import io.minos.checker.internal.lease.LockCheck;
 import io.minos.checker.internal.linear.LinearizableRegister;
 import io.minos.checker.internal.linear.LinearizableTxn;
 import io.minos.checker.internal.liveness.AvailabilityCheck;
@@ -58,11 +55,10 @@ import io.minos.checker.internal.weak.FreshReads;
 import io.minos.checker.internal.weak.SerializableReads;
 import io.minos.checker.internal.weak.Sessions;
 import io.minos.checker.internal.weak.WeakReads;
+import io.minos.checker.internal.workload.WorkloadRegistry;
 import io.minos.checker.interop.Transactions;
 import io.minos.checker.model.named.Models;
-import io.minos.checker.registry.CheckDefinition.Need;
-import io.minos.checker.txn.Phenomenon;
-import java.time.Duration;
+import io.minos.checker.workload.WorkloadDefinition;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -70,33 +66,20 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Every check that Minos has. To add one, add its entry here; {@link CheckSelection} does all the choosing. */
+/**
+ * Every check that Minos has. To add one, add its entry here, or to {@link WorkloadDefinition#checks} if it belongs to
+ * one workload; {@link CheckSelection} does all the choosing.
+ */
 public final class CheckRegistry {
-    /** The simulator checks liveness by itself; a bound here would depend on how bad the simulated world is. */
-    private static final Duration UNBOUNDED = Duration.ofDays(1);
-
-    private static final Need LINEARIZABLE = new Need("linearizable reads", Guarantees::hasLinearizableReads);
-    private static final Need STRICT = new Need("strictly serializable transactions with linearizable reads",
-            Guarantees::isStrictlySerializable);
-    private static final Need SNAPSHOTS = new Need("snapshot isolation or repeatable read",
-            Guarantees::hasSnapshots);
-    private static final Need NO_LOST_UPDATES = new Need("an isolation level that forbids lost updates",
-            guarantees -> guarantees.isolation().forbids(Phenomenon.LOST_UPDATE));
-    private static final Need DURABLE = new Need("durable writes", Guarantees::durable);
-
-    /** In the order in which reports show them. */
-    private static final List<CheckDefinition> CHECKS = List.of(
+    private static final List<CheckDefinition> OF_ORDER = List.of(
             of(new AuthCheck(), VIOLATED_BY_LOSS, SIMULATED).judging(AuthCall.CHANGE).needing(LINEARIZABLE),
             of(new ApiCheck(), VIOLATED_BY_LOSS, SIMULATED).judging(ApiCall.RANGE).needing(STRICT),
             of(new LinearizableRegister(), VIOLATED_BY_LOSS, PER_PERIOD, SIMULATED)
                     .judging(F.READ, F.WRITE).needing(LINEARIZABLE),
             of(new LinearizableTxn(), VIOLATED_BY_LOSS, PER_PERIOD, SIMULATED).judging(F.TXN).needing(STRICT),
-            of(new SerializableTxn(), VIOLATED_BY_LOSS, PER_PERIOD, SIMULATED_IF_NAMED).judging(F.TXN).needing(STRICT),
-            of(WorkloadCheck.bank(), VIOLATED_BY_LOSS, SIMULATED).judging(F.TRANSFER).needing(NO_LOST_UPDATES),
-            of(WorkloadCheck.listAppend(), VIOLATED_BY_LOSS, SIMULATED).judging(F.LIST_TXN),
-            of(WorkloadCheck.counter(), VIOLATED_BY_LOSS, SIMULATED).judging(F.COUNTER_ADD),
-            of(WorkloadCheck.longFork(), VIOLATED_BY_LOSS, SIMULATED).judging("long-fork").needing(SNAPSHOTS),
-            of(new SetCheck(), VIOLATED_BY_LOSS, PER_PERIOD, SIMULATED).judging(F.ADD).needing(LINEARIZABLE),
+            of(new SerializableTxn(), VIOLATED_BY_LOSS, PER_PERIOD, SIMULATED_IF_NAMED).judging(F.TXN).needing(STRICT));
+
+    private static final List<CheckDefinition> OF_READS = List.of(
             of(new DurableWrites(), EXCUSABLE, PER_KEY, SIMULATED, IMPLIED).needing(DURABLE),
             of(new FreshReads(), EXCUSABLE, PER_PERIOD, SIMULATED, IMPLIED).judging(F.READ),
             of(new WeakReads(Reads.SEQUENTIAL), VIOLATED_BY_LOSS, PER_PERIOD, SIMULATED, IMPLIED).judging(F.READ, F.ADD),
@@ -104,11 +87,9 @@ public final class CheckRegistry {
                     .judging(F.READ, F.ADD),
             of(new WeakReads(Reads.EVENTUAL), EXCUSABLE, PER_KEY, SIMULATED, IMPLIED).judging(F.READ, F.ADD),
             of(new Isolation(), VIOLATED_BY_LOSS, PER_PERIOD, SIMULATED, IMPLIED).judging(F.TXN),
-            of(CheckRegistry::watch, VIOLATED_BY_LOSS, PER_PERIOD, SIMULATED).judging(F.WATCH),
-            of(CheckRegistry::lease, VIOLATED_BY_LOSS, SIMULATED).judging(F.LEASE_GRANT),
-            of(CheckRegistry::lock, VIOLATED_BY_LOSS, SIMULATED).judging(F.LOCK_TRY),
-            of(ElectionCheck.ofLocks(), VIOLATED_BY_LOSS).judging(ElectionAction.LOCK).needing(LINEARIZABLE),
-            of(ElectionCheck.ofElections(), VIOLATED_BY_LOSS).judging(ElectionAction.CAMPAIGN).needing(LINEARIZABLE),
+            of(CheckRegistry::watch, VIOLATED_BY_LOSS, PER_PERIOD, SIMULATED).judging(F.WATCH));
+
+    private static final List<CheckDefinition> OF_CLUSTER = List.of(
             of(new Durability(), EXCUSABLE, PER_KEY, SIMULATED).needing(LINEARIZABLE, DURABLE),
             of(new LongLivedKeys(), EXCUSABLE, IMPLIED).judging(F.SEGMENT_END).needing(LINEARIZABLE, DURABLE),
             of(CheckRegistry::convergence, EXCUSABLE, SIMULATED, NEEDS_TWO_NODES),
@@ -149,12 +130,19 @@ public final class CheckRegistry {
 
     /** Returns the checks of runs, in the order in which reports show them. */
     public static List<CheckDefinition> checks() {
-        return CHECKS;
+        return Stream.of(OF_ORDER, ofWorkloads(false), OF_READS, ofWorkloads(true), OF_CLUSTER).flatMap(List::stream)
+                .toList();
+    }
+
+    /** A lease may only seem wrong because a read or a watch was, so reports show the checks of leases later. */
+    private static List<CheckDefinition> ofWorkloads(boolean withLeases) {
+        return WorkloadRegistry.all().stream().filter(workload -> workload.leases().isZero() != withLeases)
+                .flatMap(workload -> workload.checks().stream()).toList();
     }
 
     /** Returns the names of {@link #checks}. */
     public static List<String> names() {
-        return CHECKS.stream().map(CheckDefinition::name).toList();
+        return checks().stream().map(CheckDefinition::name).toList();
     }
 
     /** Returns the models for operations in Jepsen's terms. */
@@ -181,7 +169,7 @@ public final class CheckRegistry {
     /** @throws IllegalArgumentException one line, which names the unknown check and the known ones */
     public static List<Check> named(List<String> names, Map<String, Supplier<Stream<String>>> logs) {
         requireKnown(names);
-        return CHECKS.stream().filter(check -> names.contains(check.name()))
+        return checks().stream().filter(check -> names.contains(check.name()))
                 .map(check -> check.factory().apply(CheckContext.withLogs(logs))).toList();
     }
 
@@ -196,14 +184,6 @@ public final class CheckRegistry {
 
     private static Check watch(CheckContext context) {
         return context.isSimulation() ? new WatchCheck(UNBOUNDED) : new WatchCheck();
-    }
-
-    private static Check lease(CheckContext context) {
-        return context.isSimulation() ? new LeaseCheck(context.clockDrift().orElseThrow(), UNBOUNDED) : new LeaseCheck();
-    }
-
-    private static Check lock(CheckContext context) {
-        return context.isSimulation() ? new LockCheck(context.clockDrift().orElseThrow()) : new LockCheck();
     }
 
     private static Check convergence(CheckContext context) {

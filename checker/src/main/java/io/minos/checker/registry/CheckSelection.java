@@ -12,10 +12,8 @@ import io.minos.checker.internal.durability.DurableWrites;
 import io.minos.checker.internal.evidence.FaultsEffective;
 import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.internal.revision.KeyVersions;
-import io.minos.checker.internal.revision.RevisionMonotonic;
-import io.minos.checker.internal.watch.WatchCheck;
+import io.minos.checker.internal.workload.WorkloadRegistry;
 import io.minos.checker.registry.CheckDefinition.Trait;
-import io.minos.checker.txn.Phenomenon;
 import io.minos.checker.verdict.SkippedCheck;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -78,23 +76,14 @@ public record CheckSelection(List<Check> checks, List<SkippedCheck> skipped) {
     }
 
     /**
-     * Returns why nothing would judge what a workload is for, so that it must not count towards a pass. The keys of
-     * {@code register}, {@code set}, {@code txn} and {@code sessions} have checks for every level of promises.
+     * Returns why nothing would judge what a workload is for, so that it must not count towards a pass.
      *
      * @param notJudged as in {@link Prospect}
      * @param supported whether the store supports the operations of a name
      */
     public static Optional<String> whyUnjudged(String workload, Guarantees guarantees, Collection<String> notJudged,
             Predicate<String> supported) {
-        return switch (workload) {
-            case "list-append", "counter" -> Optional.of("its updates are built from reads and writes, which the store may lose")
-                    .filter(reason -> supported.test(F.GUARDED_TXN) && !guarantees.isolation().forbids(Phenomenon.LOST_UPDATE));
-            case "bank", "long-fork" -> CheckRegistry.checks().stream().filter(check -> check.name().equals(workload))
-                    .findFirst().flatMap(check -> check.unmetNeed(guarantees));
-            case "watch" -> Optional.of(WatchCheck.NO_ORDER)
-                    .filter(reason -> !guarantees.hasOneOrder() && notJudged.contains(new RevisionMonotonic().name()));
-            default -> Optional.empty();
-        };
+        return WorkloadRegistry.named(workload).flatMap(known -> known.whyUnjudged(guarantees, notJudged, supported));
     }
 
     private static Optional<String> missing(CheckDefinition check, List<String> requested, Prospect run) {

@@ -2,7 +2,7 @@ package io.minos.checker.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.check.told.WorkloadCheck;
+import io.minos.checker.internal.workload.counter.CounterCheck;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.registry.CheckContext;
 import io.minos.checker.registry.CheckSelection;
@@ -144,8 +144,8 @@ class OwnClientHistoriesTest extends OwnClientFixture {
     void a_search_that_gives_up_says_so() {
         countToTen();
 
-        assertThat(WorkloadCheck.counter().check(history(), Budget.unlimited()).reason()).endsWith("; linearizable");
-        assertThat(WorkloadCheck.counter().check(history(), Budget.ofSteps(1, 1)).reason()).contains("gave up on 1 of 1");
+        assertThat(new CounterCheck().check(history(), Budget.unlimited()).reason()).endsWith("; linearizable");
+        assertThat(new CounterCheck().check(history(), Budget.ofSteps(1, 1)).reason()).contains("gave up on 1 of 1");
     }
 
     @Test

@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -87,11 +86,7 @@ class ReadmeTest {
         Scenario example = ScenarioFile.parse("workloads.md", "name: example\n" + yaml("workloads.md"));
 
         assertThat(example.workloads()).isEqualTo(ScenarioFile.workloads("", example.workloads().stream().map(Workload::kind).toList()));
-        assertThat(example.workloads()).hasSize((int) kinds(Workload.class).count());
-    }
-
-    private static Stream<Class<?>> kinds(Class<?> family) {
-        return family.isRecord() ? Stream.of(family) : Stream.of(family.getPermittedSubclasses()).flatMap(ReadmeTest::kinds);
+        assertThat(example.workloads()).hasSameSizeAs(ScenarioFile.workloads());
     }
 
     @Test

@@ -12,6 +12,9 @@ import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Operation.MicroOp;
+import io.minos.scenarios.generator.Generator;
+import io.minos.scenarios.generator.Mix;
+import io.minos.scenarios.scenario.Workload;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,14 +31,15 @@ class GeneratorTest {
     private static final int OPERATIONS = 5_000;
 
     static Stream<Generator> all() {
-        return Stream.of(RegisterGenerator.of("r/", 4, 50), SetGenerator.of("s/", 40), TxnGenerator.of("t/", 3, 3, 25), mix());
+        return Stream.of(new Workload.Register(1, 4, 50).generator(), new Workload.Set(1, 40).generator(),
+                new Workload.Txn(1, 3, 3, 25).generator(), mix());
     }
 
     private static Generator mix() {
         return new Mix(List.of(
-                new Mix.Part("r/", 4, RegisterGenerator.of("r/", 4, 50)),
-                new Mix.Part("s/", 2, SetGenerator.of("s/", 40)),
-                new Mix.Part("t/", 2, TxnGenerator.of("t/", 3, 3, 25))));
+                new Mix.Part("r/", 4, new Workload.Register(1, 4, 50).generator()),
+                new Mix.Part("s/", 2, new Workload.Set(1, 40).generator()),
+                new Mix.Part("t/", 2, new Workload.Txn(1, 3, 3, 25).generator())));
     }
 
     @ParameterizedTest
@@ -61,7 +65,7 @@ class GeneratorTest {
 
     @Test
     void a_register_retires_after_its_operations_and_no_more_are_in_use_than_asked_for() {
-        List<Operation> operations = operations(RegisterGenerator.of("r/", 4, 50), 1);
+        List<Operation> operations = operations(new Workload.Register(1, 4, 50).generator(), 1);
         Map<String, Long> uses = operations.stream().collect(Collectors.groupingBy(GeneratorTest::key, Collectors.counting()));
 
         assertThat(uses.values()).allMatch(count -> count <= 50);
@@ -72,7 +76,7 @@ class GeneratorTest {
     @Test
     void a_compare_and_set_mostly_expects_what_is_there() {
         var store = new HashMap<String, String>();
-        Generator generator = RegisterGenerator.of("r/", 2, 100);
+        Generator generator = new Workload.Register(1, 2, 100).generator();
         var random = new SplittableRandom(11);
         int succeeded = 0;
         int tried = 0;
@@ -90,14 +94,14 @@ class GeneratorTest {
 
     @Test
     void an_unknown_outcome_teaches_nothing() {
-        Generator generator = RegisterGenerator.of("r/", 2, 100);
+        Generator generator = new Workload.Register(1, 2, 100).generator();
 
         assertThat(generator.observe(new Operation.Write("r/0", "x"), Outcome.of(new CallError("timeout", false, "")))).isEqualTo(generator);
     }
 
     @Test
     void a_set_retires_after_its_elements_and_is_asked_for_while_it_grows() {
-        List<Operation> operations = operations(SetGenerator.of("s/", 40), 1);
+        List<Operation> operations = operations(new Workload.Set(1, 40).generator(), 1);
         Map<String, Long> sizes = operations.stream().filter(Operation.Add.class::isInstance)
                 .collect(Collectors.groupingBy(op -> key(op).substring(0, key(op).lastIndexOf('/') + 1), Collectors.counting()));
 
@@ -108,7 +112,7 @@ class GeneratorTest {
 
     @Test
     void a_transaction_keeps_to_one_group_and_a_group_retires() {
-        List<Operation> operations = operations(TxnGenerator.of("t/", 3, 3, 25), 1);
+        List<Operation> operations = operations(new Workload.Txn(1, 3, 3, 25).generator(), 1);
         Function<Operation, List<String>> groups = op -> ((Operation.Txn) op).ops().stream().map(micro -> micro.key().split("/")[1]).distinct().toList();
 
         assertThat(operations).allSatisfy(op -> assertThat(groups.apply(op)).hasSize(1));
@@ -130,7 +134,7 @@ class GeneratorTest {
         Generator told = mix().observe(new Operation.Write("r/0", "v0"),
                 Outcome.ok(new Answer(new Operation.Write("r/0", "v0").asked(), new Event.Facts(2, 1, "a"))));
 
-        assertThat(((RegisterGenerator) ((Mix) told).parts().get(0).generator()).slots().get(0).known()).isEqualTo("v0");
+        assertThat(((Mix) told).parts().get(0).generator().toString()).contains("key=r/0, used=0, known=v0");
         assertThat(((Mix) told).parts().subList(1, 3)).isEqualTo(((Mix) mix()).parts().subList(1, 3));
     }
 

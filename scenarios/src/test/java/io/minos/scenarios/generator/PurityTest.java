@@ -3,6 +3,8 @@ package io.minos.scenarios.generator;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -11,16 +13,22 @@ import org.junit.jupiter.api.Test;
 /** Generators, and what decides who does what and when, do so by their state and by the time and the random numbers they are given. */
 class PurityTest {
     private static final JavaClasses GENERATORS = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages("io.minos.scenarios.generator");
+            .importPackages("io.minos.scenarios.generator")
+            .that(DescribedPredicate.describe("are no forwarders", type -> !isForwarder(type)));
     private static final JavaClasses DECISIONS = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages("io.minos.scenarios.generator", "io.minos.scenarios.load");
+
+    private static boolean isForwarder(JavaClass type) {
+        return type.isAnnotatedWith(Deprecated.class) || type.getEnclosingClass().filter(PurityTest::isForwarder).isPresent();
+    }
 
     @Test
     void generators_know_values_and_operations_only() {
         classes().should().onlyDependOnClassesThat().resideInAnyPackage(
                 "io.minos.scenarios.generator..", "io.minos.etcd.api", "com.google.protobuf", "com.fasterxml.jackson.databind",
                 "java.nio.charset", "java.time", "java.util.concurrent", // informers wait for futures, through their driver
-                "io.minos.client", "io.minos.client.operation", "io.minos.checker.history", "java.lang..", "java.util", "java.util.function",
+                "io.minos.client", "io.minos.client.operation", "io.minos.checker.history", "io.minos.checker.workload",
+                "java.lang..", "java.util", "java.util.function",
                 "java.util.random", "java.util.stream",
                 "org.jspecify.annotations").check(GENERATORS);
     }

@@ -4,6 +4,7 @@ import io.minos.checker.check.Check;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.workload.Promise;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;

@@ -1,5 +1,9 @@
 package io.minos.checker.check.told;
 
+import io.minos.checker.internal.workload.bank.Bank;
+import io.minos.checker.internal.workload.counter.Counter;
+import io.minos.checker.internal.workload.counter.EventualCounter;
+import io.minos.checker.internal.workload.longfork.LongFork;
 import java.util.List;
 import java.util.Optional;
 

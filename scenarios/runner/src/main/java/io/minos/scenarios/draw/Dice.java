@@ -1,5 +1,6 @@
 package io.minos.scenarios.draw;
 
+import io.minos.checker.workload.Choices;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -7,22 +8,25 @@ import java.util.function.ToDoubleFunction;
 import java.util.random.RandomGenerator;
 
 /** The distributions from which scenarios are drawn. They give the same values in every JVM. */
-public record Dice(RandomGenerator random) {
+public record Dice(RandomGenerator random) implements Choices {
     /** Returns the dice for one aspect of a seed, so that a change to one aspect leaves the others as they are. */
     static Dice of(long seed, String aspect) {
         return new Dice(new StratifiedRandom(seed, aspect));
     }
 
+    @Override
     public boolean chance(double probability) {
         return random.nextDouble() < probability;
     }
 
     /** Returns a number from {@code min} to {@code max}, both included. */
+    @Override
     public int between(int min, int max) {
         return min + random.nextInt(max - min + 1);
     }
 
     /** Returns a number with two significant digits; each order of magnitude is as likely as the others. */
+    @Override
     public long scaled(long min, long max) {
         double exact = min * StrictMath.pow((double) max / min, random.nextDouble());
         return Math.min(max, Math.max(min, rounded(exact)));
@@ -48,6 +52,7 @@ public record Dice(RandomGenerator random) {
     }
 
     /** Returns one element, each as likely as the others. */
+    @Override
     public <T> T pick(List<T> choices) {
         return choices.get(random.nextInt(choices.size()));
     }

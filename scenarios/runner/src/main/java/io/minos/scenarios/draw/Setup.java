@@ -1,8 +1,8 @@
 package io.minos.scenarios.draw;
 
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.scenarios.plan.Offer;
-import io.minos.scenarios.scenario.ApiWorkload;
 import io.minos.scenarios.scenario.Workload;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -20,13 +20,15 @@ record Setup(int nodes, long electionMillis, long startMillis, List<Workload> wo
     }
 
     boolean hasLeases() {
-        return workloads.stream().anyMatch(workload ->
-                workload instanceof Workload.Lease || workload instanceof Workload.Lock);
+        return has(WorkloadDefinition.Trait.EXPIRING_KEYS);
     }
 
     boolean hasLargeValues() {
-        return workloads.stream().anyMatch(workload -> (workload instanceof ApiWorkload api && api.largeValues())
-                || (workload instanceof Workload.Register register && register.valueBytes() > 0));
+        return has(WorkloadDefinition.Trait.LARGE_VALUES);
+    }
+
+    private boolean has(WorkloadDefinition.Trait trait) {
+        return workloads.stream().anyMatch(workload -> workload.definition().traits().contains(trait));
     }
 
     List<String> names() {

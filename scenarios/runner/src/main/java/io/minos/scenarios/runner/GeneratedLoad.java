@@ -10,7 +10,6 @@ import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.scenario.KnownBugTriggers;
-import io.minos.scenarios.scenario.MaintenanceWorkload;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
 import java.io.IOException;
@@ -137,7 +136,7 @@ final class GeneratedLoad implements TimedLoad {
         finals.readFinalState(recovered);
         finals.readKeySpaces(scenario.keySpaces());
         if (recovered) {
-            if (scenario.workloads(MaintenanceWorkload.class).findAny().isPresent()) {
+            if (scenario.comparesHashes()) {
                 finals.endMaintenance();
             }
             finals.changeMembers();

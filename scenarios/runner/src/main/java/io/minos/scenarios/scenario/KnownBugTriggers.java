@@ -1,6 +1,7 @@
 package io.minos.scenarios.scenario;
 
 import io.minos.checker.known.KnownBugs;
+import io.minos.checker.workload.WorkloadDefinition;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -46,8 +47,9 @@ public final class KnownBugTriggers {
 
     /** Returns the scenario with these parameters turned off. */
     public static Scenario without(Scenario scenario, Collection<String> triggers) {
-        List<Workload> workloads = scenario.workloads().stream().map(workload -> (Workload) Components.changed((Record) workload,
-                (name, value) -> triggers.contains(workload.kind() + "." + name) ? false : value)).toList();
+        List<Workload> workloads = scenario.definitions().stream().map(workload -> Components.changed((Record) workload,
+                (name, value) -> triggers.contains(workload.kind() + "." + name) ? false : value))
+                .map(changed -> Workload.of((WorkloadDefinition) changed)).toList();
         // Only watches are hit by the bugs that compactions trigger.
         boolean compacts = !triggers.contains(COMPACTION) || scenario.workloads(Workload.Watch.class).findAny().isEmpty();
         return scenario.with(Map.of("workloads", workloads, COMPACTION, compacts ? scenario.compactEvery() : Duration.ZERO));
@@ -65,7 +67,7 @@ public final class KnownBugTriggers {
     /** Returns the load that sends what {@link #withoutCorruption} has left out: the workloads api and auth alone, at every node. */
     public static Scenario heldBackLoad(Scenario scenario) {
         List<Workload> workloads = scenario.workloads().stream()
-                .filter(workload -> workload instanceof ApiWorkload || workload instanceof AuthWorkload).toList();
+                .filter(workload -> List.of("api", "auth").contains(workload.kind())).toList();
         return scenario.with(Map.of("workloads", workloads, "rate", HELD_BACK_RATE,
                 "concurrency", 2 * scenario.cluster().nodes(), COMPACTION, Duration.ZERO));
     }

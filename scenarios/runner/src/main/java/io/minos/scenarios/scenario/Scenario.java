@@ -2,11 +2,12 @@ package io.minos.scenarios.scenario;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.Guarantees;
+import io.minos.checker.internal.etcd.EtcdWorkload;
 import io.minos.checker.internal.etcd.api.ApiCheck;
 import io.minos.checker.internal.evidence.EnoughEvidence;
-import io.minos.checker.internal.lease.LockCheck;
 import io.minos.checker.internal.liveness.AvailabilityCheck;
 import io.minos.checker.verdict.Measure;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
@@ -157,25 +158,41 @@ public record Scenario(
         return workloads.stream().filter(family::isInstance).map(family::cast);
     }
 
-    /** Of all keys that its workloads write, except for {@link #keySpaces} and the keys that services make. */
-    public List<String> writtenPrefixes() {
-        return workloads(Workload.Writing.class).filter(workload -> !(workload instanceof Workload.OfCalls || workload instanceof Workload.OfService))
-                .map(Workload.Writing::prefix).toList();
+    /** Returns the definitions of its workloads. */
+    public List<WorkloadDefinition> definitions() {
+        return workloads.stream().map(Workload::definition).toList();
     }
 
-    /** Returns whether it has the workload {@code auth}, which needs authentication to be on. */
+    private <D extends WorkloadDefinition> Stream<D> definitions(Class<D> family) {
+        return definitions().stream().filter(family::isInstance).map(family::cast);
+    }
+
+    /** Of all keys that its workloads write, except for {@link #keySpaces} and the keys that services make. */
+    public List<String> writtenPrefixes() {
+        return workloads(Workload.Writing.class).map(Workload::definition)
+                .filter(workload -> !(workload instanceof EtcdWorkload own)
+                        || (own.keySpaces().isEmpty() && own.service().isEmpty()))
+                .map(WorkloadDefinition::prefix).toList();
+    }
+
+    /** Returns whether it has a workload that needs authentication to be on. */
     public boolean hasUsers() {
-        return workloads(AuthWorkload.class).findAny().isPresent();
+        return definitions(EtcdWorkload.class).anyMatch(EtcdWorkload::hasUsers);
+    }
+
+    /** Returns whether it has a workload after which the members' hashes are compared. */
+    public boolean comparesHashes() {
+        return definitions(EtcdWorkload.class).anyMatch(EtcdWorkload::comparesHashes);
     }
 
     /** Returns the key spaces of its workloads of calls, whose keys may be any bytes. */
     public List<String> keySpaces() {
-        return workloads(Workload.OfCalls.class).flatMap(workload -> workload.keySpaces().stream()).toList();
+        return definitions(EtcdWorkload.class).flatMap(workload -> workload.keySpaces().stream()).toList();
     }
 
-    /** Returns how many informers of Kubernetes watch. */
+    /** Returns how many informers watch. */
     public int informers() {
-        return workloads(KubernetesWorkload.class).mapToInt(KubernetesWorkload::informers).sum();
+        return definitions(EtcdWorkload.class).mapToInt(EtcdWorkload::informers).sum();
     }
 
     /** Returns about how long a run takes on an idle machine, with setup, recovery, final reads and judgement. */
@@ -242,9 +259,7 @@ public record Scenario(
 
     /** Puts into the run event what promises are judged by, beside the answers. */
     public void tellJudge(ObjectNode run) {
-        if (workloads.stream().anyMatch(workload -> workload instanceof Workload.Lock lock && lock.strict())) {
-            run.put(LockCheck.STRICT, true);
-        }
+        definitions().forEach(workload -> workload.describeIn(run));
         workloads(Workload.Writing.class).forEach(workload -> run.withObjectProperty(EnoughEvidence.WORKLOADS).put(workload.prefix(), workload.kind()));
         Map.of("max-txn-ops", ApiCheck.TXN_OPERATIONS_MAX, "max-request-bytes", ApiCheck.REQUEST_BYTES_MAX).entrySet().stream()
                 .sorted(Map.Entry.comparingByKey()).filter(limit -> cluster.flags().containsKey(limit.getKey()))

@@ -2,12 +2,14 @@ package io.minos.scenarios.segment;
 
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.F;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.reports.LongRunReports;
 import io.minos.scenarios.load.LoadPlan;
 import io.minos.scenarios.scenario.Rate;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.store.StoreProgram;
 import java.time.Duration;
@@ -15,7 +17,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -31,8 +32,6 @@ public record Segmentation(Duration length, int count) {
     private static final double SEGMENT_OPERATIONS = 60_000;
     private static final Duration SHORTEST = Duration.ofSeconds(20);
     private static final Duration LONGEST = Duration.ofMinutes(5);
-    /** Minos can remove what these leave behind with nothing but deletions of single keys. */
-    private static final Set<String> PLAIN_WORKLOADS = Set.of("register", "set", "txn", "readers");
 
     /**
      * Divides the load into equal segments of at most this length.
@@ -89,7 +88,11 @@ public record Segmentation(Duration length, int count) {
         } else if (Handover.resetsEverything(answers)) {
             return Optional.empty();
         }
-        return scenario.workloads().stream().map(Workload::kind).filter(kind -> !PLAIN_WORKLOADS.contains(kind)).findFirst()
-                .map(kind -> "on this store, segments can have only the workloads register, set, txn and readers, and not " + kind);
+        List<String> plain = ScenarioFile.workloads().stream().map(Workload::definition)
+                .filter(workload -> workload.traits().contains(WorkloadDefinition.Trait.PLAIN_KEYS))
+                .map(WorkloadDefinition::kind).toList();
+        return scenario.workloads().stream().map(Workload::kind).filter(kind -> !plain.contains(kind)).findFirst()
+                .map(kind -> "on this store, segments can have only the workloads "
+                        + String.join(", ", plain).replaceFirst(", (?=[^,]*$)", " and ") + ", and not " + kind);
     }
 }

@@ -1,7 +1,8 @@
 package io.minos.scenarios.shrink;
 
+import io.minos.checker.internal.workload.WorkloadRegistry;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.scenarios.scenario.Components;
-import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.Workload;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -13,11 +14,9 @@ final class PlainWorkloads {
 
     /** Returns the plain value of each option that does not have it. */
     static Map<String, Object> extras(Workload workload) {
-        Workload byDefault = ScenarioFile.workloads().stream().filter(workload.getClass()::isInstance).findFirst()
-                .orElseThrow();
-        Map<String, Object> defaults = Components.of((Record) byDefault);
+        Map<String, Object> defaults = Components.of((Record) WorkloadRegistry.named(workload.kind()).orElseThrow());
         Map<String, Object> extras = new LinkedHashMap<>();
-        Components.of((Record) workload).forEach((name, value) -> {
+        Components.of((Record) workload.definition()).forEach((name, value) -> {
             // A switch is never turned on, since it may trigger a known bug that the run had avoided.
             Object plain = value instanceof Boolean ? Boolean.FALSE : defaults.get(name);
             if (!value.equals(plain)) {
@@ -32,7 +31,7 @@ final class PlainWorkloads {
         Map<String, Object> extras = extras(workload);
         Stream<Map<String, Object>> singles = extras.keySet().stream().map(name -> Map.of(name, extras.get(name)));
         return Stream.concat(Stream.of(extras), singles)
-                .flatMap(changes -> ScenarioReductions.copy((Record) workload, changes).stream())
-                .map(Workload.class::cast).distinct();
+                .flatMap(changes -> ScenarioReductions.copy((Record) workload.definition(), changes).stream())
+                .map(plain -> Workload.of((WorkloadDefinition) plain)).distinct();
     }
 }

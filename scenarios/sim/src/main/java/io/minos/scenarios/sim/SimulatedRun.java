@@ -14,7 +14,6 @@ import io.minos.node.sim.SimulatedMember;
 import io.minos.node.sim.promise.Promises;
 import io.minos.scenarios.generator.kubernetes.Informers;
 import io.minos.scenarios.load.Phase;
-import io.minos.scenarios.scenario.MaintenanceWorkload;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
@@ -159,7 +158,7 @@ public final class SimulatedRun {
         runUntil(LOAD_ENDS_WITHIN, informers::areIdle, "answer");
         settling.deliver(watchers);
         settling.converge();
-        if (scenario.workloads(MaintenanceWorkload.class).findAny().isPresent()) {
+        if (scenario.comparesHashes()) {
             settling.hash();
         }
         settling.agree();

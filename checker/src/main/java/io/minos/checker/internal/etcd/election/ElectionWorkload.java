@@ -1,0 +1,76 @@
+package io.minos.checker.internal.etcd.election;
+
+import static io.minos.checker.registry.CheckDefinition.Trait.VIOLATED_BY_LOSS;
+
+import io.minos.checker.history.ElectionAction;
+import io.minos.checker.history.F;
+import io.minos.checker.internal.etcd.EtcdWorkload;
+import io.minos.checker.internal.workload.WorkloadBounds;
+import io.minos.checker.registry.CheckDefinition;
+import io.minos.checker.registry.CheckDefinition.Need;
+import io.minos.checker.workload.OperationGenerator;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** One election of etcd's election service. Each candidate that waits occupies a client. */
+public record ElectionWorkload(int share, int candidates, int ttlSeconds) implements EtcdWorkload {
+    public ElectionWorkload {
+        WorkloadBounds.positive("share", share);
+        WorkloadBounds.positive("candidates", candidates);
+        WorkloadBounds.positive("ttlSeconds", ttlSeconds);
+    }
+
+    public ElectionWorkload() {
+        this(1, 2, 2);
+    }
+
+    @Override
+    public List<String> asks() {
+        return List.of(F.LEASE_GRANT, F.LEASE_KEEP_ALIVE, F.LEASE_REVOKE, ElectionAction.LEADER,
+                ElectionAction.CAMPAIGN, ElectionAction.PROCLAIM, ElectionAction.RESIGN);
+    }
+
+    @Override
+    public String prefix() {
+        return "v/";
+    }
+
+    @Override
+    public OperationGenerator generator(Predicate<String> supports) {
+        return ElectionGenerator.of(service().orElseThrow(), false, candidates, ttlSeconds);
+    }
+
+    @Override
+    public Optional<String> service() {
+        return Optional.of(prefix() + kind());
+    }
+
+    @Override
+    public List<CheckDefinition> checks() {
+        return List.of(CheckDefinition.of(ElectionCheck.ofElections(), VIOLATED_BY_LOSS)
+                .judging(ElectionAction.CAMPAIGN).needing(Need.LINEARIZABLE));
+    }
+
+    @Override
+    public Set<Trait> traits() {
+        return Set.of(Trait.NEEDS_MANY_OPERATIONS);
+    }
+
+    @Override
+    public Duration leases() {
+        return Duration.ofSeconds(ttlSeconds);
+    }
+
+    @Override
+    public int waitingClients() {
+        return candidates;
+    }
+
+    @Override
+    public Draw huntDraw() {
+        return new Draw(11, 0.1, dice -> new ElectionWorkload(2, dice.between(2, 3), 2));
+    }
+}

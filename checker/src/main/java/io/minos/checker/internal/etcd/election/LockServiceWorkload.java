@@ -1,0 +1,76 @@
+package io.minos.checker.internal.etcd.election;
+
+import static io.minos.checker.registry.CheckDefinition.Trait.VIOLATED_BY_LOSS;
+
+import io.minos.checker.history.ElectionAction;
+import io.minos.checker.history.F;
+import io.minos.checker.internal.etcd.EtcdWorkload;
+import io.minos.checker.internal.workload.WorkloadBounds;
+import io.minos.checker.registry.CheckDefinition;
+import io.minos.checker.registry.CheckDefinition.Need;
+import io.minos.checker.workload.OperationGenerator;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** One lock of etcd's lock service. Each contender that waits occupies a client. */
+public record LockServiceWorkload(int share, int contenders, int ttlSeconds) implements EtcdWorkload {
+    public LockServiceWorkload {
+        WorkloadBounds.positive("share", share);
+        WorkloadBounds.positive("contenders", contenders);
+        WorkloadBounds.positive("ttlSeconds", ttlSeconds);
+    }
+
+    public LockServiceWorkload() {
+        this(1, 2, 2);
+    }
+
+    @Override
+    public List<String> asks() {
+        return List.of(F.LEASE_GRANT, F.LEASE_KEEP_ALIVE, F.LEASE_REVOKE, ElectionAction.LEADER,
+                ElectionAction.LOCK, ElectionAction.UNLOCK);
+    }
+
+    @Override
+    public String prefix() {
+        return "q/";
+    }
+
+    @Override
+    public OperationGenerator generator(Predicate<String> supports) {
+        return ElectionGenerator.of(service().orElseThrow(), true, contenders, ttlSeconds);
+    }
+
+    @Override
+    public Optional<String> service() {
+        return Optional.of(prefix() + kind());
+    }
+
+    @Override
+    public List<CheckDefinition> checks() {
+        return List.of(CheckDefinition.of(ElectionCheck.ofLocks(), VIOLATED_BY_LOSS).judging(ElectionAction.LOCK)
+                .needing(Need.LINEARIZABLE));
+    }
+
+    @Override
+    public Set<Trait> traits() {
+        return Set.of(Trait.NEEDS_MANY_OPERATIONS);
+    }
+
+    @Override
+    public Duration leases() {
+        return Duration.ofSeconds(ttlSeconds);
+    }
+
+    @Override
+    public int waitingClients() {
+        return contenders;
+    }
+
+    @Override
+    public Draw huntDraw() {
+        return new Draw(10, 0.1, dice -> new LockServiceWorkload(2, dice.between(2, 3), 2));
+    }
+}

@@ -1,0 +1,85 @@
+package io.minos.checker.internal.lease;
+
+import static io.minos.checker.registry.CheckDefinition.Trait.SIMULATED;
+import static io.minos.checker.registry.CheckDefinition.Trait.VIOLATED_BY_LOSS;
+
+import io.minos.checker.check.Check;
+import io.minos.checker.history.F;
+import io.minos.checker.internal.workload.WorkloadBounds;
+import io.minos.checker.registry.CheckContext;
+import io.minos.checker.registry.CheckDefinition;
+import io.minos.checker.workload.OperationGenerator;
+import io.minos.checker.workload.WorkloadDefinition;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Leases with keys, renewed or not, revoked or left to run out.
+ *
+ * @param held leases in use at a time
+ * @param ttlSeconds of each, as asked for; a store may grant more
+ */
+public record LeaseWorkload(int share, int held, int ttlSeconds, int keysPerLease, int operationsPerLease)
+        implements WorkloadDefinition {
+    public LeaseWorkload {
+        WorkloadBounds.positive("share", share);
+        WorkloadBounds.positive("held", held);
+        WorkloadBounds.positive("ttlSeconds", ttlSeconds);
+        WorkloadBounds.positive("keysPerLease", keysPerLease);
+        WorkloadBounds.positive("operationsPerLease", operationsPerLease);
+    }
+
+    public LeaseWorkload() {
+        this(2, 6, 2, 3, 40);
+    }
+
+    @Override
+    public String prefix() {
+        return "l/";
+    }
+
+    @Override
+    public List<String> asks() {
+        return List.of(F.LEASE_GRANT, F.LEASE_KEEP_ALIVE, F.LEASE_REVOKE, F.LEASE_PUT, F.RANGE);
+    }
+
+    @Override
+    public OperationGenerator generator(Predicate<String> supports) {
+        return LeaseGenerator.of(prefix(), held, ttlSeconds, keysPerLease, operationsPerLease,
+                supports.test(F.LEASE_TIME_TO_LIVE) && supports.test(F.LEASES));
+    }
+
+    @Override
+    public List<CheckDefinition> checks() {
+        return List.of(CheckDefinition.of(LeaseWorkload::check, VIOLATED_BY_LOSS, SIMULATED).judging(F.LEASE_GRANT));
+    }
+
+    private static Check check(CheckContext context) {
+        return context.clockDrift().isEmpty() ? new LeaseCheck()
+                : new LeaseCheck(context.clockDrift().getAsDouble(), CheckDefinition.UNBOUNDED);
+    }
+
+    @Override
+    public Set<Trait> traits() {
+        return Set.of(Trait.NEEDS_MANY_OPERATIONS, Trait.EXPIRING_KEYS);
+    }
+
+    @Override
+    public Duration leases() {
+        return Duration.ofSeconds(ttlSeconds);
+    }
+
+    @Override
+    public Draw huntDraw() {
+        return new Draw(5, 0.45, dice -> new LeaseWorkload(dice.between(2, 4), dice.between(3, 10),
+                dice.pick(List.of(2, 2, 2, 3, 5)), dice.between(1, 4), (int) dice.scaled(15, 80)));
+    }
+
+    @Override
+    public Draw simulationDraw() {
+        return new Draw(0.25, dice -> new LeaseWorkload(dice.between(1, 3), dice.between(1, 8), dice.between(1, 4),
+                dice.between(1, 4), (int) dice.scaled(10, 80)));
+    }
+}

@@ -1,0 +1,121 @@
+package io.minos.checker.internal.watch;
+
+import io.minos.checker.check.Guarantees;
+import io.minos.checker.history.F;
+import io.minos.checker.internal.revision.RevisionMonotonic;
+import io.minos.checker.internal.workload.ClientWorkload;
+import io.minos.checker.internal.workload.WorkloadBounds;
+import io.minos.checker.workload.Choices;
+import io.minos.checker.workload.WorkloadDefinition;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Streams on the other workloads' keys.
+ *
+ * @param streams open at a time; each keeps to one node, and its first watch to one prefix
+ * @param old of them, how many start again and again from revisions of the past; the others go on where they broke off
+ * @param restartEvery how long a stream from the past is kept
+ * @param future whether these start now and then at a revision that is yet to come
+ * @param askProgress whether each stream sends progress requests: at its start, and among its drawn watches
+ * @param perStream watches on each stream; all but the first are drawn, and are canceled and replaced in mid-stream
+ * @param slow how many of the streams stop reading for seconds at a time
+ * @param negative whether drawn watches start now and then at a negative revision
+ */
+public record WatchWorkload(int streams, int old, Duration restartEvery, boolean future, boolean askProgress,
+        int perStream, int slow, boolean negative) implements ClientWorkload {
+    /** The name under which a store supports watches of anything but a whole prefix. */
+    private static final String OPTIONS = "watch-options";
+    private static final int PER_STREAM_MAX = 100;
+
+    public WatchWorkload {
+        WorkloadBounds.positive("streams", streams);
+        if (perStream < 1 || perStream > PER_STREAM_MAX) {
+            throw new IllegalArgumentException("perStream must be 1 to " + PER_STREAM_MAX + ", not " + perStream);
+        }
+        if (slow < 0 || slow > streams) {
+            throw new IllegalArgumentException("slow must be 0 to streams, not " + slow);
+        }
+        if (negative && perStream == 1) {
+            throw new IllegalArgumentException("negative applies to drawn watches, so perStream must be at least 2");
+        }
+        if (old < 0 || old > streams) {
+            throw new IllegalArgumentException("old must be 0 to streams, not " + old);
+        }
+        if (restartEvery.isNegative() || restartEvery.isZero()) {
+            throw new IllegalArgumentException("restartEvery must be positive");
+        }
+    }
+
+    public WatchWorkload() {
+        this(4, 1, Duration.ofSeconds(4), false, false, 1, 0, false);
+    }
+
+    @Override
+    public List<String> asks() {
+        return List.of(F.WATCH);
+    }
+
+    @Override
+    public Optional<String> missingAmong(List<WorkloadDefinition> running) {
+        return running.stream().anyMatch(WorkloadDefinition::isWatchable) ? Optional.empty()
+                : Optional.of("a workload whose keys it can watch");
+    }
+
+    /** A watch from revision -1 can make other watches lose events, so an existing cluster gets none. */
+    @Override
+    public WorkloadDefinition fittedTo(Conditions conditions) {
+        boolean drawn = conditions.supports().test(OPTIONS);
+        return new WatchWorkload(streams, old, restartEvery, future, askProgress, drawn ? perStream : 1, slow,
+                negative && drawn && !conditions.existingCluster());
+    }
+
+    @Override
+    public Optional<String> whyUnjudged(Guarantees guarantees, Collection<String> notJudged,
+            Predicate<String> supports) {
+        return !guarantees.hasOneOrder() && notJudged.contains(new RevisionMonotonic().name())
+                ? Optional.of(WatchCheck.NO_ORDER) : Optional.empty();
+    }
+
+    @Override
+    public Draw huntDraw() {
+        return new Draw(18, 0.75, dice -> {
+            int count = dice.between(3, 8);
+            int each = dice.pick(List.of(1, 2, 4));
+            return new WatchWorkload(count, dice.between(1, count - 1), Duration.ofMillis(dice.scaled(300, 3_000)),
+                    dice.chance(0.4), dice.chance(0.6), each, dice.chance(0.4) ? 1 : 0, each > 1 && dice.chance(0.2));
+        });
+    }
+
+    /** Returns the same with the requests that need each other to show anything, for a store that manages few runs. */
+    public WatchWorkload widened() {
+        return new WatchWorkload(streams, Math.max(old, streams / 2), restartEvery, true, true, perStream, slow,
+                negative);
+    }
+
+    /** Returns the same with several drawn watches on each stream. */
+    public WatchWorkload withDrawnWatches(Choices dice) {
+        return new WatchWorkload(streams, old, restartEvery, dice.chance(0.5), dice.chance(0.5), dice.between(2, 5),
+                dice.between(0, 1), true);
+    }
+
+    @Override
+    public Draw simulationDraw() {
+        return new Draw(0.75, dice -> {
+            int count = dice.between(1, 8);
+            return new WatchWorkload(count, dice.between(0, Math.min(count, 4)),
+                    Duration.ofMillis(dice.scaled(500, 6_000)), false, false, 1, 0, false);
+        });
+    }
+
+    @Override
+    public WorkloadDefinition smaller() {
+        int fewer = Math.max(1, streams / 2);
+        int fewerPerStream = streams > 1 ? perStream : Math.max(1, perStream / 2);
+        return new WatchWorkload(fewer, Math.min(old, fewer), restartEvery, future, askProgress, fewerPerStream,
+                Math.min(slow, fewer), negative && fewerPerStream > 1);
+    }
+}

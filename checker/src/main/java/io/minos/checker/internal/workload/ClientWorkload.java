@@ -1,0 +1,23 @@
+package io.minos.checker.internal.workload;
+
+import io.minos.checker.workload.OperationGenerator;
+import io.minos.checker.workload.WorkloadDefinition;
+import java.util.function.Predicate;
+
+/** A workload that takes no share of the load and has no generator, because the runner has clients for it. */
+public interface ClientWorkload extends WorkloadDefinition {
+    @Override
+    default int share() {
+        return 0;
+    }
+
+    @Override
+    default String prefix() {
+        return "";
+    }
+
+    @Override
+    default OperationGenerator generator(Predicate<String> supports) {
+        throw new IllegalStateException(kind() + " takes no share of the load");
+    }
+}

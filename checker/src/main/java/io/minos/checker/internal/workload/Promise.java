@@ -1,0 +1,14 @@
+package io.minos.checker.internal.workload;
+
+import io.minos.checker.check.Ruling;
+
+/** A promise, with all that was told of one object. */
+@FunctionalInterface
+public interface Promise {
+    /**
+     * Tells the ruling what breaks it, and what keeps it from being judged.
+     *
+     * @return what was judged, for a verdict of VALID
+     */
+    String judge(Ruling ruling);
+}

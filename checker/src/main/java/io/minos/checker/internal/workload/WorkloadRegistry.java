@@ -1,0 +1,90 @@
+package io.minos.checker.internal.workload;
+
+import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.workload.WorkloadDefinition;
+import java.lang.ref.SoftReference;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.ServiceConfigurationError;
+import java.util.ServiceLoader;
+import java.util.WeakHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the workloads: those that come with Minos, and those that the thread's class loader has beside them. */
+public final class WorkloadRegistry {
+    /** The values are soft, because a user's workload refers to its class loader. */
+    private static final Map<ClassLoader, SoftReference<Map<String, WorkloadDefinition>>> FOUND =
+            Collections.synchronizedMap(new WeakHashMap<>());
+
+    private WorkloadRegistry() {}
+
+    /**
+     * Returns every kind of workload, with its defaults.
+     *
+     * @throws HarnessFailure one line, if a registered workload cannot be used
+     */
+    public static List<WorkloadDefinition> all() {
+        return List.copyOf(byKind().values());
+    }
+
+    private static Map<String, WorkloadDefinition> byKind() {
+        ClassLoader loader = Thread.currentThread().getContextClassLoader();
+        SoftReference<Map<String, WorkloadDefinition>> known = FOUND.get(loader);
+        Map<String, WorkloadDefinition> all = known == null ? null : known.get();
+        if (all == null) {
+            all = load(seesThisChecker(loader) ? loader : WorkloadDefinition.class.getClassLoader());
+            FOUND.put(loader, new SoftReference<>(all));
+        }
+        return all;
+    }
+
+    /** Returns the workload of this kind, with its defaults. */
+    public static Optional<WorkloadDefinition> named(String kind) {
+        return Optional.ofNullable(byKind().get(kind));
+    }
+
+    /** A thread of a test framework may have no checker, or another copy of it. */
+    private static boolean seesThisChecker(@Nullable ClassLoader loader) {
+        try {
+            return Class.forName(WorkloadDefinition.class.getName(), false, loader) == WorkloadDefinition.class;
+        } catch (ClassNotFoundException e) {
+            return false;
+        }
+    }
+
+    private static Map<String, WorkloadDefinition> load(ClassLoader loader) {
+        Map<String, WorkloadDefinition> all = new LinkedHashMap<>();
+        try {
+            for (WorkloadDefinition workload : ServiceLoader.load(WorkloadDefinition.class, loader)) {
+                flaw(workload, all.values()).ifPresent(flaw -> {
+                    throw new HarnessFailure("The workload " + workload.getClass().getName() + " " + flaw + ".");
+                });
+                all.put(workload.kind(), workload);
+            }
+        } catch (ServiceConfigurationError e) {
+            throw new HarnessFailure("A workload cannot be loaded: " + e.getMessage() + ".", e);
+        }
+        return all;
+    }
+
+    private static Optional<String> flaw(WorkloadDefinition workload, Collection<WorkloadDefinition> others) {
+        if (!(workload instanceof Record) || !Arrays.stream(workload.getClass().getRecordComponents())
+                .allMatch(part -> List.of(int.class, boolean.class, Duration.class).contains(part.getType()))) {
+            return Optional.of("must be a record whose components are of the types int, boolean or Duration");
+        }
+        String prefix = workload.prefix();
+        if (workload.share() > 0 && !prefix.matches("/?[^/]+/")) {
+            return Optional.of("must have a prefix that is one word and a slash, such as \"cart/\"");
+        }
+        String kind = workload.kind();
+        return others.stream()
+                .filter(other -> other.kind().equals(kind) || (!prefix.isEmpty() && prefix.equals(other.prefix())))
+                .findFirst().map(other -> "must have another kind and another prefix than " + other.kind());
+    }
+}

@@ -1,0 +1,93 @@
+package io.minos.checker.internal.workload.bank;
+
+import static io.minos.checker.registry.CheckDefinition.Trait.SIMULATED;
+import static io.minos.checker.registry.CheckDefinition.Trait.VIOLATED_BY_LOSS;
+
+import io.minos.checker.check.Guarantees;
+import io.minos.checker.history.Action;
+import io.minos.checker.history.F;
+import io.minos.checker.history.ObjectAction;
+import io.minos.checker.history.StoredValues;
+import io.minos.checker.internal.workload.ObjectWorkload;
+import io.minos.checker.internal.workload.WorkloadBounds;
+import io.minos.checker.registry.CheckDefinition;
+import io.minos.checker.registry.CheckDefinition.Need;
+import io.minos.checker.workload.OperationGenerator;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Transfers between accounts, and reads of all balances.
+ *
+ * @param balance of each new account
+ */
+public record BankWorkload(int share, int accounts, int balance, int maxTransfer, int operationsPerBank)
+        implements ObjectWorkload {
+    public BankWorkload {
+        WorkloadBounds.positive("share", share);
+        WorkloadBounds.txnKeys("accounts", accounts, 2);
+        WorkloadBounds.positive("balance", balance);
+        WorkloadBounds.positive("maxTransfer", maxTransfer);
+        WorkloadBounds.positive("operationsPerBank", operationsPerBank);
+    }
+
+    public BankWorkload() {
+        this(2, 5, 10, 5, 200);
+    }
+
+    @Override
+    public String prefix() {
+        return "b/";
+    }
+
+    @Override
+    public List<String> asks() {
+        return List.of(F.OPEN_ACCOUNTS, F.TRANSFER, F.BALANCES);
+    }
+
+    @Override
+    public OperationGenerator objects() {
+        return BankGenerator.of(prefix(), accounts, balance, maxTransfer, operationsPerBank);
+    }
+
+    @Override
+    public List<Action.Micro> firstRequest(ObjectAction operation) {
+        return operation instanceof ObjectAction.OpenAccounts open
+                ? open.keys().stream().map(key -> write(key, open.balance(), 0)).toList()
+                : ObjectWorkload.super.firstRequest(operation);
+    }
+
+    /** Returns nothing for a transfer that would overdraw its account. */
+    @Override
+    public List<Action.Micro> changes(ObjectAction operation, Function<String, @Nullable String> values, long tag) {
+        if (!(operation instanceof ObjectAction.Transfer transfer)) return List.of();
+        long from = StoredValues.number(values.apply(transfer.from())) - transfer.amount();
+        long to = StoredValues.number(values.apply(transfer.to())) + transfer.amount();
+        return from < 0 ? List.of() : List.of(write(transfer.from(), from, tag), write(transfer.to(), to, tag));
+    }
+
+    private static Action.Micro write(String account, long amount, long tag) {
+        return new Action.Micro.Write(account, StoredValues.ofNumber(amount, tag));
+    }
+
+    @Override
+    public List<CheckDefinition> checks() {
+        return List.of(CheckDefinition.of(new BankCheck(), VIOLATED_BY_LOSS, SIMULATED).judging(F.TRANSFER)
+                .needing(Need.NO_LOST_UPDATES));
+    }
+
+    @Override
+    public Optional<String> whyUnjudged(Guarantees guarantees, Collection<String> notJudged,
+            Predicate<String> supports) {
+        return checks().get(0).unmetNeed(guarantees);
+    }
+
+    @Override
+    public Draw huntDraw() {
+        return new Draw(12, 0.06, dice -> new BankWorkload(3, dice.between(3, 8), 10, 5, 200));
+    }
+}

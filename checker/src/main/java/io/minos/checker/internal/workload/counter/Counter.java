@@ -1,0 +1,75 @@
+package io.minos.checker.internal.workload.counter;
+
+import io.minos.checker.check.Ruling;
+import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.workload.Promise;
+import io.minos.checker.interop.FinalReadSelection;
+import io.minos.checker.interop.Recording;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.LongBinaryOperator;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A read is at least what had certainly been added before it began, and at most what may have been by its end; what was subtracted the
+ * other way round.
+ */
+public final class Counter implements Promise {
+    private final List<Addition> additions;
+    private final List<Reading> readings;
+    private final FinalReadSelection finals;
+    /** Null if the history has one counter, without a name. */
+    private final @Nullable String key;
+
+    public Counter(Recording recording) {
+        finals = FinalReadSelection.of(recording, false);
+        key = recording.operations().isEmpty() ? null : recording.operations().get(0).key();
+        additions = Addition.of(recording);
+        readings = Reading.of(recording);
+    }
+
+    @Override
+    public String judge(Ruling ruling) {
+        LongBinaryOperator lowest = least();
+        Sums certainDown = Sums.of(additions, Addition::returned, -1);
+        Sums perhapsUp = Sums.of(additions, Addition::invoked, 1);
+        for (Reading read : readings) {
+            long least = lowest.applyAsLong(read.invoked(), read.returned());
+            long most = perhapsUp.before(read.returned()) + certainDown.before(read.invoked());
+            if (read.value() >= least && read.value() <= most) continue;
+            String possible = least == most ? "only " + least + " was possible" : least + " to " + most + " were possible";
+            ruling.anomaly("out-of-bounds", "#" + read.operation() + " read " + read.value() + (key == null ? "" : " in " + key)
+                    + ", where " + possible + ".", key, List.of(read.operation()), List.of());
+        }
+        finals.missing().forEach(ruling::doubt);
+        return Quantity.of(readings.size(), "read") + " of " + Quantity.of(additions.size(), "addition") + ", each within its bounds";
+    }
+
+    /** Returns the lowest value that the counter can have had between two events. */
+    public LongBinaryOperator least() {
+        Sums certainUp = Sums.of(additions, Addition::returned, 1);
+        Sums perhapsDown = Sums.of(additions, Addition::invoked, -1);
+        return (from, to) -> certainUp.before(from) + perhapsDown.before(to);
+    }
+
+    /** How much had been added by a moment, of one sign. */
+    record Sums(NavigableMap<Long, Long> byTime) {
+        static Sums of(List<Addition> additions, ToLongFunction<Addition> time, int sign) {
+            NavigableMap<Long, Long> sums = new TreeMap<>();
+            long sum = 0;
+            for (Addition addition : additions.stream().sorted(Comparator.comparingLong(time)).toList()) {
+                if (Long.signum(addition.amount()) == sign) sum = Math.addExact(sum, addition.amount());
+                sums.put(time.applyAsLong(addition), sum);
+            }
+            return new Sums(sums);
+        }
+
+        long before(long time) {
+            var last = byTime.lowerEntry(time);
+            return last == null ? 0 : last.getValue();
+        }
+    }
+}

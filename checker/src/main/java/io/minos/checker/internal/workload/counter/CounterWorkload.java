@@ -1,0 +1,60 @@
+package io.minos.checker.internal.workload.counter;
+
+import static io.minos.checker.registry.CheckDefinition.Trait.SIMULATED;
+import static io.minos.checker.registry.CheckDefinition.Trait.VIOLATED_BY_LOSS;
+
+import io.minos.checker.history.Action;
+import io.minos.checker.history.F;
+import io.minos.checker.history.ObjectAction;
+import io.minos.checker.history.StoredValues;
+import io.minos.checker.internal.workload.ObjectWorkload;
+import io.minos.checker.internal.workload.WorkloadBounds;
+import io.minos.checker.registry.CheckDefinition;
+import io.minos.checker.workload.OperationGenerator;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Additions to a counter, and reads of it. */
+public record CounterWorkload(int share, int operationsPerCounter) implements ObjectWorkload {
+    public CounterWorkload {
+        WorkloadBounds.positive("share", share);
+        WorkloadBounds.positive("operationsPerCounter", operationsPerCounter);
+    }
+
+    public CounterWorkload() {
+        this(2, 200);
+    }
+
+    @Override
+    public String prefix() {
+        return "n/";
+    }
+
+    @Override
+    public List<String> asks() {
+        return List.of(F.COUNTER_ADD, F.COUNTER_READ);
+    }
+
+    @Override
+    public OperationGenerator objects() {
+        return new CounterGenerator(prefix(), operationsPerCounter, 0);
+    }
+
+    @Override
+    public List<Action.Micro> changes(ObjectAction operation, Function<String, @Nullable String> values, long tag) {
+        ObjectAction.CounterAdd add = (ObjectAction.CounterAdd) operation;
+        long sum = StoredValues.number(values.apply(add.key())) + add.delta();
+        return List.of(new Action.Micro.Write(add.key(), StoredValues.ofNumber(sum, tag)));
+    }
+
+    @Override
+    public List<CheckDefinition> checks() {
+        return List.of(CheckDefinition.of(new CounterCheck(), VIOLATED_BY_LOSS, SIMULATED).judging(F.COUNTER_ADD));
+    }
+
+    @Override
+    public Draw huntDraw() {
+        return new Draw(14, 0.05, dice -> new CounterWorkload(3, 200));
+    }
+}

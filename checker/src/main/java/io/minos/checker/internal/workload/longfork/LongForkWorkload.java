@@ -1,0 +1,65 @@
+package io.minos.checker.internal.workload.longfork;
+
+import static io.minos.checker.registry.CheckDefinition.Trait.SIMULATED;
+import static io.minos.checker.registry.CheckDefinition.Trait.VIOLATED_BY_LOSS;
+
+import io.minos.checker.check.Guarantees;
+import io.minos.checker.history.F;
+import io.minos.checker.internal.workload.WorkloadBounds;
+import io.minos.checker.registry.CheckDefinition;
+import io.minos.checker.registry.CheckDefinition.Need;
+import io.minos.checker.workload.OperationGenerator;
+import io.minos.checker.workload.WorkloadDefinition;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Keys that are written once, and read in groups. */
+public record LongForkWorkload(int share, int keysPerGroup) implements WorkloadDefinition {
+    public LongForkWorkload {
+        WorkloadBounds.positive("share", share);
+        WorkloadBounds.txnKeys("keysPerGroup", keysPerGroup, 2);
+    }
+
+    public LongForkWorkload() {
+        this(2, 3);
+    }
+
+    @Override
+    public String prefix() {
+        return "f/";
+    }
+
+    @Override
+    public List<String> asks() {
+        return List.of(F.TXN);
+    }
+
+    @Override
+    public OperationGenerator generator(Predicate<String> supports) {
+        return new LongForkGenerator(prefix(), keysPerGroup, 0);
+    }
+
+    @Override
+    public KeyModel keyModel() {
+        return KeyModel.TRANSACTIONS;
+    }
+
+    @Override
+    public List<CheckDefinition> checks() {
+        return List.of(CheckDefinition.of(new LongForkCheck(), VIOLATED_BY_LOSS, SIMULATED).judging(kind())
+                .needing(Need.SNAPSHOTS));
+    }
+
+    @Override
+    public Optional<String> whyUnjudged(Guarantees guarantees, Collection<String> notJudged,
+            Predicate<String> supports) {
+        return checks().get(0).unmetNeed(guarantees);
+    }
+
+    @Override
+    public Draw huntDraw() {
+        return new Draw(15, 0.05, dice -> new LongForkWorkload(3, dice.between(2, 4)));
+    }
+}

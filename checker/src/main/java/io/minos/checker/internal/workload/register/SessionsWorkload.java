@@ -1,0 +1,49 @@
+package io.minos.checker.internal.workload.register;
+
+import io.minos.checker.history.F;
+import io.minos.checker.internal.workload.ClientWorkload;
+import io.minos.checker.internal.workload.WorkloadBounds;
+import java.util.List;
+
+/**
+ * Clients that go from node to node with every operation. Each writes a key of its own, reads it elsewhere, and reads
+ * it at revisions that it has observed and around the last compaction.
+ *
+ * @param clients besides those of the load
+ * @param rate operations a second of each
+ */
+public record SessionsWorkload(int clients, int rate) implements ClientWorkload {
+    public SessionsWorkload {
+        WorkloadBounds.positive("clients", clients);
+        WorkloadBounds.positive("rate", rate);
+    }
+
+    public SessionsWorkload() {
+        this(3, 10);
+    }
+
+    @Override
+    public String prefix() {
+        return "c/";
+    }
+
+    @Override
+    public List<String> asks() {
+        return List.of(F.READ, F.WRITE, F.DELETE, F.READ_AT);
+    }
+
+    @Override
+    public KeyModel keyModel() {
+        return KeyModel.REGISTERS;
+    }
+
+    @Override
+    public Draw huntDraw() {
+        return new Draw(17, 0.35, dice -> new SessionsWorkload(dice.between(2, 4), dice.pick(List.of(10, 20))));
+    }
+
+    @Override
+    public Draw simulationDraw() {
+        return new Draw(0.4, dice -> new SessionsWorkload(dice.between(1, 3), dice.between(2, 10)));
+    }
+}

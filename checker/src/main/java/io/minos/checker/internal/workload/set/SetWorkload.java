@@ -1,0 +1,68 @@
+package io.minos.checker.internal.workload.set;
+
+import static io.minos.checker.registry.CheckDefinition.Trait.PER_PERIOD;
+import static io.minos.checker.registry.CheckDefinition.Trait.SIMULATED;
+import static io.minos.checker.registry.CheckDefinition.Trait.VIOLATED_BY_LOSS;
+
+import io.minos.checker.history.F;
+import io.minos.checker.internal.workload.WorkloadBounds;
+import io.minos.checker.registry.CheckDefinition;
+import io.minos.checker.registry.CheckDefinition.Need;
+import io.minos.checker.workload.OperationGenerator;
+import io.minos.checker.workload.WorkloadDefinition;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Additions to sets, and reads of their elements. */
+public record SetWorkload(int share, int elementsPerSet) implements WorkloadDefinition {
+    public SetWorkload {
+        WorkloadBounds.positive("share", share);
+        WorkloadBounds.positive("elementsPerSet", elementsPerSet);
+    }
+
+    public SetWorkload() {
+        this(2, 300);
+    }
+
+    @Override
+    public String prefix() {
+        return "s/";
+    }
+
+    @Override
+    public List<String> asks() {
+        return List.of(F.ADD, F.MEMBERS);
+    }
+
+    @Override
+    public OperationGenerator generator(Predicate<String> supports) {
+        return new SetGenerator(prefix(), elementsPerSet, 0);
+    }
+
+    @Override
+    public KeyModel keyModel() {
+        return KeyModel.SETS;
+    }
+
+    @Override
+    public List<CheckDefinition> checks() {
+        return List.of(CheckDefinition.of(new SetCheck(), VIOLATED_BY_LOSS, PER_PERIOD, SIMULATED).judging(F.ADD)
+                .needing(Need.LINEARIZABLE));
+    }
+
+    @Override
+    public Set<Trait> traits() {
+        return Set.of(Trait.PLAIN_KEYS);
+    }
+
+    @Override
+    public Draw huntDraw() {
+        return new Draw(3, 0.35, dice -> new SetWorkload(dice.between(1, 3), (int) dice.scaled(50, 300)));
+    }
+
+    @Override
+    public Draw simulationDraw() {
+        return new Draw(0.5, dice -> new SetWorkload(dice.between(1, 3), (int) dice.scaled(30, 300)));
+    }
+}

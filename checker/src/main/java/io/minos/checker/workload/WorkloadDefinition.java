@@ -1,0 +1,176 @@
+package io.minos.checker.workload;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.check.Guarantees;
+import io.minos.checker.registry.CheckDefinition;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * A workload: what clients do, how that is judged, and how it is drawn and shrunk.
+ *
+ * <p>Implement it with a public record. Its components are the parameters, by the same names in a scenario file, and
+ * each is an {@code int}, a {@code boolean} or a {@link Duration}. Its constructor without arguments has their
+ * defaults. Name the record in {@code META-INF/services/io.minos.checker.workload.WorkloadDefinition}. All methods are
+ * pure.
+ */
+public interface WorkloadDefinition {
+    /** What the general checks take the keys under a workload's prefix for. */
+    enum KeyModel {
+        /** Each key is read and changed by itself. */
+        REGISTERS,
+        /** Each key is an element of a set, and is written once. */
+        SETS,
+        /** Transactions read and change the keys, and write no value twice. */
+        TRANSACTIONS,
+        /** None of these, so the keys need a check of their own. */
+        OTHER
+    }
+
+    /** What a run or a hunt has to allow for. */
+    enum Trait {
+        /** Its checks end UNKNOWN unless many operations succeed, so a hunt keeps it out of light loads. */
+        NEEDS_MANY_OPERATIONS,
+        /** Its keys expire, so a hunt may time faults by the ends of leases. */
+        EXPIRING_KEYS,
+        /** Its values are large, so a hunt lowers the rate. */
+        LARGE_VALUES,
+        /** Deletions of single keys remove all that it leaves behind, so it can run in segments on any store. */
+        PLAIN_KEYS
+    }
+
+    /**
+     * How a seed draws the workload.
+     *
+     * @param rank the place in which a hunt draws it. A new workload has none and is drawn last, so that seeds keep
+     *     their other workloads.
+     * @param chance with which a scenario has it
+     */
+    record Draw(int rank, double chance, Function<Choices, WorkloadDefinition> parameters) {
+        public static final int UNRANKED = Integer.MAX_VALUE;
+
+        public Draw(double chance, Function<Choices, WorkloadDefinition> parameters) {
+            this(UNRANKED, chance, parameters);
+        }
+    }
+
+    /**
+     * What the plan knows of a run.
+     *
+     * @param supports whether the store supports the operations of a name
+     * @param existingCluster whether somebody else has started the cluster
+     * @param faultsChangeMembers whether a fault changes or counts the members
+     */
+    record Conditions(Predicate<String> supports, boolean existingCluster, boolean faultsChangeMembers) {}
+
+    /** Returns its name in scenario files: that of its record without "Workload", in small letters with hyphens. */
+    default String kind() {
+        return getClass().getSimpleName().replace("Workload", "").replaceAll("(?<=.)(?=[A-Z])", "-")
+                .toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns how much of the load it is, relative to the others. A component {@code share} implements this. */
+    int share();
+
+    /** Returns the prefix of all keys that it writes, which ends with a slash and which no other workload has. */
+    String prefix();
+
+    /** Returns the generator for a store that supports these operations. */
+    OperationGenerator generator(Predicate<String> supports);
+
+    /**
+     * Returns the operations that it needs of a store, by their names in the history. Others that it generates, such
+     * as a register's deletes, are not sent to a store that does not support them.
+     */
+    List<String> asks();
+
+    /** Returns the operations that keep it from running on a store which supports these; none if it can run. */
+    default List<String> missing(Predicate<String> supports) {
+        return asks().stream().filter(supports.negate()).toList();
+    }
+
+    /** Returns what it needs and lacks among the workloads of a run, such as "the workload register". */
+    default Optional<String> missingAmong(List<WorkloadDefinition> running) {
+        return Optional.empty();
+    }
+
+    /** Returns the workload without the requests that these conditions rule out. */
+    default WorkloadDefinition fittedTo(Conditions conditions) {
+        return this;
+    }
+
+    /** Returns a sentence for the plan if the reader should know what {@link #fittedTo} has taken away. */
+    default Optional<String> differenceTo(WorkloadDefinition fitted) {
+        return Optional.empty();
+    }
+
+    /** Returns its own checks. They judge any history that concerns them, so they do not depend on the parameters. */
+    default List<CheckDefinition> checks() {
+        return List.of();
+    }
+
+    default KeyModel keyModel() {
+        return KeyModel.OTHER;
+    }
+
+    /**
+     * Returns why nothing would judge what it is for, so that the plan skips it.
+     *
+     * @param notJudged the checks that the store or the cluster has no basis for
+     */
+    default Optional<String> whyUnjudged(Guarantees guarantees, Collection<String> notJudged,
+            Predicate<String> supports) {
+        return Optional.empty();
+    }
+
+    /** Puts the parameters that its checks need into the history's first event. */
+    default void describeIn(ObjectNode run) {}
+
+    default Set<Trait> traits() {
+        return Set.of();
+    }
+
+    /** Returns whether the workload {@code watch} can follow its keys. */
+    default boolean isWatchable() {
+        return !prefix().isEmpty();
+    }
+
+    /** Returns the time to live of the leases that it asks for; zero if it asks for none. */
+    default Duration leases() {
+        return Duration.ZERO;
+    }
+
+    /** Returns how many clients it keeps waiting, which send nothing meanwhile. */
+    default int waitingClients() {
+        return 0;
+    }
+
+    /** Returns how a hunt draws it; by default into one scenario of ten, with its default parameters. */
+    default Draw huntDraw() {
+        return new Draw(0.1, dice -> this);
+    }
+
+    /** Returns how a seed of the simulator draws it; by default never. */
+    default Draw simulationDraw() {
+        return new Draw(0, dice -> this);
+    }
+
+    /** Returns the same with less to do, for the shrinker; itself if it is as small as it gets. */
+    default WorkloadDefinition smaller() {
+        return this;
+    }
+
+    /**
+     * Returns the parameters that a scenario file gets only where they differ from their defaults. A parameter that is
+     * added to a released workload belongs here, because policies pin the digest of the written scenario.
+     */
+    default List<String> omittedAtDefault() {
+        return List.of();
+    }
+}

@@ -1,0 +1,21 @@
+package io.minos.scenarios.generator;
+
+import java.util.random.RandomGenerator;
+
+/**
+ * Its components hold only the state at the start. The generators that it returns have the later states.
+ *
+ * @deprecated use {@link io.minos.scenarios.scenario.Workload.Operating#generator}
+ */
+@Deprecated
+public record LongForkGenerator(String prefix, int keysPerGroup, long written) implements Generator {
+    private Generator moved() {
+        return Generator.of(new io.minos.checker.internal.workload.longfork.LongForkGenerator(
+                prefix, keysPerGroup, written));
+    }
+
+    @Override
+    public Step next(RandomGenerator random) {
+        return moved().next(random);
+    }
+}
