@@ -49,8 +49,9 @@ record MadeUpCheckout(Path home) {
         }
         Files.writeString(home.resolve("pom.xml"), POM);
         Files.writeString(home.resolve("version"), "1");
-        Files.createDirectory(home.resolve(".ci"));
-        for (String file : List.of(".ci/reports.py", ".ci/expected-skips.txt")) {
+        Files.createDirectories(home.resolve(".ci/launcher"));
+        for (String file : List.of(".ci/reports.py", ".ci/expected-skips.txt", ".ci/launcher/build.sh",
+                ".ci/launcher/package.sh", ".ci/launcher/test.sh", ".ci/launcher/test-programs.sh")) {
             Files.copy(Path.of("..", file), home.resolve(file));
         }
         return programs(home);

@@ -5,13 +5,20 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.scenarios.process.Question;
 import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ScriptLintTest {
     private static final Path TOOLS = Manual.ROOT.resolve("target/python/bin");
     private static final Set<String> NOT_SOURCES = Set.of("target", "runs", ".git", "node_modules");
+    private static final Pattern SHELL = Pattern.compile("#!.*[/ ](ba|da)?sh\\b|# shellcheck shell=");
     /** These are older than the lint. The list only shrinks. */
     private static final Set<String> OLDER = Set.of("examples/http-store/adapter.py", "examples/http-store/store.py",
             "examples/record/record.py", "node/server/src/test/python/etcd3_smoke.py",
@@ -70,11 +78,25 @@ class ScriptLintTest {
         }
     }
 
+    /** The launcher's parts share its variables, so they are checked as it reads them. */
     @Test
     void shell_scripts_pass_shellcheck() {
         StoreRuns.assumeInstalled("shellcheck");
+        Map<Boolean, List<String>> scripts = sources("").stream().filter(file -> !file.startsWith(".ci/launcher/"))
+                .filter(file -> file.endsWith(".sh") || namesItsShell(file))
+                .collect(Collectors.partitioningBy(ScriptLintTest::namesItsShell));
 
-        run(Manual.ROOT, List.of(".ci/run", ".ci/action/step", "scenarios/distribution/setup"), "shellcheck");
+        assertThat(scripts.get(true)).contains("minos", ".ci/run", "scenarios/distribution/assemble");
+        run(Manual.ROOT, scripts.get(true), "shellcheck", "--external-sources", "--check-sourced");
+        run(Manual.ROOT, scripts.get(false), "shellcheck", "--shell=sh");
+    }
+
+    private static boolean namesItsShell(String file) {
+        try (InputStream in = Files.newInputStream(Manual.ROOT.resolve(file))) {
+            return SHELL.matcher(new String(in.readNBytes(80), StandardCharsets.ISO_8859_1)).lookingAt();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Test

@@ -1,0 +1,169 @@
+# shellcheck shell=bash
+# Builds a checkout when its sources have changed. `minos` reads this file into its own shell, as it does its neighbours.
+
+checkout_usage() {
+  cat <<'EOF'
+Usage: ./minos build
+       ./minos test [--all [--strict] | MAVEN ARGS]
+       ./minos package [MAVEN ARGS]
+       ./minos install [MAVEN ARGS]
+
+build:   builds what changed; every command does, when needed.
+test:    builds, and runs the tests that need only a JDK and Maven: at most 10 minutes on two cores.
+         It ends with the slowest classes and the tests that were skipped.
+         --all adds other stores, the browser, the tutorial, packaging, long tests and the lint, and installs
+         what they need (with apt-get as root, else it says what): at most 30 minutes.
+         --strict fails if a test was skipped that .ci/expected-skips.txt does not list.
+package: makes minos-VERSION.tar.gz and a .deb, in scenarios/distribution/target. They need Java and nothing else.
+install: puts the jars into the local Maven repository, with sources and Javadoc. Their groupId is io.minos.
+
+Examples:
+  ./minos test
+  ./minos test -pl checker -am -Dtest=ChecksTest -Dsurefire.failIfNoSpecifiedTests=false
+EOF
+}
+
+is_root() { [ "$(id -u)" = 0 ]; }
+
+# install PACKAGE...: with apt-get when we are root; false, with a word on what to do, otherwise
+install() {
+  if ! command -v apt-get >/dev/null; then say "please install: $*"; return 1; fi
+  if ! is_root; then say "please install: sudo apt-get install $*"; return 1; fi
+  say "installing $*"
+  local guard=/usr/sbin/policy-rc.d made=
+  # packages of servers must not start a service on this machine
+  if [ ! -e $guard ]; then printf '#!/bin/sh\nexit 101\n' >$guard && chmod +x $guard && made=1; fi
+  local rc=0
+  { apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$@"; } >"$state/apt.log" 2>&1 || rc=$?
+  if [ -n "$made" ]; then rm -f $guard; fi
+  [ $rc = 0 ] || say "apt-get failed, see $state/apt.log"
+  return $rc
+}
+
+java_major() { "$1" -XshowSettings:properties -version 2>&1 | sed -n 's/^ *java.specification.version = //p'; }
+
+ensure_build_tools() {
+  local java; java=$(java_command)
+  if [ -z "$java" ] || ! { [ -x "${java%java}javac" ] || command -v javac >/dev/null; } || [ "$(java_major "$java")" -lt 17 ]; then
+    install openjdk-17-jdk-headless || fail "a JDK 17 or newer is needed"
+  fi
+  command -v mvn >/dev/null || install maven || fail "Maven 3.8 or newer is needed"
+  # Java takes the home from the password file, where the user of a container often has none.
+  if [ -w "${HOME:-}" ] && [ ! -w "$(getent passwd "$UID" 2>/dev/null | cut -d: -f6)" ]; then
+    export MAVEN_OPTS="-Duser.home=$HOME ${MAVEN_OPTS:-}"
+  fi
+}
+
+# What a build is made of.
+inputs() (
+  cd "$home"
+  shopt -s nullglob
+  find pom.xml ./*/pom.xml ./*/src/main {node,scenarios}/*/{pom.xml,src/main} minos .ci/launcher/build.sh \
+    \( -path 'scenarios/distribution/*' -o -path 'scenarios/junit/*' \) -prune -o -type f "$@"
+)
+# Names, sizes and times: quick, and others after a clone, a copy or a cache even where nothing changed.
+# Only GNU's find prints them; elsewhere the contents are read every time.
+listing() { { inputs -printf '%p %s %T@\n' 2>/dev/null || contents; } | LC_ALL=C sort | "$(sha1)"; }
+contents() { inputs -print0 | LC_ALL=C sort -z | (cd "$home" && xargs -0 "$(sha1)"); }
+
+is_built() {
+  [ -s "$state/built" ] && [ ! -e "$state/unfinished" ] && [ -f "$home/node/server/target/node-$version.jar" ] && [ -f "$home/scenarios/target/scenarios-$version.jar" ] || return 1
+  local now; now=$(listing)
+  [ "$now" != "$(cat "$state/listing" 2>/dev/null)" ] || return 0
+  contents 2>/dev/null | cmp -s - "$state/built" || return 1
+  keep listing "$now" 2>/dev/null || true   # where nothing can be written, the contents are compared every time
+}
+
+# keep NAME TEXT: a stamp, whole or not at all
+keep() {
+  if printf '%s\n' "$2" >"$state/$1.$$" && mv -f "$state/$1.$$" "$state/$1"; then return; fi
+  rm -f "$state/$1.$$"
+  return 1
+}
+
+# forget CONTENTS: takes away what Maven would keep. It compiles what is newer than its classes, and a changed file that comes out
+# of a cache or an archive may be older; and beside a library's new version it leaves the old one, which may come first.
+forget() {
+  { cat "$state/built" 2>/dev/null || true; } | { cat; printf '%s\n' "$1"; } | LC_ALL=C sort | uniq -u | sed -n 's/^[0-9a-f]*  //p' | while read -r file; do
+    case $file in
+      */src/main/*) rm -rf "$home/${file%%/src/main/*}/target/classes" ;;
+      *pom.xml) rm -rf "$home"/*/target/lib "$home"/node/*/target/lib ;;
+    esac
+  done
+}
+
+# archive node|scenarios: the class-data archive of a checkout
+archive() {
+  is_linux || return 0   # it takes a run
+  local making=$state/warm-up
+  rm -rf "$making" "$state/$1.jsa"
+  mkdir "$making"
+  recording "$1" "$making"
+  # whatever the exit code: on a busy machine a short run may well be UNKNOWN
+  attend timeout 120 "${jvm[@]}" >"$state/$1.archive.log" 2>&1 </dev/null
+  [ -z "$signal" ] || fail "ended by SIG$signal"
+  mv "$making/$1.jsa" "$state" 2>/dev/null || say "no class-data archive for $1 (see target/$1.archive.log): it will start more slowly"
+  rm -rf "$making"
+}
+
+run_maven() {
+  cd "$home"
+  # A build ends before Java's optimising compiler pays.
+  attend env MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" mvn -B "$@"
+  cd "$OLDPWD"
+}
+
+# maven ARGS...: on this checkout
+maven() {
+  ensure_build_tools
+  run_maven "$@"
+  check_maven
+}
+
+check_maven() {
+  [ -z "$signal" ] || fail "ended by SIG$signal while Maven was at work"
+  [ "$ended" = 0 ] || fail "a test or the build failed; see Maven's output above"
+}
+
+# show_progress LOG: a line for each module that Maven begins to build, until the launcher ends it
+show_progress() {
+  local shown='' now
+  while sleep 1 >/dev/null 2>&1 && kill -0 $$ 2>/dev/null; do
+    now=$(sed -n 's/^\[INFO\] Building \([^ ]*\) .*\[\([0-9]*\)\/\([0-9]*\)\]$/module \2 of \3: \1/p' "$1" | tail -n 1)
+    [ "$now" = "$shown" ] || say "$now"
+    shown=$now
+  done
+}
+
+# quiet_maven ARGS...: shows progress in place of Maven's output, and its errors if it fails
+quiet_maven() {
+  local log=$state/maven.log progress
+  ensure_build_tools
+  : >"$log"
+  show_progress "$log" </dev/null >/dev/null &
+  progress=$!
+  run_maven -ntp "$@" >>"$log" 2>&1
+  kill "$progress" 2>/dev/null || true
+  [ "$ended" = 0 ] || grep -vE '^\[(INFO|WARNING)\]' "$log" >&2 || true
+  check_maven
+}
+
+build() {
+  local why; why=$({ mkdir -p "$state" && : >>"$state/lock"; } 2>&1) ||
+    fail "this checkout must be built, and nothing can be written to $state (${why##*: }): change that, or copy the checkout to where you may write"
+  exec 9>"$state/lock"
+  if command -v flock >/dev/null; then attend flock 9; fi
+  if ! is_built; then
+    say "building (once; a few minutes the first time)"
+    local what when; what=$(contents) when=$(listing)   # of the start: what changes meanwhile is built next time
+    : >"$state/unfinished"   # who takes a change back after a build that failed has no classes from before it
+    forget "$what"
+    quiet_maven -T2 -DskipTests -pl scenarios,node/server -am package 9>&-
+    archive node
+    keep listing "$when"
+    keep built "$what"
+    rm -f "$state/unfinished"
+    MINOS_BUILT=1 archive scenarios
+  fi
+  exec 9>&-
+}

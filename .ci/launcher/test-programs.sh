@@ -1,0 +1,83 @@
+# shellcheck shell=bash
+# Installs the programs that `./minos test --all` compares with.
+
+# what some tests want to stand beside; without it they are skipped, and say so
+install_test_peers() {
+  local missing=()
+  command -v etcd >/dev/null || missing+=(etcd-server)
+  command -v etcdctl >/dev/null || missing+=(etcd-client)
+  command -v curl >/dev/null || missing+=(curl)
+  command -v redis-server >/dev/null || missing+=(redis-server)
+  [ -e /usr/share/java/zookeeper.jar ] || missing+=(zookeeper)
+  /usr/bin/python3 -c 'import etcd3gw' 2>/dev/null || missing+=(python3-etcd3gw)
+  /usr/bin/python3 -c 'import etcd3' 2>/dev/null || missing+=(python3-etcd3)
+  # what some faults need
+  command -v strace >/dev/null || missing+=(strace)
+  command -v perl >/dev/null || missing+=(perl-base)
+  command -v busybox >/dev/null || missing+=(busybox)
+  { command -v xfs_io || [ -x /usr/sbin/xfs_io ]; } >/dev/null || missing+=(xfsprogs)
+  { command -v nft || [ -x /usr/sbin/nft ]; } >/dev/null || missing+=(nftables)
+  { command -v tc || [ -x /usr/sbin/tc ]; } >/dev/null || missing+=(iproute2)
+  { command -v dnsmasq || [ -x /usr/sbin/dnsmasq ]; } >/dev/null || missing+=(dnsmasq-base)
+  { command -v sshd || [ -x /usr/sbin/sshd ]; } >/dev/null || missing+=(openssh-server)
+  # for npm's etcd3, and the lint of the reports' scripts
+  command -v node >/dev/null || missing+=(nodejs)
+  command -v npm >/dev/null || missing+=(npm)
+  # for the lint of Python, Go and Perl
+  command -v perlcritic >/dev/null || missing+=(libperl-critic-perl)
+  python3 -c 'import ensurepip' 2>/dev/null || missing+=(python3-venv)
+  command -v go >/dev/null || missing+=(golang-go)
+  [ ${#missing[@]} = 0 ] || install "${missing[@]}" || say "tests against the real etcd, and with clients and faults that are missing, are skipped"
+  # by itself: not every distribution has a package of this name
+  command -v chromium >/dev/null || command -v chromium-browser >/dev/null || command -v google-chrome >/dev/null ||
+    install chromium || say "the tests of the pages in a browser are skipped"
+}
+
+# install_npm MODULE WHAT: the packages of a module's src/test/javascript, into its target/npm and nowhere else
+install_npm() {
+  local there="$home/$1/target/npm" wanted="$home/$1/src/test/javascript"
+  if ! command -v node >/dev/null || ! command -v npm >/dev/null; then say "no node or no npm: $2 is skipped"; return; fi
+  if [ -d "$there/node_modules" ] && cmp -s "$there/package-lock.json" "$wanted/package-lock.json"; then return; fi
+  say "installing npm's packages in $1/target/npm"
+  mkdir -p "$there"
+  cp "$wanted/package.json" "$wanted/package-lock.json" "$there"
+  (cd "$there" && npm ci --ignore-scripts --no-audit --no-fund) >"$state/npm.log" 2>&1 || { rm -rf "$there"; say "npm failed, see $state/npm.log: $2 is skipped"; }
+}
+
+# install_pip: ruff, mypy and what the examples import, into target/python and nowhere else
+install_pip() {
+  local there="$state/python" wanted="$home/scenarios/src/test/python/requirements.txt"
+  if cmp -s "$there/requirements.txt" "$wanted"; then return; fi
+  say "installing pip's packages in target/python"
+  { python3 -m venv "$there" && "$there/bin/pip" install --no-compile -r "$wanted" && cp "$wanted" "$there"; } >"$state/pip.log" 2>&1 ||
+    { rm -rf "$there"; say "pip failed, see $state/pip.log: the lint of Python is skipped"; }
+}
+
+# install_stores: the stores and tools that Debian lacks or has only in old versions, into target/stores and nowhere else
+install_stores() {
+  local there="$state/stores" program
+  mkdir -p "$there/bin"
+  if ! command -v kube-apiserver >/dev/null || ! command -v valkey-server >/dev/null; then
+    say "installing kube-apiserver and Valkey from conda-forge in target/stores"
+    if micromamba create -y -q -p "$there/conda" --override-channels -c conda-forge kubernetes-server=1.34 valkey-server >"$state/conda.log" 2>&1; then
+      for program in kube-apiserver valkey-server; do ln -sf "../conda/bin/$program" "$there/bin"; done
+    else
+      say "micromamba is missing or failed, see $state/conda.log: the runs on Kubernetes and Valkey are skipped"
+    fi
+  fi
+  if ! command -v gradle >/dev/null || ! command -v actionlint >/dev/null || ! command -v shellcheck >/dev/null; then
+    say "installing Gradle, actionlint and ShellCheck from conda-forge in target/stores"
+    # Gradle comes without its dependencies, which are a second JDK.
+    if { micromamba create -y -q -p "$there/linters" --override-channels -c conda-forge actionlint shellcheck &&
+      micromamba create -y -q -p "$there/gradle" --override-channels -c conda-forge --no-deps gradle=9; } >"$state/tools.log" 2>&1; then
+      ln -sf ../linters/bin/{actionlint,shellcheck} ../gradle/bin/gradle "$there/bin"
+    else
+      say "micromamba is missing or failed, see $state/tools.log: the Gradle example and the lint of CI's files are skipped"
+    fi
+  fi
+  if ! nats-server --version 2>/dev/null | grep -qE 'v2\.(1[1-9]|[2-9][0-9])\.'; then
+    say "installing NATS in target/stores"
+    GOBIN="$there/bin" go install github.com/nats-io/nats-server/v2@v2.15.3 >"$state/nats.log" 2>&1 ||
+      say "go is too old or failed, see $state/nats.log: the runs on NATS are skipped"
+  fi
+}
