@@ -1,7 +1,7 @@
 package io.minos.checker.check;
 
 import io.minos.checker.history.History;
-import io.minos.checker.internal.logs.NodeLogs;
+import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
@@ -22,7 +22,8 @@ public record FailedStart(Check logs) implements Check {
     public CheckResult check(History history, Budget budget) {
         CheckResult seen = logs.check(history, budget);
         boolean panicked = seen.anomalies().stream().anyMatch(anomaly -> anomaly.kind().equals("panic")
-                || anomaly.summary().contains(NodeLogs.REFERENCE_PANIC));
+                || StoreProfile.of(history).logs().crashes().stream()
+                        .anyMatch(crash -> crash.evenAtStart() && crash.message().isSurelyIn(anomaly.summary())));
         boolean portTaken = seen.anomalies().stream().anyMatch(anomaly -> anomaly.summary().toLowerCase(Locale.ROOT).contains("address already in use"));
         if (panicked && !portTaken) {
             return new CheckResult(seen.check(), seen.promise(), Verdict.INVALID, "A node panicked while the cluster started. " + seen.reason(),

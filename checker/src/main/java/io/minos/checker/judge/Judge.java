@@ -15,6 +15,7 @@ import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.etcd.api.HeldBackRequests;
 import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.events.RecordedFault;
+import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.known.Circumstances;
 import io.minos.checker.known.KnownBugs;
 import io.minos.checker.linear.Budget;
@@ -147,7 +148,8 @@ public final class Judge {
         }
         // Reports begin with the first violation, which is to be the cause and not what a probe saw of it afterwards.
         counted.sort(Comparator.comparing(result -> !result.anomalies().isEmpty() && result.anomalies().get(0).onProbeKey()));
-        List<CheckResult> results = known(history).namedIn(Preludes.addedTo(counted, history, logs), new Circumstances(() -> history, logs));
+        List<CheckResult> results = counted.stream().allMatch(result -> result.anomalies().isEmpty()) ? counted
+                : known(history).namedIn(Preludes.addedTo(counted, history, logs), new Circumstances(() -> history, logs));
         Verdict verdict = results.stream().map(CheckResult::verdict).reduce(Verdict.VALID, Verdict::and);
         boolean nothing = results.isEmpty() || history.operations().isEmpty();
         if (nothing) verdict = verdict.and(Verdict.UNKNOWN);
@@ -205,7 +207,7 @@ public final class Judge {
     private static KnownBugs known(History history) {
         List<String> versions = new ArrayList<>(List.of(history.run().path("targetVersion").asText()));
         history.run().path("upgradedTo").forEach(version -> versions.add(version.asText()));
-        return KnownBugs.of(history.run().path("target").asText(), versions);
+        return KnownBugs.among(StoreProfile.of(history).knownBugs(history.run().path("target").asText()), versions);
     }
 
     private static String at(Throwable e) {
@@ -227,6 +229,7 @@ public final class Judge {
     private static Map<String, Object> run(History history, List<String> excused) {
         if (!history.run().isObject()) return Map.of();
         Map<String, Object> run = JSON.convertValue(history.run(), new TypeReference<Map<String, Object>>() {});
+        run.remove(StoreProfile.FIELD);
         history.notes(F.RATE).stream().findFirst().map(Event::value).ifPresent(rate -> run.put(RATE_REACHED, rate.path("reached").asDouble()));
         List<String> weaknesses = Guarantees.of(history).weaknesses();
         if (!weaknesses.isEmpty()) run.put(WEAKER_PROMISES, String.join("; ", weaknesses));

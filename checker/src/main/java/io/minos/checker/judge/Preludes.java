@@ -5,14 +5,17 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Sorted;
-import io.minos.checker.logs.LogClock;
+import io.minos.checker.internal.logs.LogSearch;
+import io.minos.checker.internal.profile.LineKind;
+import io.minos.checker.internal.profile.LogFormat;
+import io.minos.checker.internal.profile.LogPattern;
+import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Impossible;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Prelude;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -24,7 +27,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Gives each anomaly its {@link Prelude}, from the history's notes and the nodes' logs. */
@@ -42,10 +44,6 @@ final class Preludes {
 
     private record Happening(Sort sort, Prelude.Entry entry) {}
 
-    /** The words of the reference node, etcd with either logger, ZooKeeper and Redis. */
-    private static final Pattern INSTALLED = Pattern.compile("received a snapshot at index|\"applied snapshot\""
-            + "|finished applying incoming snapshot|Getting a snapshot from leader|REPLICA sync: Finished with success");
-    private static final Pattern SAVED = Pattern.compile("saved (a )?snapshot|Snapshotting: ");
     private static final int FAULTS_SHOWN = 3;
     /** More are shown if they came between the anomaly's first operation and its last. */
     private static final int FAULTS_SHOWN_MAX = 8;
@@ -86,24 +84,16 @@ final class Preludes {
     }
 
     private void log(String node, Supplier<Stream<String>> log) {
-        LogClock clock = LogClock.of(history, node);
-        boolean[] zoned = {false};
-        try (Stream<String> lines = log.get()) {
-            lines.forEach(line -> {
-                // The clock learns the time zone from the first timestamp; after that, few lines need one.
-                if (!zoned[0] || line.contains("napshot") || line.contains("REPLICA")) {
-                    clock.nanos(line).ifPresent(nanos -> {
-                        zoned[0] = true;
-                        if (INSTALLED.matcher(line).find()) {
-                            add(Sort.INSTALLED_SNAPSHOT, nanos, node + " installed a snapshot from the leader");
-                        } else if (SAVED.matcher(line).find()) {
-                            add(Sort.SAVED_SNAPSHOT, nanos, node + " saved a snapshot");
-                        }
-                    });
-                }
-            });
-        } catch (UncheckedIOException e) {
-            // The check node-logs reports a log that cannot be read; the anomalies stand without it.
+        LogFormat format = StoreProfile.of(history).logs();
+        List<LogPattern> installed = format.patterns(LineKind.SNAPSHOT_INSTALLED);
+        List<LogPattern> both = new ArrayList<>(installed);
+        both.addAll(format.patterns(LineKind.SNAPSHOT_SAVED));
+        for (LogSearch.Hit hit : LogSearch.hits(history, node, log, both)) {
+            if (installed.contains(hit.pattern())) {
+                add(Sort.INSTALLED_SNAPSHOT, hit.nanos(), node + " installed a snapshot from the leader");
+            } else {
+                add(Sort.SAVED_SNAPSHOT, hit.nanos(), node + " saved a snapshot");
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package io.minos.checker.known;
 
+import io.minos.checker.internal.profile.CircumstanceRule;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.Set;
  *
  * @param symptoms names of checks, or {@code check/what} for the anomalies of one shape or kind
  */
-record Corruption(Circumstance circumstance, Set<String> symptoms) {
+record Corruption(CircumstanceRule circumstance, Set<String> symptoms) {
     private static final String AUTH = "auth";
     /** The checks that judge keys, values and revisions. */
     private static final Set<String> CONSEQUENCES = Set.of("api", "linearizable-register", "linearizable-txn",
@@ -35,7 +36,6 @@ record Corruption(Circumstance circumstance, Set<String> symptoms) {
     }
 
     private boolean isSymptom(String check, Anomaly anomaly, Circumstances run) {
-        return (symptoms.contains(check) || symptoms.contains(check + "/" + KnownBugs.looks(anomaly)))
-                && run.precedesAtSameMember(circumstance, anomaly);
+        return KnownBugs.isAmong(symptoms, check, anomaly) && run.precedesAtSameMember(circumstance, anomaly);
     }
 }

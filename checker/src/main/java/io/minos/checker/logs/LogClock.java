@@ -3,6 +3,9 @@ package io.minos.checker.logs;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
+import io.minos.checker.internal.profile.LogFormat;
+import io.minos.checker.internal.profile.LogPattern;
+import io.minos.checker.internal.profile.StoreProfile;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -40,6 +43,7 @@ public final class LogClock {
 
     private final @Nullable Instant started;
     private final Duration firstStart;
+    private Optional<LogFormat.Timestamp> declared = Optional.empty();
     private @Nullable Duration zone;
     private Duration last;
 
@@ -53,12 +57,15 @@ public final class LogClock {
         this.last = firstStart;
     }
 
+    /** Returns the clock of a node's log, which also reads the timestamps that the store's profile describes. */
     public static LogClock of(History history, String node) {
         long firstStart = history.notes(F.NODE_STATE).stream()
                 .filter(note -> note.value() != null && note.value().path("node").asText().equals(node))
                 .mapToLong(Event::timeNanos).findFirst().orElse(0);
         try {
-            return new LogClock(Instant.parse(history.run().path("started").asText()), firstStart);
+            LogClock clock = new LogClock(Instant.parse(history.run().path("started").asText()), firstStart);
+            clock.declared = StoreProfile.of(history).logs().timestamp();
+            return clock;
         } catch (DateTimeException e) {
             return new LogClock(null, firstStart);
         }
@@ -70,14 +77,15 @@ public final class LogClock {
             return OptionalLong.empty();
         }
         try {
-            Optional<Duration> since = since(started, line.substring(0, Math.min(line.length(), STAMP_WITHIN)));
+            String head = line.substring(0, Math.min(line.length(), STAMP_WITHIN));
+            Optional<Duration> since = since(started, declared.flatMap(form -> form.asIso(head)).orElse(head));
             if (since.isEmpty()) {
                 return OptionalLong.empty();
             }
             long nanos = since.get().toNanos();
             last = since.get();
             return OptionalLong.of(nanos);
-        } catch (DateTimeException | ArithmeticException e) {
+        } catch (DateTimeException | ArithmeticException | LogPattern.TooSlow e) {
             return OptionalLong.empty(); // it only looks like a timestamp
         }
     }

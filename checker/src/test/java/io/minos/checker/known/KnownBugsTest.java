@@ -8,6 +8,8 @@ import io.minos.checker.history.Notation;
 import io.minos.checker.internal.lease.LeaseCheck;
 import io.minos.checker.internal.linear.LinearizableRegister;
 import io.minos.checker.internal.logs.NodeLogs;
+import io.minos.checker.internal.profile.BugDescription;
+import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.internal.watch.WatchCheck;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.linear.Budget;
@@ -224,7 +226,9 @@ class KnownBugsTest {
 
     @Test
     void the_page_about_its_store_has_a_row_for_each() throws IOException {
-        for (KnownBug bug : KnownBugs.all()) {
+        for (KnownBug bug : Stream.of("etcd", "zookeeper", "redis")
+                .flatMap(store -> StoreProfile.bundled(store).orElseThrow().knownBugs(store).stream())
+                .map(BugDescription::bug).toList()) {
             List<String> lines = Files.readAllLines(Path.of("..", "docs",
                     bug.link().contains("/etcd/") ? "etcd.md" : bug.link().contains("/redis/") ? "redis.md" : "zookeeper.md"));
             assertThat(lines).as(bug.name()).anyMatch(line -> line.startsWith("| [") && line.contains("(" + bug.link() + ") | " + bug.what() + " | " + String.join(", ", bug.mendedIn())));
@@ -237,7 +241,9 @@ class KnownBugsTest {
 
     private static KnownBug afterEveryCircumstance(String store, String version, CheckResult found) {
         History history = Notation.history(STARTED + "fault f1 power-cut n2 | node n2 exited");
-        var run = new Circumstances(() -> history, Map.of("n2", () -> Stream.of("2026-01-01 00:00:00.000000 I | applying snapshot")));
+        var run = new Circumstances(() -> history, Map.of("n2", () -> Stream.of(store.equals("zookeeper")
+                ? "2026-01-01 00:00:00.000 INFO Getting a snapshot from leader 0x100000005"
+                : "2026-01-01 00:00:00.000000 I | applying snapshot")));
         return KnownBugs.of(store, version).namedIn(List.of(found), run).get(0).anomalies().get(0).looksLike();
     }
 

@@ -1,6 +1,10 @@
 package io.minos.checker.internal.logs;
 
 import io.minos.checker.history.History;
+import io.minos.checker.internal.profile.LineKind;
+import io.minos.checker.internal.profile.LogFormat;
+import io.minos.checker.internal.profile.LogPattern;
+import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.logs.LogClock;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,30 +16,19 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads what etcd's Raft library logs about votes and restarts. The reference node logs the same lines. */
+/** Reads what the members of a Raft group log about votes and restarts, by the patterns of the store's profile. */
 final class ElectionLines {
-    /** Stores with several Raft groups reuse small ids in each group, so only etcd's 64-bit ids are read. */
-    private static final String ID = "\\b(\\p{XDigit}{12,16})\\b";
-    private static final String TERM = "(\\d{1,18})";
-    private static final String POSITION = "\\[logterm: \\d+, index: \\d+";
-    private static final Pattern START =
-            Pattern.compile("newRaft " + ID + " \\[peers: \\[[\\p{XDigit},]*\\], term: " + TERM + ",[^\\]]{0,200}\\]");
-    private static final Pattern CANDIDATE = Pattern.compile(ID + " became candidate at term " + TERM + "\\b");
-    private static final Pattern REQUEST = Pattern.compile(ID + " " + POSITION + ", vote: (\\p{XDigit}+)\\] "
-            + "((?:cast|rejected|ignored) Msg(?:Pre)?Vote) (?:for|from) " + ID + " " + POSITION + "\\] at term " + TERM + "\\b");
-    private static final Pattern RECEIVED =
-            Pattern.compile(ID + " received MsgVoteResp from " + ID + " at term " + TERM + "\\b");
-
+    /** One line may be of several kinds, which then count in this order. */
     enum Kind {
-        /** The member has started, and has read this term from its disk. */
-        STARTS,
-        /** The member votes for the candidate. */
-        CASTS,
-        /** The member states the vote that it has cast in its current term, if any. */
-        RECALLS
+        STARTS(LineKind.STARTS), RECALLS(LineKind.RECALLS), CASTS(LineKind.CASTS);
+
+        private final LineKind logged;
+
+        Kind(LineKind logged) {
+            this.logged = logged;
+        }
     }
 
     record Vote(String voter, long term, String candidate) {}
@@ -53,13 +46,14 @@ final class ElectionLines {
 
     ElectionLines(Map<String, Supplier<Stream<String>>> logs, History history) {
         logs.forEach((node, log) -> {
+            LogFormat format = StoreProfile.of(history).logs();
             LogClock clock = LogClock.of(history, node);
             try (Stream<String> lines = log.get()) {
                 boolean hasZone = false;
                 for (Iterator<String> rest = lines.iterator(); rest.hasNext(); ) {
                     String line = rest.next();
                     hasZone = hasZone || clock.nanos(line).isPresent(); // The first timestamp decides the time zone.
-                    if (line.contains(" at term ") || line.contains("newRaft ")) read(node, line, clock.nanos(line));
+                    read(node, line, format, clock);
                 }
             }
         });
@@ -80,30 +74,29 @@ final class ElectionLines {
         return nodesById.getOrDefault(member, member);
     }
 
-    private void read(String node, String line, OptionalLong nanos) {
-        Matcher found = REQUEST.matcher(line);
-        if (found.find()) {
-            add(node, nanos, Kind.RECALLS, found, 5, found.group(2));
-            if (found.group(3).equals("cast MsgVote")) {
-                add(node, nanos, Kind.CASTS, found, 5, found.group(4));
-            }
-        } else if (found.usePattern(CANDIDATE).find(0)) {
-            add(node, nanos, Kind.CASTS, found, 2, found.group(1));
-        } else if (found.usePattern(START).find(0)) {
-            add(node, nanos, Kind.STARTS, found, 2, RaftLogs.NOBODY);
-        } else if (found.usePattern(RECEIVED).find(0) && !found.group(1).equals(found.group(2))) {
-            // Before 3.6, etcd counts its own vote before it writes it. Another member's response proves both votes.
-            for (String voter : List.of(found.group(1), found.group(2))) {
-                receipts.putIfAbsent(new Vote(voter, Long.parseLong(found.group(3)), found.group(1)),
-                        node + " logged: " + found.group());
-            }
-        }
+    /** Returns the term that a line names, unless a user's pattern has caught something else than a number. */
+    static Optional<Long> term(Matcher found) {
+        return Optional.of(LogPattern.group(found, "term")).filter(term -> term.matches("\\d{1,18}")).map(Long::valueOf);
     }
 
-    private void add(String node, OptionalLong nanos, Kind kind, Matcher found, int termGroup, String candidate) {
-        Vote vote = new Vote(found.group(1), Long.parseLong(found.group(termGroup)), candidate);
-        nodesById.put(vote.voter(), node);
-        byMember.computeIfAbsent(node + " " + vote.voter(), absent -> new ArrayList<>())
-                .add(new Line(node, kind, vote, found.group(), nanos));
+    private void read(String node, String line, LogFormat format, LogClock clock) {
+        for (Kind kind : Kind.values()) {
+            format.find(kind.logged, line).ifPresent(found -> term(found).ifPresent(term -> {
+                String member = LogPattern.group(found, "member");
+                String named = LogPattern.group(found, "candidate");
+                String candidate = !named.isEmpty() ? named : kind == Kind.CASTS ? member : RaftLogs.NOBODY;
+                nodesById.put(member, node);
+                byMember.computeIfAbsent(node + " " + member, absent -> new ArrayList<>())
+                        .add(new Line(node, kind, new Vote(member, term, candidate), found.group(), clock.nanos(line)));
+            }));
+        }
+        format.find(LineKind.RECEIVES, line).ifPresent(found -> term(found).ifPresent(term -> {
+            String candidate = LogPattern.group(found, "member");
+            String voter = LogPattern.group(found, "voter");
+            // A member may count its own vote before it writes it. Another member's response proves both votes.
+            for (String one : voter.equals(candidate) ? List.<String>of() : List.of(candidate, voter)) {
+                receipts.putIfAbsent(new Vote(one, term, candidate), node + " logged: " + found.group());
+            }
+        }));
     }
 }

@@ -7,6 +7,11 @@ import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.excuse.CrashExcuses;
 import io.minos.checker.internal.excuse.Excuse;
 import io.minos.checker.internal.excuse.UnloggedExits;
+import io.minos.checker.internal.profile.LineKind;
+import io.minos.checker.internal.profile.LogFormat;
+import io.minos.checker.internal.profile.LogFormat.CrashMessage;
+import io.minos.checker.internal.profile.LogPattern;
+import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.logs.LogClock;
 import io.minos.checker.verdict.Anomaly;
@@ -43,58 +48,18 @@ public final class NodeLogs implements Check {
     public static final String HANDLED_TRACES = "handledStackTraces";
     /** The field of the run event that is false if the store declares that every stack trace in its log is a bug. */
     public static final String ROUTINE_TRACES = "routineStackTraces";
-    /** The reference node logs this for an exception that ends it, such as a broken invariant. */
-    public static final String REFERENCE_PANIC = " cannot go on, it stops at once: ";
     private static final String GO_PANIC = "panic: ";
     /** Such a panic says nothing about its cause, so its anomaly quotes the entries before it. */
     private static final String GO_RUNTIME_ERROR = GO_PANIC + "runtime error: ";
     private static final int ENTRIES_QUOTED = 5;
-    private static final String JAVA_ERROR = "java.lang.";
+    private static final String MISSING_CLASS = "java.lang.NoClassDefFoundError";
     /** The level of an entry below ERROR, near its beginning. */
     private static final Pattern HARMLESS_LEVEL = Pattern.compile("^.{0,100}?\\b(TRACE|DEBUG|INFO|WARN|WARNING)\\b");
 
-    /** @param word a part of every line that matches, which is much quicker to look for */
-    record Sign(String kind, String word, Pattern pattern) {
-        Sign(String kind, String word, String regex) {
-            this(kind, word, Pattern.compile(regex));
-        }
-
-        boolean isIn(String line) {
-            return line.contains(word) && pattern.matcher(line).find();
-        }
-    }
-
-    static final List<Sign> SIGNS = List.of(
-            // Go's runtime, and etcd's two loggers
-            new Sign("panic", GO_PANIC, "^panic: "),
-            new Sign("panic", "panic serving", "http2?: panic serving "),
-            new Sign("panic", "panic\"", "\"level\":\"(panic|dpanic)\""),
-            new Sign("fatal", "fatal error: ", "^fatal error: "),
-            new Sign("fatal", "SIG", "^SIG(SEGV|BUS|ABRT|ILL|FPE): "),
-            new Sign("fatal", "fatal\"", "\"level\":\"fatal\""),
-            new Sign("fatal", "C | ", "^\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d\\.\\d+ C \\| "),
-            new Sign("race", "DATA RACE", "^WARNING: DATA RACE"),
-            new Sign(STACK_TRACE, "goroutine ", "^goroutine \\d+ (\\[|gp=0x)"),
-            // the JVM's
-            new Sign("fatal", "# A fatal", "^# A fatal error has been detected by the Java Runtime Environment"),
-            new Sign("fatal", JAVA_ERROR, "java\\.lang\\.(OutOfMemoryError|StackOverflowError|NoClassDefFoundError|NoSuchMethodError)"),
-            new Sign("panic", "Exception in thread", "^Exception in thread \""),
-            new Sign("panic", "variant ", "\\b[Ii]nvariant (violated|broken|failed)"),
-            new Sign(STACK_TRACE, "Traceback ", "^Traceback \\(most recent call last\\):"),
-            new Sign(STACK_TRACE, "at ", "^\\s*+at [\\w.$/]+\\.[\\w$<>]++\\((\\w+\\.java:\\d+|Native Method|Unknown Source)\\)"),
-            // PostgreSQL's FATAL, in its own log or quoted by a client, ends only one session.
-            new Sign("fatal", "FATAL", "\\bFATAL\\b(?!:  |.*\\(SQLSTATE )"),
-            new Sign("panic", "PANIC:  ", "\\] PANIC:  "),
-            new Sign("fatal", "terminated by signal", "\\] LOG:  .* was terminated by signal (4|6|7|8|11)\\b"),
-            new Sign("fatal", "cannot go on", " ERROR .*" + REFERENCE_PANIC)); // the reference node's
-
     /** With this an entry of a log begins. What Go prints of a panic and Java of an exception, after the entry about it, has no such lines. */
     private static final Pattern ENTRY = Pattern.compile("^(\\{|\\d{4}-\\d\\d-\\d\\d[ T]|\\+ )");
-    /** Of an entry of etcd's, after which it panics with these words alone. */
+    /** Of an entry of Go's logger zap, after which it panics with these words alone. */
     private static final Pattern PANIC_MESSAGE = Pattern.compile("^\\{\"level\":\"panic\".*?\"msg\":\"([^\"]+)\"");
-    /** PostgreSQL's server process logs its panic, and the postmaster then logs that this process has aborted. */
-    private static final Pattern POSTGRES_PANIC = Pattern.compile("\\[(\\d+)\\] PANIC:  ");
-    private static final Pattern POSTGRES_ABORT = Pattern.compile("\\(PID (\\d+)\\) was terminated by signal 6\\b");
     /** How many lines may stand between a crash and the first line of its stack trace. */
     private static final int TRACE_BEGINS_WITHIN = 10;
     private static final int LINE_SHOWN_MAX = 300;
@@ -142,6 +107,8 @@ public final class NodeLogs implements Check {
                 Iterator<String> rest = all.iterator();
                 for (; rest.hasNext() && budget.spend(0); lines++) reader.judge(rest.next());
                 if (rest.hasNext()) ruling.doubt("the time for this check ran out before the end of " + log.getKey() + "'s log");
+            } catch (LogPattern.TooSlow e) {
+                ruling.doubt(log.getKey() + "'s log was not read to its end: " + e.getMessage());
             }
             if (reader.foundCrash) crashed.add(log.getKey());
             excusedNanos.put(log.getKey(), reader.excusedNanos);
@@ -167,13 +134,13 @@ public final class NodeLogs implements Check {
     }
 
     private static boolean hasRoutineTraces(History history) {
-        // A history that does not say is from before 0.3.0, when only the reference node logged none.
-        return history.run().path(ROUTINE_TRACES).asBoolean(!history.run().path("target").asText("reference").equals("reference"));
+        return history.run().path(ROUTINE_TRACES).asBoolean(StoreProfile.of(history).logs().routineTraces());
     }
 
     /** Of one node's log, in order. */
     private static final class Reader {
         private final String node;
+        private final LogFormat format;
         private final LogClock clock;
         private final CrashExcuses excuses;
         private final List<Excuse> excused;
@@ -181,7 +148,7 @@ public final class NodeLogs implements Check {
         private final boolean routineTraces;
         private OptionalLong previous = OptionalLong.empty();
         private final Deque<String> lastEntries = new ArrayDeque<>();
-        private final Set<String> panickedPids = new HashSet<>();
+        private final Set<String> crashedProcesses = new HashSet<>();
         /** The lines that were reported, without their numbers. */
         private final Set<String> reported = new HashSet<>();
         /** Whether a new crash was reported last, so that its stack trace is reported too. */
@@ -203,6 +170,7 @@ public final class NodeLogs implements Check {
 
         Reader(String node, History history, List<Excuse> excused, Ruling ruling) {
             this.node = node;
+            this.format = StoreProfile.of(history).logs();
             this.clock = LogClock.of(history, node);
             this.excuses = new CrashExcuses(history, node);
             this.excused = excused;
@@ -212,14 +180,14 @@ public final class NodeLogs implements Check {
 
         void judge(String line) {
             OptionalLong stamp = clock.nanos(line);
-            Sign sign = sign(line);
+            CrashMessage sign = sign(line);
             if (crash != null && (stamp.isPresent() || !crash.goesOnWith(line, sign))) crash = null;
             if (stamp.isPresent() || ENTRY.matcher(line).lookingAt() || HARMLESS_LEVEL.matcher(line).lookingAt()) {
                 entry = line;
                 inAnomaly = false;
                 inHandledTrace = false;
             }
-            if (sign != null && !reportsEarlierPanic(line) && !belongsToLastCrash(line, sign)) {
+            if (sign != null && !reportsEarlierPanic(line, sign) && !belongsToLastCrash(line, sign)) {
                 if (isHandled(line, sign)) noteHandled(line);
                 else judge(line, sign, stamp);
             }
@@ -244,18 +212,18 @@ public final class NodeLogs implements Check {
             return steps;
         }
 
-        private @Nullable Sign sign(String line) {
-            for (Sign sign : SIGNS) {
-                if (sign.isIn(line)) return sign;
+        private @Nullable CrashMessage sign(String line) {
+            for (CrashMessage sign : format.crashes()) {
+                if (sign.message().isIn(line)) return sign;
             }
             return null;
         }
 
         /** A library that probes for an optional class logs a NoClassDefFoundError, below the level ERROR. */
-        private boolean isHandled(String line, Sign sign) {
+        private boolean isHandled(String line, CrashMessage sign) {
             return routineTraces && !inAnomaly && (sign.kind().equals(STACK_TRACE)
-                    || sign.word().equals(JAVA_ERROR) && line.contains("NoClassDefFoundError") && !line.startsWith("Exception in thread")
-                            && HARMLESS_LEVEL.matcher(entry).lookingAt());
+                    || sign.message().isIn(MISSING_CLASS) && !line.startsWith("Exception in thread")
+                            && line.contains("NoClassDefFoundError") && HARMLESS_LEVEL.matcher(entry).lookingAt());
         }
 
         private void noteHandled(String line) {
@@ -266,12 +234,13 @@ public final class NodeLogs implements Check {
         }
 
         /** The panic itself is excused or reported, so its abort is no second crash. */
-        private boolean reportsEarlierPanic(String line) {
-            POSTGRES_PANIC.matcher(line).results().forEach(panic -> panickedPids.add(panic.group(1)));
-            return POSTGRES_ABORT.matcher(line).results().anyMatch(abort -> panickedPids.remove(abort.group(1)));
+        private boolean reportsEarlierPanic(String line, CrashMessage sign) {
+            sign.message().find(line).map(found -> LogPattern.group(found, "process")).ifPresent(crashedProcesses::add);
+            return format.find(LineKind.REPEATS_CRASH, line).map(found -> LogPattern.group(found, "process"))
+                    .filter(process -> !process.isEmpty() && crashedProcesses.remove(process)).isPresent();
         }
 
-        private boolean belongsToLastCrash(String line, Sign sign) {
+        private boolean belongsToLastCrash(String line, CrashMessage sign) {
             // Other entries may come between the one about a panic and Go's words of it; and etcd 3.6 catches it, logs it again without its cause, and panics anew.
             boolean repeats = lastWords.filter(words -> line.startsWith(GO_PANIC + words) || line.contains("\"panic\":\"" + words + "\"")).isPresent();
             // etcd's older logger panics with the line that it has just logged.
@@ -283,7 +252,7 @@ public final class NodeLogs implements Check {
         }
 
         /** A result lists few anomalies, and a node that crashes at every start must not push out those of other causes. */
-        private boolean isRepetition(String line, Sign sign) {
+        private boolean isRepetition(String line, CrashMessage sign) {
             String words = withoutNumbers(line.substring(0, Math.min(line.length(), LINE_SHOWN_MAX * 2)));
             // At a crash, Go may print every goroutine, each with its state.
             words = line.startsWith("goroutine ") ? "goroutine" : words.substring(0, Math.min(words.length(), LINE_SHOWN_MAX));
@@ -294,7 +263,7 @@ public final class NodeLogs implements Check {
             return repeats;
         }
 
-        private void judge(String line, Sign sign, OptionalLong stamp) {
+        private void judge(String line, CrashMessage sign, OptionalLong stamp) {
             CrashExcuses.Decision decision = excuses.decide(line, stamp, previous);
             String shown = shortened(line);
             if (decision.outcome() == CrashExcuses.Outcome.NOT_EXCUSED) {
@@ -326,7 +295,7 @@ public final class NodeLogs implements Check {
             panicked = firstLine.startsWith(GO_PANIC);
         }
 
-        boolean goesOnWith(String line, @Nullable Sign sign) {
+        boolean goesOnWith(String line, @Nullable CrashMessage sign) {
             if (ENTRY.matcher(line).find()) return false;
             if (sign != null && sign.kind().equals(STACK_TRACE)) {
                 inGoTrace |= line.startsWith("goroutine ");

@@ -6,6 +6,10 @@ import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.history.SegmentEnd;
+import io.minos.checker.internal.profile.LineKind;
+import io.minos.checker.internal.profile.LogFormat;
+import io.minos.checker.internal.profile.LogPattern;
+import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import java.util.HashMap;
@@ -16,8 +20,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -29,9 +31,6 @@ public final class RaftLog implements Check {
     /** The kinds of anomaly that the nodes' own logs show, also in a store whose Raft logs cannot be read. */
     public static final Set<String> LOGGED_KINDS =
             Set.of("two-leaders", LoggedVotes.VOTED_TWICE, LoggedVotes.VOTE_FORGOTTEN, LoggedVotes.TERM_FORGOTTEN);
-
-    /** The reference node's line, whose arrow a reader of bytes does not know, and etcd's in both of its loggers. */
-    private static final Pattern ELECTED = Pattern.compile("\\bterm=(\\d+) [A-Z_]+[^A-Z ]+LEADER\\b|\\bbecame leader at term (\\d+)");
 
     private final Map<String, Supplier<Stream<String>>> logs;
 
@@ -47,7 +46,11 @@ public final class RaftLog implements Check {
 
     @Override
     public boolean concerns(History history) {
-        return !RaftLogs.of(history).dumps().isEmpty() || !leaders().isEmpty();
+        try {
+            return !RaftLogs.of(history).dumps().isEmpty() || !leaders(history).isEmpty();
+        } catch (LogPattern.TooSlow e) {
+            return true;
+        }
     }
 
     @Override
@@ -60,7 +63,16 @@ public final class RaftLog implements Check {
     @Override
     public CheckResult check(History history, Budget budget) {
         Ruling ruling = new Ruling(name(), "A term has one leader, a member one vote a term, and the members' logs match.", history);
-        Map<Long, TreeSet<String>> leaders = leaders();
+        try {
+            return check(history, ruling);
+        } catch (LogPattern.TooSlow e) {
+            ruling.doubt(String.valueOf(e.getMessage()));
+            return ruling.result("the logs were not read to their ends");
+        }
+    }
+
+    private CheckResult check(History history, Ruling ruling) {
+        Map<Long, TreeSet<String>> leaders = leaders(history);
         leaders.forEach((term, nodes) -> {
             if (nodes.size() > 1) ruling.anomaly("two-leaders", "In term " + term + " " + String.join(" and ", nodes) + " became leader, as their logs say.", null, List.of(), List.of());
         });
@@ -90,16 +102,13 @@ public final class RaftLog implements Check {
         if (dumps.size() > 1 && compared == 0) ruling.doubt("no two logs hold an entry of the same index");
     }
 
-    private Map<Long, TreeSet<String>> leaders() {
+    private Map<Long, TreeSet<String>> leaders(History history) {
         Map<Long, TreeSet<String>> leaders = new TreeMap<>();
         logs.forEach((node, log) -> {
+            LogFormat format = StoreProfile.of(history).logs();
             try (Stream<String> lines = log.get()) {
-                // Searching every line of a large log for the pattern would take longer than most checks.
-                Stream<String> candidates = lines.filter(line -> line.contains("LEADER") || line.contains("became leader"));
-                candidates.map(ELECTED::matcher).filter(Matcher::find).forEach(elected -> {
-                    String term = elected.group(1) == null ? elected.group(2) : elected.group(1);
-                    leaders.computeIfAbsent(Long.parseLong(term), absent -> new TreeSet<>()).add(node);
-                });
+                lines.forEach(line -> format.find(LineKind.ELECTED, line).flatMap(ElectionLines::term)
+                        .ifPresent(term -> leaders.computeIfAbsent(term, absent -> new TreeSet<>()).add(node)));
             }
         });
         return leaders;

@@ -1,5 +1,6 @@
 package io.minos.checker.internal.profile;
 
+import io.minos.checker.internal.events.FaultTrait;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -14,13 +15,13 @@ import java.util.TreeMap;
  * @param logged the line that shows it or, for a crash, the line that begins the work which the crash interrupts
  * @param until the line that ends that work
  * @param following a line that the member must have logged earlier
- * @param faults the kinds and traits of the faults that bring it about at their targets
+ * @param faults the traits of the faults that bring it about at their targets
  * @param nodes {@code one} or {@code several} if it needs such a cluster, or else empty
  * @param sent an operation that the run must have, or empty
  * @param everyMember whether all members meet it as soon as one does
  */
 public record CircumstanceRule(Source source, Optional<LogPattern> logged, Optional<LogPattern> until,
-        Optional<LogPattern> following, List<String> faults, String nodes, String sent, boolean everyMember) {
+        Optional<LogPattern> following, List<FaultTrait> faults, String nodes, String sent, boolean everyMember) {
     /** The last four are about one anomaly, and a profile names them without defining them. */
     public enum Source {
         LOG, CRASH, FAULT, LEADER_CHANGE, STALLED_LEADER_DEPOSED, FUTURE_WATCH, PROGRESS_REQUEST;
@@ -56,7 +57,7 @@ public record CircumstanceRule(Source source, Optional<LogPattern> logged, Optio
         return new CircumstanceRule(source,
                 rule.at(source == Source.CRASH ? "during" : "logged").optional(ProfileNode::pattern),
                 rule.at("until").optional(ProfileNode::pattern), rule.at("following").optional(ProfileNode::pattern),
-                rule.at("faults").list(ProfileNode::text),
+                rule.at("faults").list(ProfileNode::trait),
                 rule.at("nodes").optional(nodes -> nodes.oneOf("one", "several")).orElse(""), rule.at("sent").text(),
                 rule.at("everyMember").truth(false));
     }

@@ -4,6 +4,7 @@ import io.minos.checker.internal.events.FaultTrait;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.EnumMap;
@@ -39,7 +40,17 @@ public record LogFormat(List<CrashMessage> crashes, List<ExcusedCrash> excused, 
     public record ExcusedCrash(LogPattern message, Set<FaultTrait> traits, String why) {}
 
     /** @param pattern its group {@code time} has the date and the time of day */
-    public record Timestamp(LogPattern pattern, DateTimeFormatter format) {}
+    public record Timestamp(LogPattern pattern, DateTimeFormatter format) {
+        /**
+         * Returns the line's timestamp in the form of ISO 8601, with an offset if it has one.
+         *
+         * @throws DateTimeException if the text only looks like a timestamp
+         */
+        public Optional<String> asIso(String line) {
+            return pattern.find(line).map(found -> format.parseBest(LogPattern.group(found, "time"),
+                    OffsetDateTime::from, LocalDateTime::from)).map(DateTimeFormatter.ISO_DATE_TIME::format);
+        }
+    }
 
     static LogFormat read(ProfileNode general, ProfileNode logs) {
         logs.withOnly(Stream.concat(Stream.of("from", "crashes", "excused", "routineTraces", "timestamp"),

@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 
 /** A regular expression of a profile. A search gives up before it can hang a check. Thread-safe. */
 public final class LogPattern {
-    /** How often a search may look at a character of one line. That takes about a tenth of a second. */
-    private static final int STEPS_MAX = 20_000_000;
+    /** How many characters a search may read, for each character of the line. Usual patterns read a few. */
+    private static final int STEPS_PER_CHARACTER_MAX = 1_000;
     /** The parts of an expression: an escape, a class of characters, a bounded repetition, or one character. */
     private static final Pattern TOKEN = Pattern.compile("(?s)\\\\.|\\[\\^?(?:\\\\.|[^]\\[])++]|\\{[^}]*}|.");
     /** Flags, quotations and escapes with operands change what the characters after them mean. */
@@ -109,15 +109,16 @@ public final class LogPattern {
 
     private final class CountedText implements CharSequence {
         private final String text;
-        private int steps;
+        private long stepsLeft;
 
         CountedText(String text) {
             this.text = text;
+            stepsLeft = (text.length() + 10L) * STEPS_PER_CHARACTER_MAX;
         }
 
         @Override
         public char charAt(int index) {
-            if (++steps > STEPS_MAX) throw new TooSlow(pattern.pattern());
+            if (--stepsLeft < 0) throw new TooSlow(pattern.pattern());
             return text.charAt(index);
         }
 

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -14,7 +13,6 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class OlderProfiles {
     /** The stores of those versions whose logs had rules. A new store needs no entry. */
     private static final List<String> STORES = List.of("etcd", "reference", "zookeeper", "redis", "kine/postgres");
-    private static final Map<String, Optional<StoreProfile>> BUNDLED = new ConcurrentHashMap<>();
     private static final Map<String, StoreProfile> BY_STORE = new ConcurrentHashMap<>();
 
     private OlderProfiles() {}
@@ -36,6 +34,6 @@ public final class OlderProfiles {
     }
 
     private static StoreProfile bundled(String store) {
-        return BUNDLED.computeIfAbsent(store, StoreProfile::bundled).orElse(StoreProfile.EMPTY);
+        return StoreProfile.bundled(store).orElse(StoreProfile.EMPTY);
     }
 }

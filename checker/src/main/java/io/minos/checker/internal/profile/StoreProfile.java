@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * What is particular to one store, as data; docs/profiles.md has the format. A run writes a copy into the first line
@@ -20,6 +21,7 @@ public final class StoreProfile {
     /** The field of the run event that holds the copy. */
     public static final String FIELD = "profile";
 
+    private static final Map<String, StoreProfile> BUNDLED = new ConcurrentHashMap<>();
     private static final ProfileNode GENERAL_LOGS =
             ProfileNode.read(Objects.requireNonNull(StoreProfile.class.getResource("general.yaml"))).at("logs");
     /** The profile of a store about which nothing is known. */
@@ -67,8 +69,11 @@ public final class StoreProfile {
     /** Returns the profile of a store that comes with Minos, by the name of its folder. */
     public static Optional<StoreProfile> bundled(String store) {
         return Optional.of(store).filter(name -> name.matches("[a-z0-9]+([/-][a-z0-9]+)?"))
-                .map(name -> StoreProfile.class.getResource("bundled/" + name + "/profile.yaml"))
-                .map(StoreProfile::read);
+                .map(name -> StoreProfile.class.getResource("bundled/" + name + "/profile.yaml")).map(file -> {
+                    // One profile reads another, which computeIfAbsent does not allow.
+                    if (!BUNDLED.containsKey(store)) BUNDLED.putIfAbsent(store, read(file));
+                    return BUNDLED.get(store);
+                });
     }
 
     /** @throws HarnessFailure one line, if the history's copy is damaged */

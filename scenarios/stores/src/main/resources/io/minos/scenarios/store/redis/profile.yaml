@@ -19,7 +19,7 @@ logs:
   snapshotInstalled: ['REPLICA sync: Finished with success']
 
 circumstances:
-  power-cut: {faults: [power-cut]}
+  power-cut: {faults: [loses-unsynced-data]}
 
 knownBugs:
   - name: Redis issue 5177

@@ -1,0 +1,42 @@
+package io.minos.checker.internal.logs;
+
+import io.minos.checker.history.History;
+import io.minos.checker.internal.profile.LogPattern;
+import io.minos.checker.logs.LogClock;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Finds when a node logged certain lines, for what explains an anomaly. No verdict depends on it. */
+public final class LogSearch {
+    /** @param nanos since the start of the run */
+    public record Hit(LogPattern pattern, long nanos) {}
+
+    private LogSearch() {}
+
+    /** Returns the lines with a timestamp that match, in the log's order, each with the first pattern that it does. */
+    public static List<Hit> hits(History history, String node, Supplier<Stream<String>> log, List<LogPattern> wanted) {
+        List<Hit> hits = new ArrayList<>();
+        LogClock clock = LogClock.of(history, node);
+        try (Stream<String> lines = log.get()) {
+            boolean knowsZone = false;
+            for (Iterator<String> rest = lines.iterator(); rest.hasNext(); ) {
+                String line = rest.next();
+                // The clock learns the time zone from the first timestamp; after that, few lines need one.
+                knowsZone = knowsZone || clock.nanos(line).isPresent();
+                for (LogPattern pattern : wanted) {
+                    if (pattern.isIn(line)) {
+                        clock.nanos(line).ifPresent(nanos -> hits.add(new Hit(pattern, nanos)));
+                        break;
+                    }
+                }
+            }
+        } catch (UncheckedIOException | LogPattern.TooSlow e) {
+            // What was found so far stands. The check node-logs reports a log that cannot be read.
+        }
+        return hits;
+    }
+}
