@@ -11,13 +11,21 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.conditions.ArchConditions;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** House rules of this module: pure engines and models, arrows that point one way. */
 class PurityTest {
     private static final JavaClasses CLASSES = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests()).importPackages("io.minos.checker");
 
-    private static final ArchRule NO_CLOCKS_THREADS_OR_FILES = noClasses().that().resideInAnyPackage("..model..", "..linear..", "..txn..", "..availability..", "..check..", "..known..", "..registry..")
+    private static final String[] ENGINES = {"..checker.model..", "..checker.linear..", "..checker.txn.."};
+    private static final String[] CHECKS = Stream.concat(Stream.of("..check.."), Stream.of("facts", "events", "excuse", "linear", "txn",
+            "weak", "durability", "revision", "response", "watch", "lease", "liveness", "logs", "evidence", "etcd", "workload")
+            .map(room -> "..internal." + room + "..")).toArray(String[]::new);
+    private static final String[] PURE = Stream.of(ENGINES, CHECKS, new String[] {"..availability..", "..known..", "..registry.."})
+            .flatMap(Stream::of).toArray(String[]::new);
+
+    private static final ArchRule NO_CLOCKS_THREADS_OR_FILES = noClasses().that().resideInAnyPackage(PURE)
             .should().dependOnClassesThat().resideInAnyPackage("java.io..", "java.nio..", "java.net..", "java.util.concurrent..", "org.slf4j..")
             .orShould().dependOnClassesThat().haveFullyQualifiedName("java.lang.Thread")
             .orShould().callMethod(System.class, "nanoTime")
@@ -30,7 +38,7 @@ class PurityTest {
 
     @Test
     void models_and_engines_have_no_mutable_static_state() {
-        classes().that().resideInAnyPackage("..model..", "..linear..", "..txn..", "..availability..", "..check..", "..known..", "..registry..").should(ArchConditions.not(
+        classes().that().resideInAnyPackage(PURE).should(ArchConditions.not(
                 ArchConditions.have(DescribedPredicate.describe("a static field that is not final", (JavaClass type) ->
                         type.getFields().stream().anyMatch(field -> field.getModifiers().contains(JavaModifier.STATIC) && !field.getModifiers().contains(JavaModifier.FINAL)
                                 && !field.getModifiers().contains(JavaModifier.SYNTHETIC)))))).check(CLASSES);
@@ -38,10 +46,10 @@ class PurityTest {
 
     @Test
     void engines_know_models_and_nothing_of_histories() {
-        noClasses().that().resideInAnyPackage("..model..", "..linear..", "..txn..").should().dependOnClassesThat().resideInAnyPackage("..history..", "..check..", "..judge..", "..interop..", "com.fasterxml..").check(CLASSES);
+        noClasses().that().resideInAnyPackage(ENGINES).should().dependOnClassesThat().resideInAnyPackage("..history..", "..checker.internal..", "..check..", "..judge..", "..interop..", "com.fasterxml..").check(CLASSES);
         noClasses().that().resideInAPackage("..model..").should().dependOnClassesThat().resideInAPackage("..linear..").check(CLASSES);
         noClasses().that().resideInAnyPackage("..history..", "..verdict..").should().dependOnClassesThat().resideInAnyPackage("..model..", "..linear..", "..txn..", "..availability..", "..check..", "..judge..").check(CLASSES);
-        noClasses().that().resideInAPackage("..check..").and().areNotAnnotatedWith(Deprecated.class)
+        noClasses().that().resideInAnyPackage(CHECKS).and().areNotAnnotatedWith(Deprecated.class)
                 .should().dependOnClassesThat().resideInAnyPackage("..judge..", "..registry..").check(CLASSES);
     }
 
