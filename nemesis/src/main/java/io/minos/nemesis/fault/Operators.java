@@ -48,6 +48,6 @@ public interface Operators {
     }
 
     private static IOException unknown(String what) {
-        return new IOException("Minos does not know " + what + ": that needs etcd's API");
+        return new IOException("Minos does not know " + what + ": the store offers no such operator request");
     }
 }

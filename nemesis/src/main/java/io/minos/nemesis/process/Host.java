@@ -62,7 +62,7 @@ public record Host(List<String> prefix, boolean parsesAgain, Duration heartbeatT
             if (!NO_PROGRAM.matcher(String.valueOf(e.getMessage())).find()) {
                 throw e;
             }
-            throw new IOException(e.getMessage() + "; an image without a shell, such as etcd's, needs a debug container"
+            throw new IOException(e.getMessage() + "; an image without a shell needs a debug container"
                     + " or the node's host as its prefix: see docs/attach.md", e);
         }
     }

@@ -2,9 +2,15 @@ package io.minos.nemesis.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.history.F;
+import io.minos.checker.internal.events.EvidenceFacts;
+import io.minos.checker.internal.events.EvidenceKind;
 import io.minos.checker.internal.events.OlderHistories;
+import io.minos.nemesis.testkit.ListRecorder;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -26,5 +32,20 @@ class FaultTraitsTest {
     @MethodSource("olderFaults")
     void a_fault_states_the_traits_that_are_derived_for_older_histories(FaultSpec fault) {
         assertThat(fault.facts()).isEqualTo(OlderHistories.fault(fault.kind().text(), fault.parameters()));
+    }
+
+    @Test
+    void the_history_has_the_traits_of_a_fault_and_the_meaning_of_its_evidence() {
+        var history = new ListRecorder();
+        var journal = new FaultJournal(history);
+
+        journal.injecting("f1", FaultSpec.of(FaultKind.WIPE, new Target.Any()).with("stays", "true"), List.of("n1"));
+        journal.healed("f1", List.of(Evidence.note("any", "words")
+                .stating(EvidenceFacts.of(EvidenceKind.DAMAGE_STAYS, "n1"))), true);
+
+        assertThat(history.last(F.FAULT_INJECT).value().path("traits").toString())
+                .isEqualTo("[\"ends-process\",\"damages-files\",\"erases-files\",\"leaves-damage\"]");
+        assertThat(history.last(F.FAULT_HEALED).value().path("evidence").toString())
+                .isEqualTo("[{\"what\":\"any\",\"detail\":\"words\",\"kind\":\"damage-stays\",\"node\":\"n1\"}]");
     }
 }

@@ -4,6 +4,9 @@ import static io.minos.nemesis.internal.Aim.FOLLOWER;
 import static io.minos.nemesis.internal.Aim.LEADER;
 
 import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.internal.profile.LineKind;
+import io.minos.checker.internal.profile.LogFormat;
+import io.minos.checker.internal.profile.OlderProfiles;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.Ballast;
@@ -20,6 +23,7 @@ import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.Parameters;
 import io.minos.nemesis.internal.etcd.QuotaFull;
 import io.minos.nemesis.internal.process.Kill;
+import io.minos.nemesis.internal.trigger.LogWatch.Sign;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -30,7 +34,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 
 /**
  * The node's file system is full. The proof is that it refuses a write, and that the node runs into that. A store may
@@ -48,7 +51,6 @@ public final class DiskFull implements Fault {
 
     public static final String PROBE_KEY = "minos/disk-full/probe";
     private static final int PROBE_BYTES = 16 * 1024;
-    private static final Pattern NO_SPACE = Pattern.compile("(?i)no.space|ENOSPC|space exceeded|disk (is )?full|quota exceeded|MISCONF");
     /** What a file system may round up. */
     private static final long ROUNDING_BYTES = 64 * 1024;
     /** The node may free some of its disk just when it is looked at; the ballast then grows. */
@@ -93,11 +95,18 @@ public final class DiskFull implements Fault {
     }
 
     private Evidence fill(String node) throws IOException {
-        var noticed = new DiskSymptoms(cluster, node, NO_SPACE, () -> cluster.writes().put(node, PROBE_KEY, new byte[PROBE_BYTES]), overlapped);
+        var noticed = new DiskSymptoms(cluster, node, noSpace(cluster), () -> cluster.writes().put(node, PROBE_KEY, new byte[PROBE_BYTES]), overlapped);
         Ballast ballast = Ballast.load(disks.diskFromHere(node), leaveBytes);
         symptoms.put(node, noticed);
         ballasts.put(node, ballast);
         return leaveBytes > 0 ? nearlyFull(node, ballast) : full(node, ballast);
+    }
+
+    /** The store's profile says how it names a full disk. Without one, the words of every built-in store count. */
+    static Sign noSpace(Capabilities cluster) {
+        LogFormat logs = cluster.find(LogFormat.class).orElseGet(() -> OlderProfiles.of("").logs());
+        return line -> logs.patterns(LineKind.NO_SPACE).stream().filter(pattern -> pattern.isSurelyIn(line))
+                .findFirst().flatMap(pattern -> pattern.find(line));
     }
 
     private Evidence nearlyFull(String node, Ballast ballast) throws IOException {
@@ -125,7 +134,7 @@ public final class DiskFull implements Fault {
         Set<String> alarms = cluster.writes().noSpaceAlarms();
         for (String node : ballasts.keySet()) {
             if (alarms.contains(node) && noted.add("alarm " + node)) {
-                seen.accept(Evidence.note("alarm", "NOSPACE is raised for " + node));
+                seen.accept(Evidence.note("alarm", "the store reports a lack of space for " + node));
                 symptoms.get(node).found("has raised an alarm", seen);
             }
             if (cluster.pid(node).isEmpty() && noted.add("death " + node)) {

@@ -4,12 +4,12 @@ import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.trigger.LogWatch;
+import io.minos.nemesis.internal.trigger.LogWatch.Sign;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /**
  * Finds out whether a node has run into its broken disk. That a write of Minos's own fails does not show it: the node
@@ -25,7 +25,7 @@ final class DiskSymptoms {
 
     private final Capabilities cluster;
     private final String node;
-    private final Pattern error;
+    private final Sign error;
     private final Supplier<Optional<String>> write;
     private final BooleanSupplier overlapped;
     private final LogWatch log;
@@ -41,7 +41,7 @@ final class DiskSymptoms {
      * @param write asks the node for a write, and returns its refusal
      * @param overlapped whether another fault may explain a refusal that does not name the disk
      */
-    DiskSymptoms(Capabilities cluster, String node, Pattern error, Supplier<Optional<String>> write,
+    DiskSymptoms(Capabilities cluster, String node, Sign error, Supplier<Optional<String>> write,
             BooleanSupplier overlapped) {
         this.overlapped = overlapped;
         this.cluster = cluster;
@@ -77,7 +77,7 @@ final class DiskSymptoms {
     private Optional<String> refusal() {
         Optional<String> refusal = cluster.pid(node).isPresent() ? write.get() : Optional.empty();
         refusals = refusal.isPresent() && !overlapped.getAsBoolean() ? refusals + 1 : 0;
-        return refusal.filter(why -> wroteBefore && (error.matcher(why).find() || refusals >= REFUSALS_MIN))
+        return refusal.filter(why -> wroteBefore && (error.in(why).isPresent() || refusals >= REFUSALS_MIN))
                 .map("accepted writes before, and refuses them now: "::concat);
     }
 

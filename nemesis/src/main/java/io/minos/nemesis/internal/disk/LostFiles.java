@@ -55,7 +55,7 @@ public final class LostFiles implements Fault {
     private static final int PATTERN_CHARACTERS_MAX = 200;
     private static final int CHOICES = 1 << 20;
     public static final Parameter<String> FILES = new Parameter<>("files", "",
-            "be a pattern below the data directory, such as member/snap/*.snap", LostFiles::pattern);
+            "be a pattern below the data directory, such as snap/*.snap", LostFiles::pattern);
     private static final Parameter<Boolean> STAYS = Parameters.flag("stays", "false");
 
     public static final FaultDefinition BIT_FLIP = kind(LostFiles::flipBit, FILES, STAYS, MemberChange.LEARNER)
@@ -129,7 +129,7 @@ public final class LostFiles implements Fault {
         if (given.containsKey("files") && (pattern.isBlank() || pattern.length() > PATTERN_CHARACTERS_MAX
                 || pattern.startsWith("/") || Stream.of(pattern.split("/")).anyMatch(part -> part.matches("\\.\\.?")))) {
             throw new IllegalArgumentException("files must be a pattern below the data directory, such as"
-                    + " member/snap/*.snap, of at most " + PATTERN_CHARACTERS_MAX + " characters, not: " + pattern);
+                    + " snap/*.snap, of at most " + PATTERN_CHARACTERS_MAX + " characters, not: " + pattern);
         }
         return pattern;
     }

@@ -15,6 +15,7 @@ import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
+import io.minos.nemesis.internal.trigger.LogWatch.Sign;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -70,7 +71,7 @@ public final class ReadOnlyDisk implements Fault {
     private Evidence turn(String node) throws IOException {
         Path probe = disks.diskFromHere(node).resolve("read-only-probe");
         Files.writeString(probe, node);
-        symptoms.put(node, new DiskSymptoms(cluster, node, READ_ONLY,
+        symptoms.put(node, new DiskSymptoms(cluster, node, Sign.of(READ_ONLY),
                 () -> cluster.writes().takesWrites(node) ? Optional.empty() : Optional.of("none was acknowledged"), overlapped));
         broken.add(node);
         disks.failing().turnReadOnly(node);

@@ -34,7 +34,7 @@ public final class Housekeeping implements Fault {
     public static final FaultDefinition DEFRAGMENT = of(it -> Operators::defragment)
             .needs(Capability.OPERATORS)
             .drawn(Role.OPERATION.of(3, LEADER, FOLLOWER, ALL))
-            .says("The targets' databases are defragmented, during which etcd does not serve.");
+            .says("The targets' databases are defragmented, during which a node may not serve.");
     public static final FaultDefinition SNAPSHOT = of(it -> (operators, node) -> snapshot(it, operators, node))
             .needs(Capability.OPERATORS)
             .drawn(Role.OPERATION.of(1, RANDOM))

@@ -21,9 +21,9 @@ import java.util.function.Consumer;
 
 /** Each target in turn is stopped gently, started with another program on the same data, and serves before the next. Healing is the way back, where there is one. */
 public final class Upgrade implements Fault {
-    private static final Parameter<String> TO = new Parameter<>("to", "", "name the program that takes over, as --target does", "etcd:/opt/etcd-3.6/etcd",
+    private static final Parameter<String> TO = new Parameter<>("to", "", "name the program that takes over, as --target does", "STORE:/opt/new/PROGRAM",
             given -> Optional.ofNullable(given.get("to")).filter(target -> !target.isBlank())
-                    .orElseThrow(() -> new IllegalArgumentException("upgrade needs to, the program that takes over, such as etcd:/opt/etcd-3.6/etcd")));
+                    .orElseThrow(() -> new IllegalArgumentException("upgrade needs to, the program that takes over, such as STORE:/opt/new/PROGRAM")));
     private static final Parameter<Boolean> BACK = Parameters.flag("back", "true");
     public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.PROCESS, it -> new Upgrade(it.cluster(), it.targets(), TO.in(it.spec().parameters()), BACK.in(it.spec().parameters())), TO, BACK)
             .needs(Capability.RESTARTS)

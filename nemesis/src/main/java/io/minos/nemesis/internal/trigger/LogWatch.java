@@ -17,11 +17,24 @@ import java.util.regex.Pattern;
 public final class LogWatch {
     private static final int CHARS_SHOWN = 100;
 
+    /** Finds a text of interest in a line. */
+    public interface Sign {
+        Optional<? extends MatchResult> in(String line);
+
+        static Sign of(Pattern pattern) {
+            return line -> BoundedText.find(pattern, line);
+        }
+    }
+
     private final Optional<Path> log;
-    private final Pattern sign;
+    private final Sign sign;
     private long bytesRead;
 
     public LogWatch(Capabilities cluster, String node, Pattern sign) {
+        this(cluster, node, Sign.of(sign));
+    }
+
+    public LogWatch(Capabilities cluster, String node, Sign sign) {
         this.log = cluster.find(LogFiles.class).flatMap(logs -> logs.logFile(node));
         this.sign = sign;
         skipToEnd();
@@ -45,7 +58,7 @@ public final class LogWatch {
             var lines = new BufferedReader(new InputStreamReader(file, StandardCharsets.ISO_8859_1));
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 String text = new String(line.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
-                Optional<MatchResult> found = BoundedText.find(sign, text);
+                Optional<? extends MatchResult> found = sign.in(text);
                 if (found.isPresent()) {
                     int start = found.get().start();
                     int to = Math.min(found.get().end(), start + CHARS_SHOWN) + CHARS_SHOWN;

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minos.checker.history.F;
+import io.minos.checker.internal.events.EvidenceFacts;
+import io.minos.checker.internal.events.EvidenceKind;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.DataFiles;
 import io.minos.nemesis.disk.StoppedFiles;
 import io.minos.nemesis.fault.ActiveFault;
+import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Nemesis;
@@ -106,6 +109,7 @@ final class ByCommandTest {
         nemesis.healAll();
 
         assertThat(seen(idle)).anyMatch(one -> one.matches("NOTE heal-unconfirmed n1: .*still succeeds: n1.broken"));
+        assertThat(idle.evidence()).extracting(Evidence::facts).contains(EvidenceFacts.of(EvidenceKind.HEAL_UNCONFIRMED));
         assertThat(seen(healed)).noneMatch(one -> one.contains("unconfirmed"));
     }
 
@@ -196,6 +200,8 @@ final class ByCommandTest {
 
         assertThat(fault.effective()).isTrue();
         assertThat(seen(fault)).contains("NOTE heal-failed heal: n1: exit status 1: still down", "NOTE remedy echo still down; false");
+        assertThat(fault.evidence()).extracting(Evidence::facts)
+                .contains(EvidenceFacts.healFailed("n1: exit status 1: still down"), EvidenceFacts.of(EvidenceKind.REMEDY));
         cluster.outputs = new PaperCluster().outputs; // it is tried again when this JVM ends, and the other directory is gone then
     }
 

@@ -2,7 +2,11 @@ package io.minos.nemesis.internal.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.internal.profile.LogFormat;
+import io.minos.checker.internal.profile.StoreProfile;
+import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.fault.Evidence;
+import io.minos.nemesis.internal.trigger.LogWatch.Sign;
 import io.minos.nemesis.testkit.OperatedCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class DiskSymptomsTest {
-    private static final Pattern NO_SPACE = Pattern.compile("No space");
+    private static final Sign NO_SPACE = Sign.of(Pattern.compile("No space"));
 
     private final OperatedCluster cluster = new OperatedCluster();
     private final List<Evidence> seen = new ArrayList<>();
@@ -48,6 +52,17 @@ final class DiskSymptomsTest {
     void a_node_that_goes_on_as_before_has_not_felt_its_disk() {
         assertThat(isFelt(symptoms())).isFalse();
         assertThat(seen).singleElement().extracting(Evidence::detail).asString().startsWith("n1 did not notice its disk");
+    }
+
+    @Test
+    void the_profile_says_how_a_store_names_a_full_disk(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("profile.yaml"), "logs: {noSpace: [E4711]}");
+        Capabilities profiled = cluster.capabilities().with(LogFormat.class, StoreProfile.read(file.toUri().toURL()).logs());
+
+        assertThat(DiskFull.noSpace(profiled).in("error E4711")).isPresent();
+        assertThat(DiskFull.noSpace(profiled).in("No space left on device")).isPresent();
+        assertThat(DiskFull.noSpace(cluster.capabilities()).in("error E4711")).isEmpty();
+        assertThat(DiskFull.noSpace(cluster.capabilities()).in("MISCONF Errors writing to the AOF file")).isPresent();
     }
 
     @Test

@@ -3,6 +3,9 @@ package io.minos.nemesis.internal.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.minos.checker.internal.events.EvidenceFacts;
+import io.minos.checker.internal.events.EvidenceKind;
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Nodes;
 import io.minos.nemesis.cluster.Processes;
@@ -161,6 +164,8 @@ final class IoPointFaultTest {
     @Test
     void a_node_that_ends_of_an_error_is_started_again() throws IOException {
         assertThat(run(point("eio").with("call", "write"), true)).startsWith("n1: write on log failed with EIO (");
+        assertThat(nemesis.faults().get(0).evidence()).extracting(Evidence::facts)
+                .contains(EvidenceFacts.of(EvidenceKind.SYSTEM_CALL, "n1", FaultTrait.FAILS_DISK));
     }
 
     @Test
@@ -190,7 +195,8 @@ final class IoPointFaultTest {
         nemesis.heal(fault);
 
         assertThat(fault.evidence()).containsExactly(
-                Evidence.against("system-call", "n1 did not reach call 1: it made 0 of msync on * during load"));
+                Evidence.against("system-call", "n1 did not reach call 1: it made 0 of msync on * during load")
+                        .stating(EvidenceFacts.of(EvidenceKind.SYSTEM_CALL)));
         assertThat(store.pid("n1")).hasValue(pid);
     }
 }
