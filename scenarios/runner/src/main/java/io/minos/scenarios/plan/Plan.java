@@ -3,7 +3,7 @@ package io.minos.scenarios.plan;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.registry.CheckSelection;
-import io.minos.client.operation.WatchOptions;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.Mounts;
 import io.minos.nemesis.fault.FaultKind;
@@ -16,7 +16,6 @@ import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.scenario.Connections;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.KnownBugTriggers;
-import io.minos.scenarios.scenario.MaintenanceWorkload;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.Upgrades;
@@ -184,12 +183,14 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
     public static Plan of(Scenario asked, Offer offer) {
         Map<String, String> workloads = unsupportedWorkloads(asked, offer);
         Map<String, String> faults = impossibleFaults(asked, offer);
-        Scenario supported = asked
-                .with(asked.workloads().stream().filter(workload -> !workloads.containsKey(workload.kind()))
-                        .map(workload -> workload instanceof Workload.Watch watch ? supported(watch, asked, offer) : workload).toList())
+        Scenario possible = asked
                 .withFaults(asked.faults().stream().filter(fault -> !faults.containsKey(fault.kind().text())).toList());
-        Scenario left = !changesMembers(supported) ? supported
-                : supported.with(supported.workloads().stream().map(Plan::withoutMemberChanges).toList());
+        var conditions = new WorkloadDefinition.Conditions(offer::supports, Place.of(asked.cluster()) == Place.ATTACHED,
+                changesMembers(possible));
+        Scenario supported = possible.with(asked.definitions().stream()
+                .filter(workload -> !workloads.containsKey(workload.kind()))
+                .map(workload -> Workload.of(workload.fittedTo(conditions))).toList());
+        Scenario left = supported;
         left.faults().forEach(fault -> requireInputs(asked.name(), fault, offer));
         if (Place.of(asked.cluster()) == Place.ATTACHED && left.faults().stream().anyMatch(FaultSpec::runsOnHost)) {
             throw new ScenarioException(asked.name() + ": a command with where: host needs the members' hosts:"
@@ -204,18 +205,6 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
                 && left.faults().stream().anyMatch(fault -> fault.target().needsLeader());
         return new Plan(asked, retargeted ? left.withoutLeader() : left, workloads, faults,
                 unfoundedChecks(left, offer), retargeted);
-    }
-
-    /** On an older etcd, a watch from revision -1 makes other watches lose events, so an existing cluster gets none. */
-    private static Workload supported(Workload.Watch watch, Scenario asked, Offer offer) {
-        boolean drawn = offer.supports(WatchOptions.NAME);
-        return new Workload.Watch(watch.streams(), watch.old(), watch.restartEvery(), watch.future(), watch.askProgress(),
-                drawn ? watch.perStream() : 1, watch.slow(), watch.negative() && drawn && Place.of(asked.cluster()) != Place.ATTACHED);
-    }
-
-    private static Workload withoutMemberChanges(Workload workload) {
-        return workload instanceof MaintenanceWorkload maintenance
-                ? new MaintenanceWorkload(maintenance.share(), false, maintenance.updateLearners()) : workload;
     }
 
     /** Returns whether a fault changes or counts the members, which a workload's learner would disturb. */
@@ -234,14 +223,10 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
             CheckSelection.whyUnjudged(workload.kind(), asked.promises(), offer.notJudged(), offer::supports)
                     .ifPresent(reason -> skipped.putIfAbsent(workload.kind(), "no check would apply to it: " + reason));
         }
-        if (asked.workloads(Workload.Register.class).anyMatch(register -> skipped.containsKey(register.kind()))) {
-            asked.workloads(Workload.Readers.class)
-                    .forEach(readers -> skipped.putIfAbsent(readers.kind(), "needs the workload register"));
-        }
-        if (asked.workloads().stream().noneMatch(workload -> workload.isWatchable() && !skipped.containsKey(workload.kind()))) {
-            asked.workloads(Workload.Watch.class)
-                    .forEach(watch -> skipped.putIfAbsent(watch.kind(), "needs a workload whose keys it can watch"));
-        }
+        List<WorkloadDefinition> running =
+                asked.definitions().stream().filter(workload -> !skipped.containsKey(workload.kind())).toList();
+        running.forEach(workload ->
+                workload.missingAmong(running).ifPresent(other -> skipped.put(workload.kind(), "needs " + other)));
         if (!skipped.isEmpty()
                 && asked.workloads(Workload.Operating.class).allMatch(workload -> skipped.containsKey(workload.kind()))) {
             throw new ScenarioException(asked.name() + ": none of its workloads can run: " + grouped(skipped)
@@ -346,9 +331,9 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
             sentences.add("Skipped faults: " + grouped(skippedFaults) + "."
                     + (scenario.faults().isEmpty() ? " No fault is left, so the run cannot be VALID." : ""));
         }
-        if (changesMembers(scenario) && asked.workloads(MaintenanceWorkload.class).anyMatch(MaintenanceWorkload::changeMembers)
-                && !skippedWorkloads.containsKey("maintenance")) {
-            sentences.add("The workload maintenance changes no members, since the faults may.");
+        for (WorkloadDefinition fitted : scenario.definitions()) {
+            asked.definitions().stream().filter(fitted.getClass()::isInstance)
+                    .forEach(workload -> workload.differenceTo(fitted).ifPresent(sentences::add));
         }
         if (retargeted) {
             sentences.add("The store names no leader, so faults for the leader or a follower hit any node.");
