@@ -1,5 +1,6 @@
 package io.minos.checker.history;
 
+import io.minos.checker.internal.workload.WorkloadRegistry;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
@@ -68,7 +69,8 @@ final class Form {
     }
 
     private static Stream<Class<?>> actions(Class<?> type) {
-        return type.isRecord() ? Stream.of(type) : Arrays.stream(type.getPermittedSubclasses()).flatMap(Form::actions);
+        return type.isRecord() ? Stream.of(type) : !type.isSealed() ? Stream.empty()
+                : Arrays.stream(type.getPermittedSubclasses()).flatMap(Form::actions);
     }
 
     static Form of(Class<?> type) {
@@ -77,7 +79,8 @@ final class Form {
 
     /** Null: no action has this f. */
     static @Nullable Form named(String f) {
-        return ACTIONS.get(f);
+        Form form = ACTIONS.get(f);
+        return form != null ? form : WorkloadRegistry.operation(f).map(Form::of).orElse(null);
     }
 
     /** Under which f an action stands, the usual one first. */

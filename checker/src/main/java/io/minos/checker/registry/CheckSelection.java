@@ -12,6 +12,7 @@ import io.minos.checker.internal.durability.DurableWrites;
 import io.minos.checker.internal.evidence.FaultsEffective;
 import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.internal.revision.KeyVersions;
+import io.minos.checker.internal.workload.PlannedWorkloads;
 import io.minos.checker.internal.workload.WorkloadRegistry;
 import io.minos.checker.registry.CheckDefinition.Trait;
 import io.minos.checker.verdict.SkippedCheck;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The checks that judge a history, and those that are skipped. The choice follows from the history alone, so a run and
@@ -106,7 +108,9 @@ public record CheckSelection(List<Check> checks, List<SkippedCheck> skipped) {
             return new CheckSelection(List.of(new FailedStart(new NodeLogs(context.logs()))), List.of());
         }
         List<String> named = texts(history.run().path(NAMED));
-        CheckRegistry.requireKnown(named);
+        List<Check> missing = PlannedWorkloads.missingChecks(history, CheckRegistry.names());
+        CheckRegistry.requireKnown(named.stream()
+                .filter(name -> missing.stream().noneMatch(check -> check.name().equals(name))).toList());
         Set<String> wanted = named.isEmpty() ? concerning(history, context) : withImplied(named, history);
         if (FaultsEffective.isPlanned(history)) {
             wanted.add(new FaultsEffective().name()); // a nemesis that did nothing must not pass
@@ -125,7 +129,7 @@ public record CheckSelection(List<Check> checks, List<SkippedCheck> skipped) {
             choose(history, context, check -> unlisted.contains(check.name()), notJudged).checks()
                     .forEach(check -> skipped.add(new SkippedCheck(check.name(), NOT_LISTED)));
         }
-        return new CheckSelection(chosen.checks(), skipped);
+        return new CheckSelection(Stream.concat(missing.stream(), chosen.checks().stream()).toList(), skipped);
     }
 
     /** Chooses for a simulation. A check that the scenario names is chosen even if the history does not concern it. */

@@ -1,7 +1,9 @@
 package io.minos.checker.workload;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.check.Check;
 import io.minos.checker.check.Guarantees;
+import io.minos.checker.history.WorkloadAction;
 import io.minos.checker.registry.CheckDefinition;
 import java.time.Duration;
 import java.util.Collection;
@@ -86,9 +88,15 @@ public interface WorkloadDefinition {
 
     /**
      * Returns the operations that it needs of a store, by their names in the history. Others that it generates, such
-     * as a register's deletes, are not sent to a store that does not support them.
+     * as a register's deletes, are not sent to a store that does not support them. For its own {@link #operations}, it
+     * needs the requests that they are made of.
      */
     List<String> asks();
+
+    /** Returns the records of the operations that it defines itself, so that a history with them can be read. */
+    default List<Class<? extends WorkloadAction>> operations() {
+        return List.of();
+    }
 
     /** Returns the operations that keep it from running on a store which supports these; none if it can run. */
     default List<String> missing(Predicate<String> supports) {
@@ -110,7 +118,10 @@ public interface WorkloadDefinition {
         return Optional.empty();
     }
 
-    /** Returns its own checks. They judge any history that concerns them, so they do not depend on the parameters. */
+    /**
+     * Returns its own checks. They do not depend on the parameters, and judge any history that
+     * {@linkplain Check#concerns concerns} them.
+     */
     default List<CheckDefinition> checks() {
         return List.of();
     }

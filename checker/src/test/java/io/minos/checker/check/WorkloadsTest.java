@@ -2,10 +2,18 @@ package io.minos.checker.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.history.Event;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Notation;
 import io.minos.checker.history.Operation;
 import io.minos.checker.internal.facts.Workloads;
+import io.minos.checker.internal.lease.LeaseWorkload;
+import io.minos.checker.internal.workload.PlannedWorkloads;
+import io.minos.checker.internal.workload.register.RegisterWorkload;
+import io.minos.checker.internal.workload.set.SetWorkload;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class WorkloadsTest {
@@ -18,6 +26,20 @@ class WorkloadsTest {
         assertThat(workloads.registers().operations()).extracting(Operation::f).containsExactly("write", "cas", "final-read", "read");
         assertThat(workloads.txns().operations()).extracting(Operation::f).containsExactly("txn", "write", "delete");
         assertThat(workloads.sets().operations()).extracting(Operation::f).containsExactly("add", "read", "members");
+    }
+
+    @Test
+    void what_the_history_states_about_a_prefix_counts_and_not_what_was_done_to_its_keys() {
+        List<Event> events = Notation.events("strict | 0 w r/1 a | 0 txn w,r/1,b | 0 r s/1 - | 0 w l/1 c | 0 w p/1 d");
+        Stream.of(new RegisterWorkload(), new SetWorkload(), new LeaseWorkload())
+                .forEach(workload -> PlannedWorkloads.write(workload, (ObjectNode) events.get(0).value()));
+
+        Workloads workloads = Workloads.of(History.of(events));
+
+        assertThat(workloads.registers().operations()).extracting(one -> one.action().firstKey())
+                .containsExactly("r/1", "p/1");
+        assertThat(workloads.sets().operations()).extracting(Operation::f).containsExactly("read");
+        assertThat(workloads.txns().operations()).isEmpty();
     }
 
     @Test

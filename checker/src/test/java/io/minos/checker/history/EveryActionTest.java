@@ -23,7 +23,8 @@ class EveryActionTest {
     }
 
     private static Stream<Class<?>> records(Class<?> type) {
-        return type.isRecord() ? Stream.of(type) : Arrays.stream(type.getPermittedSubclasses()).flatMap(EveryActionTest::records).distinct();
+        return type.isRecord() ? Stream.of(type) : type == WorkloadAction.class ? Stream.empty()
+                : Arrays.stream(type.getPermittedSubclasses()).flatMap(EveryActionTest::records).distinct();
     }
 
     @ParameterizedTest

@@ -12,8 +12,6 @@ import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Operation.MicroOp;
-import io.minos.scenarios.generator.Generator;
-import io.minos.scenarios.generator.Mix;
 import io.minos.scenarios.scenario.Workload;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -6,15 +6,19 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.internal.lease.Leases;
 import io.minos.checker.internal.revision.KeyVersions;
+import io.minos.checker.internal.workload.PlannedWorkloads;
+import io.minos.checker.workload.WorkloadDefinition.KeyModel;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * Which keys are whose, from what was done to them, and which operations with them. Keys of txns are the txn check's, whatever
- * else was done to them; keys that were only added (and read) are a set's; all others are registers.
+ * The keys of transactions, sets and registers, each with their operations. A history states which they are for the
+ * prefix of each workload. For other keys, and in older and hand-written histories, {@link #infer} decides.
  */
 public record Workloads(Workload txns, Workload sets, Workload registers) {
     /**
@@ -36,11 +40,34 @@ public record Workloads(Workload txns, Workload sets, Workload registers) {
     }
 
     private static Workloads made(History history) {
+        Map<String, KeyModel> stated = PlannedWorkloads.keyModels(history);
+        Map<KeyModel, Set<String>> keys = new EnumMap<>(KeyModel.class);
+        for (KeyModel model : KeyModel.values()) keys.put(model, new HashSet<>());
+        List<Operation> unstated = new ArrayList<>();
+        for (Operation operation : history.operations()) {
+            Action action = operation.action();
+            if (!(action instanceof Action.OfKey || action instanceof Action.Txn)) continue;
+            KeyModel model = stated.isEmpty() ? null : stated.get(ForeignWrites.area(action.firstKey()));
+            if (model == null) unstated.add(operation);
+            else keys.get(model).addAll(action.effects().keys());
+        }
+        infer(unstated, history, keys);
+        Workloads workloads = new Workloads(new Workload(keys.get(KeyModel.TRANSACTIONS)),
+                new Workload(keys.get(KeyModel.SETS)), new Workload(keys.get(KeyModel.REGISTERS)));
+        for (Operation operation : history.operations()) workloads.add(operation);
+        return workloads;
+    }
+
+    /**
+     * Keys of transactions are the transactions', whatever else was done to them. Keys that were only added and read
+     * are a set's, and all others are registers.
+     */
+    private static void infer(List<Operation> operations, History history, Map<KeyModel, Set<String>> keys) {
         Set<String> txn = new HashSet<>();
         Set<String> added = new HashSet<>();
         Set<String> changed = new HashSet<>();
         Set<String> single = new HashSet<>();
-        for (Operation operation : history.operations()) {
+        for (Operation operation : operations) {
             Action action = operation.action();
             if (action instanceof Action.Txn transaction) {
                 for (Action.Micro micro : transaction.micros()) txn.add(micro.key());
@@ -54,16 +81,17 @@ public record Workloads(Workload txns, Workload sets, Workload registers) {
         added.removeAll(changed);
         added.removeAll(txn);
         single.removeAll(added);
-        Workloads workloads = new Workloads(new Workload(txn), new Workload(added), new Workload(single));
-        for (Operation operation : history.operations()) workloads.add(operation);
-        return workloads;
+        keys.get(KeyModel.TRANSACTIONS).addAll(txn);
+        keys.get(KeyModel.SETS).addAll(added);
+        keys.get(KeyModel.REGISTERS).addAll(single);
     }
 
     private void add(Operation operation) {
         Action action = operation.action();
         if (action instanceof Action.OfKey one) ofKey(one.key()).ifPresent(workload -> workload.operations.add(operation));
-        else if (action instanceof Action.Txn) txns.operations.add(operation);
-        else if (action instanceof Action.Range range) {
+        else if (action instanceof Action.Txn txn) {
+            if (txn.micros().isEmpty() || txns.keys.contains(txn.micros().get(0).key())) txns.operations.add(operation);
+        } else if (action instanceof Action.Range range) {
             txns.range(operation, range.prefix());
             sets.range(operation, range.prefix());
             registers.range(operation, range.prefix());

@@ -9,7 +9,6 @@ import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Seen;
 import io.minos.checker.history.StoredValues;
-import io.minos.checker.internal.evidence.EnoughEvidence;
 import io.minos.checker.interop.Format;
 import io.minos.checker.interop.Recorded;
 import io.minos.checker.interop.Recording;
@@ -82,7 +81,7 @@ public final class WorkloadOperations {
     }
 
     private static List<String> prefixes(History history, String kind) {
-        return history.run().path(EnoughEvidence.WORKLOADS).properties().stream()
+        return history.run().path(PlannedWorkloads.PREFIXES).properties().stream()
                 .filter(workload -> workload.getValue().asText().equals(kind)).map(Map.Entry::getKey).toList();
     }
 

@@ -1,9 +1,13 @@
 package io.minos.checker.internal.workload;
 
+import io.minos.checker.history.Action;
 import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.history.WorkloadAction;
 import io.minos.checker.workload.WorkloadDefinition;
 import java.lang.ref.SoftReference;
+import java.lang.reflect.Modifier;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
@@ -14,6 +18,7 @@ import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.WeakHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the workloads: those that come with Minos, and those that the thread's class loader has beside them. */
@@ -49,6 +54,24 @@ public final class WorkloadRegistry {
         return Optional.ofNullable(byKind().get(kind));
     }
 
+    /** Returns the record of the operation that some workload defines under this name. */
+    public static Optional<Class<? extends WorkloadAction>> operation(String f) {
+        for (WorkloadDefinition workload : byKind().values()) {
+            for (Class<? extends WorkloadAction> operation : workload.operations()) {
+                if (names(operation).contains(f)) return Optional.of(operation);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static List<String> names(Class<?> operation) {
+        if (operation.isSealed()) {
+            return Stream.of(operation.getPermittedSubclasses()).flatMap(one -> names(one).stream()).toList();
+        }
+        Action.Name name = operation.getAnnotation(Action.Name.class);
+        return name == null ? List.of() : List.of(name.value());
+    }
+
     /** A thread of a test framework may have no checker, or another copy of it. */
     private static boolean seesThisChecker(@Nullable ClassLoader loader) {
         try {
@@ -81,6 +104,16 @@ public final class WorkloadRegistry {
         String prefix = workload.prefix();
         if (workload.share() > 0 && !prefix.matches("/?[^/]+/")) {
             return Optional.of("must have a prefix that is one word and a slash, such as \"cart/\"");
+        }
+        List<String> taken = new ArrayList<>(workload.operations().isEmpty() ? List.of() : names(Action.class));
+        others.forEach(other -> other.operations().forEach(operation -> taken.addAll(names(operation))));
+        for (Class<?> operation : workload.operations()) {
+            if (!operation.isRecord() || !Modifier.isPublic(operation.getModifiers()) || names(operation).isEmpty()
+                    || !Collections.disjoint(taken, names(operation))) {
+                return Optional.of("has the operation " + operation.getSimpleName()
+                        + ", which must be a public record with a @Name that no other operation has");
+            }
+            taken.addAll(names(operation));
         }
         String kind = workload.kind();
         return others.stream()

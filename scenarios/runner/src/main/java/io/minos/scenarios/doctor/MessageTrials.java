@@ -4,6 +4,7 @@ import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.WatchStream;
+import io.minos.checker.history.WorkloadAction;
 import io.minos.client.Outcome;
 import io.minos.client.WatchEnd;
 import io.minos.client.operation.Answer;
@@ -117,7 +118,7 @@ final class MessageTrials {
         for (int i = 0; i < REQUESTS && errors < ERRORS_MAX; i++) {
             Generator.Step step = generator.next(random);
             generator = step.next();
-            if (cluster.answers(step.operation())) {
+            if (step.operation().asked() instanceof WorkloadAction || cluster.answers(step.operation())) {
                 Outcome<Answer> outcome = clients.send(first, step.operation());
                 generator = generator.observe(step.operation(), outcome);
                 best.merge(step.operation().f(), outcome, (old, next) -> old.success().isPresent() ? old : next);

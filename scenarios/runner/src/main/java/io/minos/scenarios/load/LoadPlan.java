@@ -3,6 +3,7 @@ package io.minos.scenarios.load;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.F;
+import io.minos.checker.history.WorkloadAction;
 import io.minos.checker.internal.etcd.api.ApiCheck;
 import io.minos.checker.internal.etcd.auth.AuthCheck;
 import io.minos.client.Outcome;
@@ -133,7 +134,7 @@ public final class LoadPlan<C> {
             return Operation.of(compaction.get());
         }
         Generator.Step step = generator.next(random, nowNanos);
-        while (!answers.test(step.operation())) {
+        while (!(step.operation().asked() instanceof WorkloadAction) && !answers.test(step.operation())) {
             step = generator.next(random, nowNanos);
         }
         generator = step.next();

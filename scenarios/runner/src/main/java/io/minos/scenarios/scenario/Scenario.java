@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.internal.etcd.EtcdWorkload;
 import io.minos.checker.internal.etcd.api.ApiCheck;
-import io.minos.checker.internal.evidence.EnoughEvidence;
 import io.minos.checker.internal.liveness.AvailabilityCheck;
+import io.minos.checker.internal.workload.PlannedWorkloads;
 import io.minos.checker.verdict.Measure;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultKind;
@@ -259,8 +259,7 @@ public record Scenario(
 
     /** Puts into the run event what promises are judged by, beside the answers. */
     public void tellJudge(ObjectNode run) {
-        definitions().forEach(workload -> workload.describeIn(run));
-        workloads(Workload.Writing.class).forEach(workload -> run.withObjectProperty(EnoughEvidence.WORKLOADS).put(workload.prefix(), workload.kind()));
+        definitions().forEach(workload -> PlannedWorkloads.write(workload, run));
         Map.of("max-txn-ops", ApiCheck.TXN_OPERATIONS_MAX, "max-request-bytes", ApiCheck.REQUEST_BYTES_MAX).entrySet().stream()
                 .sorted(Map.Entry.comparingByKey()).filter(limit -> cluster.flags().containsKey(limit.getKey()))
                 .forEach(limit -> run.put(limit.getValue(), cluster.flags().get(limit.getKey())));

@@ -1,0 +1,67 @@
+package io.minos.checker.internal.workload;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.check.Check;
+import io.minos.checker.check.Ruling;
+import io.minos.checker.history.History;
+import io.minos.checker.linear.Budget;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.workload.WorkloadDefinition;
+import io.minos.checker.workload.WorkloadDefinition.KeyModel;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Writes and reads what the first event of a history says about the run's workloads. */
+public final class PlannedWorkloads {
+    /** The field that maps the key prefix of each workload to the workload's kind. */
+    public static final String PREFIXES = "workloadPrefixes";
+    /** The field that has, by kind, the model of each workload's keys and the names of its checks. */
+    public static final String WORKLOADS = "workloads";
+
+    private PlannedWorkloads() {}
+
+    public static void write(WorkloadDefinition workload, ObjectNode run) {
+        workload.describeIn(run);
+        if (workload.prefix().isEmpty()) return;
+        run.withObjectProperty(PREFIXES).put(workload.prefix(), workload.kind());
+        ObjectNode stated = run.withObjectProperty(WORKLOADS).putObject(workload.kind());
+        stated.put("keys", workload.keyModel().name().toLowerCase(Locale.ROOT));
+        workload.checks().forEach(check -> stated.withArrayProperty("checks").add(check.name()));
+    }
+
+    /** Returns the model of the keys under each prefix. Older and hand-written histories state none. */
+    public static Map<String, KeyModel> keyModels(History history) {
+        Map<String, KeyModel> models = new HashMap<>();
+        for (Map.Entry<String, JsonNode> prefix : history.run().path(PREFIXES).properties()) {
+            String stated = history.run().path(WORKLOADS).path(prefix.getValue().asText()).path("keys").asText();
+            Stream.of(KeyModel.values()).filter(model -> model.name().equalsIgnoreCase(stated))
+                    .forEach(model -> models.put(prefix.getKey(), model));
+        }
+        return models;
+    }
+
+    /** Returns a check that is UNKNOWN for each one that a workload of the history had, and that is not among these. */
+    public static List<Check> missingChecks(History history, List<String> known) {
+        List<Check> missing = new ArrayList<>();
+        for (Map.Entry<String, JsonNode> workload : history.run().path(WORKLOADS).properties()) {
+            for (JsonNode name : workload.getValue().path("checks")) {
+                if (!known.contains(name.asText())) missing.add(new MissingCheck(name.asText(), workload.getKey()));
+            }
+        }
+        return missing;
+    }
+
+    private record MissingCheck(String name, String workload) implements Check {
+        @Override
+        public CheckResult check(History history, Budget budget) {
+            Ruling ruling = new Ruling(name, "The workload " + workload + " is judged by its own check.", history);
+            ruling.doubt("the workload " + workload + " is not on the class path, so its check cannot run");
+            return ruling.result("");
+        }
+    }
+}
