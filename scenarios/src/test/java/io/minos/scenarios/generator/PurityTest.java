@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Test;
 /** Generators, and what decides who does what and when, do so by their state and by the time and the random numbers they are given. */
 class PurityTest {
     private static final JavaClasses GENERATORS = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages("io.minos.scenarios.generator")
+            .importPackages("io.minos.scenarios.generator", "io.minos.scenarios.internal.etcd")
             .that(DescribedPredicate.describe("are no forwarders", type -> !isForwarder(type)));
     private static final JavaClasses DECISIONS = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages("io.minos.scenarios.generator", "io.minos.scenarios.load");
+            .importPackages("io.minos.scenarios.generator", "io.minos.scenarios.internal.etcd", "io.minos.scenarios.load");
 
     private static boolean isForwarder(JavaClass type) {
         return type.isAnnotatedWith(Deprecated.class) || type.getEnclosingClass().filter(PurityTest::isForwarder).isPresent();
@@ -25,7 +25,8 @@ class PurityTest {
     @Test
     void generators_know_values_and_operations_only() {
         classes().should().onlyDependOnClassesThat().resideInAnyPackage(
-                "io.minos.scenarios.generator..", "io.minos.etcd.api", "com.google.protobuf", "com.fasterxml.jackson.databind",
+                "io.minos.scenarios.generator..", "io.minos.scenarios.internal.etcd..", "io.minos.checker.internal.etcd",
+                "io.minos.checker.internal.workload", "io.minos.etcd.api", "com.google.protobuf", "com.fasterxml.jackson.databind",
                 "java.nio.charset", "java.time", "java.util.concurrent", // informers wait for futures, through their driver
                 "io.minos.client", "io.minos.client.operation", "io.minos.checker.history", "io.minos.checker.workload",
                 "java.lang..", "java.util", "java.util.function",

@@ -2,11 +2,21 @@ package io.minos.scenarios.generator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.history.ApiCall;
+import io.minos.checker.history.AuthCall;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
+import io.minos.scenarios.generator.Generator;
+import io.minos.scenarios.generator.api.ApiGenerator;
+import io.minos.scenarios.generator.api.AuthGenerator;
+import io.minos.scenarios.generator.kubernetes.KubernetesGenerator;
+import io.minos.scenarios.scenario.ApiWorkload;
+import io.minos.scenarios.scenario.AuthWorkload;
 import io.minos.scenarios.scenario.ElectionWorkload;
+import io.minos.scenarios.scenario.KubernetesWorkload;
+import io.minos.scenarios.scenario.MaintenanceWorkload;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.Workload;
 import java.util.ArrayList;
@@ -41,6 +51,11 @@ class ReleasedWorkloadsTest {
         assertSame(LeaseGenerator.of("l/", 6, 2, 3, 40).withWholeApi(), new Workload.Lease().generator(f -> true));
         assertSame(LockGenerator.of("k/", 2, 3, 2, 0), new Workload.Lock().generator());
         assertSame(ElectionGenerator.of("v/election", false, 2, 2), new ElectionWorkload().generator());
+        assertSame(MaintenanceGenerator.of("m/", true, true), new MaintenanceWorkload().generator());
+        assertSame(ApiGenerator.of(new ApiGenerator.Options(10, false, true, false)), new ApiWorkload().generator());
+        assertSame(new AuthGenerator(new AuthGenerator.Options(3, 3, 6, 5, true)), new AuthWorkload().generator());
+        assertSame(new KubernetesGenerator(new KubernetesGenerator.Settings(12, 200, true)),
+                new KubernetesWorkload().generator());
     }
 
     private static void assertSame(Generator released, Generator current) {
@@ -54,6 +69,7 @@ class ReleasedWorkloadsTest {
             Generator.Step step = generator.next(random, requests.size() * 10_000_000L);
             requests.add(step.operation());
             generator = step.next().observe(step.operation(), requests.size() % 7 == 0 || step.operation().readOnly()
+                    || step.operation().asked() instanceof ApiCall || step.operation().asked() instanceof AuthCall
                     ? Outcome.of(new CallError("refused", true, "")) : Outcome.ok(new Answer(step.operation().asked())));
         }
         return requests;

@@ -50,7 +50,7 @@ public record TxnGenerator(String prefix, int keysPerGroup, int transactionsPerG
         while (ops.size() < count) {
             String key = prefix + group.number() + "/" + random.nextInt(keysPerGroup);
             int percent = random.nextInt(100);
-            // etcd refuses a second write of a key in one transaction, so that one becomes a read
+            // A store may refuse a second write of a key in one transaction, so that one becomes a read
             if (percent < READ_PERCENT || !written.add(key)) {
                 ops.add(new Action.Micro.Read(key));
             } else if (percent < READ_PERCENT + DELETE_PERCENT) {

@@ -4,7 +4,7 @@ import io.minos.checker.history.Recorder;
 import io.minos.client.operation.RecordedStore;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
-import io.minos.scenarios.generator.kubernetes.Informers;
+import io.minos.scenarios.internal.etcd.kubernetes.Informers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,10 +1,10 @@
-package io.minos.scenarios.generator.api;
+package io.minos.scenarios.internal.etcd.api;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.minos.checker.history.AuthCall;
 import io.minos.etcd.api.*;
-import io.minos.scenarios.generator.api.Accounts.Account;
+import io.minos.scenarios.internal.etcd.api.Accounts.Account;
 import java.util.Optional;
 import java.util.stream.Stream;
 

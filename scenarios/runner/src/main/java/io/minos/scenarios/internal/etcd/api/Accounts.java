@@ -1,4 +1,4 @@
-package io.minos.scenarios.generator.api;
+package io.minos.scenarios.internal.etcd.api;
 
 import io.minos.checker.history.AuthCall;
 import io.minos.client.Outcome;

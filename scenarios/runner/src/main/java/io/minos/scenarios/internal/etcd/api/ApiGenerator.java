@@ -1,4 +1,4 @@
-package io.minos.scenarios.generator.api;
+package io.minos.scenarios.internal.etcd.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;

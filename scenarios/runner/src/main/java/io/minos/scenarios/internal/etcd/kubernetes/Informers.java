@@ -1,4 +1,4 @@
-package io.minos.scenarios.generator.kubernetes;
+package io.minos.scenarios.internal.etcd.kubernetes;
 
 import io.minos.checker.history.Event;
 import io.minos.checker.history.WatchStream;

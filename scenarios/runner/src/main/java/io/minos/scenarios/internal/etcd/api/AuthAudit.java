@@ -1,4 +1,4 @@
-package io.minos.scenarios.generator.api;
+package io.minos.scenarios.internal.etcd.api;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
@@ -12,7 +12,7 @@ import io.minos.client.operation.AuthCalls;
 import io.minos.client.operation.Operation;
 import io.minos.etcd.api.*;
 import io.minos.scenarios.generator.Audit;
-import io.minos.scenarios.generator.api.Accounts.Account;
+import io.minos.scenarios.internal.etcd.api.Accounts.Account;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

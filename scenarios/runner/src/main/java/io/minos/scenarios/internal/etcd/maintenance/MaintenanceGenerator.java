@@ -1,4 +1,4 @@
-package io.minos.scenarios.generator;
+package io.minos.scenarios.internal.etcd.maintenance;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Action.Administration;
@@ -7,6 +7,7 @@ import io.minos.checker.history.MemberAttributes;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
+import io.minos.scenarios.generator.Generator;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;

@@ -1,4 +1,4 @@
-package io.minos.scenarios.internal.etcd;
+package io.minos.scenarios.internal.etcd.kubernetes;
 
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.F;
@@ -7,7 +7,6 @@ import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.client.operation.KubernetesRequests;
 import io.minos.scenarios.generator.Generator;
-import io.minos.scenarios.generator.kubernetes.KubernetesGenerator;
 import java.util.List;
 import java.util.function.Predicate;
 

@@ -1,11 +1,10 @@
-package io.minos.scenarios.internal.etcd;
+package io.minos.scenarios.internal.etcd.api;
 
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.AuthCall;
 import io.minos.checker.internal.etcd.EtcdWorkload;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.scenarios.generator.Generator;
-import io.minos.scenarios.generator.api.AuthGenerator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;

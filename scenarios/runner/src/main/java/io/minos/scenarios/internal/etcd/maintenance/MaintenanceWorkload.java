@@ -1,4 +1,4 @@
-package io.minos.scenarios.internal.etcd;
+package io.minos.scenarios.internal.etcd.maintenance;
 
 import io.minos.checker.history.F;
 import io.minos.checker.history.MaintenanceAction;
@@ -6,7 +6,6 @@ import io.minos.checker.internal.etcd.EtcdWorkload;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.scenarios.generator.Generator;
-import io.minos.scenarios.generator.MaintenanceGenerator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

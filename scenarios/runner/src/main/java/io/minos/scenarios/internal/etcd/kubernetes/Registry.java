@@ -1,4 +1,4 @@
-package io.minos.scenarios.generator.kubernetes;
+package io.minos.scenarios.internal.etcd.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Message;

@@ -1,12 +1,10 @@
-package io.minos.scenarios.internal.etcd;
+package io.minos.scenarios.internal.etcd.api;
 
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.internal.etcd.EtcdWorkload;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.scenarios.generator.Generator;
-import io.minos.scenarios.generator.api.ApiGenerator;
-import io.minos.scenarios.generator.api.RequestDraw;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;

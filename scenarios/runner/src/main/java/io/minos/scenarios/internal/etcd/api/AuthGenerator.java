@@ -1,4 +1,4 @@
-package io.minos.scenarios.generator.api;
+package io.minos.scenarios.internal.etcd.api;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
@@ -13,7 +13,7 @@ import io.minos.client.operation.Operation;
 import io.minos.etcd.api.*;
 import io.minos.scenarios.generator.Audit;
 import io.minos.scenarios.generator.Generator;
-import io.minos.scenarios.generator.api.Accounts.Account;
+import io.minos.scenarios.internal.etcd.api.Accounts.Account;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

@@ -1,4 +1,4 @@
-package io.minos.scenarios.generator.api;
+package io.minos.scenarios.internal.etcd.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +12,10 @@ import io.minos.checker.verdict.Shapes;
 import io.minos.client.operation.ApiJson;
 import io.minos.etcd.api.TxnRequest;
 import io.minos.scenarios.generator.Generator;
+import io.minos.scenarios.internal.etcd.api.ApiGenerator;
+import io.minos.scenarios.internal.etcd.api.Hazards;
+import io.minos.scenarios.internal.etcd.api.Observations;
+import io.minos.scenarios.internal.etcd.api.RequestDraw;
 import io.minos.scenarios.sim.SimulatedRun;
 import io.minos.scenarios.sim.SimulatedScenarioFile;
 import java.util.List;
