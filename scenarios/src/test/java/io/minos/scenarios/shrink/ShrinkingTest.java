@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.minos.checker.internal.profile.OlderProfiles;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Judgement;
 import io.minos.nemesis.fault.FaultKind;
@@ -247,9 +248,9 @@ class ShrinkingTest {
 
     @Test
     void an_error_has_the_message_of_its_own_store() {
-        assertThat(StoreTerms.of("etcd").error("compacted"))
+        assertThat(StoreTerms.of(OlderProfiles.of("etcd").terms("etcd"), "").error("compacted"))
                 .isEqualTo("etcdserver: mvcc: required revision has been compacted");
-        assertThat(StoreTerms.of("redis").error("key-not-found")).isEqualTo("key-not-found");
+        assertThat(StoreTerms.of(OlderProfiles.of("redis").terms("redis"), "").error("key-not-found")).isEqualTo("key-not-found");
     }
 
     @Test

@@ -87,15 +87,16 @@ public final class StoreProfile {
      * @throws HarnessFailure one line, if the copy is damaged
      */
     public static StoreProfile ofRun(JsonNode run) {
-        try {
-            return run.has(FIELD) ? ofCopy(run.get(FIELD)) : OlderProfiles.ofRun(run);
-        } catch (ProfileException e) {
-            throw new HarnessFailure(e.getMessage(), e);
-        }
+        return run.has(FIELD) ? ofCopy(run.get(FIELD)) : OlderProfiles.ofRun(run);
     }
 
-    static StoreProfile ofCopy(JsonNode copy) {
-        return new StoreProfile(new ProfileNode(copy, "", "The profile in the history's first line", Map.of()));
+    /** @throws HarnessFailure one line, if the copy is damaged */
+    public static StoreProfile ofCopy(JsonNode copy) {
+        try {
+            return new StoreProfile(new ProfileNode(copy, "", "The profile in the history's first line", Map.of()));
+        } catch (ProfileException e) {
+            throw new HarnessFailure(String.valueOf(e.getMessage()), e);
+        }
     }
 
     /** Returns the profile as JSON, with everything that it takes from other profiles. */

@@ -1,7 +1,9 @@
 package io.minos.scenarios.cluster;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Recorder;
+import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.client.coverage.RequestCounter;
 import java.io.Closeable;
 import java.io.IOException;
@@ -18,6 +20,14 @@ public interface ClusterLifecycle extends Closeable {
 
     /** Returns what the run event says about the cluster, in order: target, version, how faults reach it. */
     Map<String, String> facts();
+
+    /**
+     * Returns the store's profile as the history keeps it; empty if the store has none. By default that is the profile
+     * of the built-in store that the fact {@code target} names.
+     */
+    default Optional<JsonNode> profile() {
+        return StoreProfile.bundled(facts().getOrDefault("target", "")).map(StoreProfile::copy);
+    }
 
     /** Starts it, and returns when every node serves. Node states go to the recorder until {@link #stop} returns. */
     void start(Recorder recorder, ProcessIds ids) throws IOException;

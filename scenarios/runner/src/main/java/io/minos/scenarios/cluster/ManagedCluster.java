@@ -1,5 +1,6 @@
 package io.minos.scenarios.cluster;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.BackendNodes;
 import io.minos.checker.check.OmittedFields;
@@ -37,6 +38,7 @@ import io.minos.scenarios.store.Backends;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreNodes;
+import io.minos.scenarios.store.internal.ProgramProfile;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -246,6 +248,11 @@ public class ManagedCluster implements SystemUnderTest {
     @Override
     public List<String> notJudged() {
         return spec.program().notJudged();
+    }
+
+    @Override
+    public Optional<JsonNode> profile() {
+        return spec.program().profile().map(file -> ProgramProfile.of(Optional.of(file)).whole().copy());
     }
 
     @Override

@@ -3,6 +3,8 @@ package io.minos.scenarios.logs;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.minos.checker.internal.profile.LineKind;
+import io.minos.checker.internal.profile.OlderProfiles;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -31,8 +33,6 @@ public final class LastError {
     private static final Pattern COMPLAINT = Pattern.compile(
             "(?i)\\b(error|exception|fatal|cannot|can't|couldn't|could not|unable|failed|denied|refus\\w*|invalid|unknown|unsupported|no such|not (found|defined|permitted))\\b");
     private static final Pattern FRAME = Pattern.compile("^\\s|^goroutine \\d|^$");
-    /** ZooKeeper logs this as an error, after the error that it exits for. */
-    private static final String EXITS = " - Exiting JVM with code ";
 
     private enum Weight { TELLS, COMPLAINS, GRAVE }
 
@@ -58,7 +58,8 @@ public final class LastError {
         } catch (UncheckedIOException e) {
             return "nothing readable (" + e.getCause() + ")";
         }
-        List<Said> said = new ArrayList<>(tail.stream().filter(line -> !FRAME.matcher(line).find() && !line.contains(EXITS))
+        List<Said> said = new ArrayList<>(tail.stream().filter(line -> !FRAME.matcher(line).find()
+                        && !OlderProfiles.of("").logs().is(LineKind.EXIT_NOTICE, line))
                 .map(LastError::weigh).toList());
         Collections.reverse(said);
         return first(said, Weight.GRAVE, first(said.subList(0, Math.min(said.size(), COMPLAINTS_MAX)), Weight.COMPLAINS, first(said, Weight.TELLS, "nothing")));

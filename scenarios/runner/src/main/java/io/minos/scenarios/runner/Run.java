@@ -6,6 +6,7 @@ import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.Recorder;
+import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.internal.revision.Compactions;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.judge.Judge;
@@ -39,7 +40,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
@@ -230,6 +230,7 @@ public final class Run {
         }
         scenario.checks().forEach(facts.putArray(CheckSelection.NAMED)::add);
         scenario.faults().forEach(fault -> facts.withArray(CheckSelection.PLANNED_FAULTS).add(fault.kind().text()));
+        system.profile().ifPresent(copy -> facts.set(StoreProfile.FIELD, copy));
         return facts.put("started", Instant.now().toString()); // last: the logs' timestamps are matched with the history's clock by it
     }
 

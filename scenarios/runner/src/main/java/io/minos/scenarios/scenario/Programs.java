@@ -1,6 +1,7 @@
 package io.minos.scenarios.scenario;
 
 import io.minos.nemesis.disk.IoTracer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,10 +29,12 @@ import java.util.stream.Stream;
  * @param timeouts the time limits of the commands that end, by their fields
  * @param leaderOnly whether the scenario says that followers refuse requests
  * @param noStackTraces whether the scenario says that every stack trace in a node's log is a bug
+ * @param profile the file with the store's profile
  */
 public record Programs(String name, Path directory, Template start, Template adapter, Optional<Template> ready,
         Optional<Template> leader, Set<String> speaks, NodeLayout layout, Optional<Template> setup,
-        Optional<Template> version, Map<String, Duration> timeouts, boolean leaderOnly, boolean noStackTraces) {
+        Optional<Template> version, Map<String, Duration> timeouts, boolean leaderOnly, boolean noStackTraces,
+        Optional<Path> profile) {
     public static final String LIN_KV = "lin-kv";
     public static final String TXN_RW_REGISTER = "txn-rw-register";
     public static final String G_SET = "g-set";
@@ -48,7 +51,8 @@ public record Programs(String name, Path directory, Template start, Template ada
     /** The store that is described in a scenario file, as a target: this and the file. */
     public static final String TARGET = "program:";
     static final List<String> FIELDS = Stream.concat(
-            Stream.of("start", "adapter", "ready", "leader", "speaks", "setup", "version", "timeouts", "leaderOnly", "noStackTraces"),
+            Stream.of("start", "adapter", "ready", "leader", "speaks", "setup", "version", "timeouts", "leaderOnly", "noStackTraces",
+                    "profile"),
             NodeLayout.FIELDS.stream()).toList();
 
     private static final Map<String, Duration> DEFAULT_TIMEOUTS = new TreeMap<>(Map.of(
@@ -68,6 +72,14 @@ public record Programs(String name, Path directory, Template start, Template ada
     public Programs {
         speaks = Set.copyOf(speaks);
         timeouts = Map.copyOf(timeouts);
+    }
+
+    /** Creates a store without a profile. */
+    public Programs(String name, Path directory, Template start, Template adapter, Optional<Template> ready,
+            Optional<Template> leader, Set<String> speaks, NodeLayout layout, Optional<Template> setup,
+            Optional<Template> version, Map<String, Duration> timeouts, boolean leaderOnly, boolean noStackTraces) {
+        this(name, directory, start, adapter, ready, leader, speaks, layout, setup, version, timeouts, leaderOnly,
+                noStackTraces, Optional.empty());
     }
 
     /** Creates a store that may log stack traces. */
@@ -106,7 +118,16 @@ public record Programs(String name, Path directory, Template start, Template ada
                 required(cluster, "adapter", NodeLayout.NODE_NAMES), template(cluster, "ready", layout.names()),
                 template(cluster, "leader", layout.names()), speeches(cluster), layout,
                 template(cluster, "setup", layout.names()), template(cluster, "version", List.of()),
-                timeouts(cluster), cluster.truth("leaderOnly", false), cluster.truth("noStackTraces", false));
+                timeouts(cluster), cluster.truth("leaderOnly", false), cluster.truth("noStackTraces", false),
+                cluster.optionalText("profile").map(path -> profile(cluster, directory, path)));
+    }
+
+    private static Path profile(Fields cluster, Path directory, String path) {
+        if (path.indexOf(0) >= 0 || !Files.isRegularFile(directory.resolve(path))) {
+            throw cluster.complaint(cluster.pathOf("profile"),
+                    "must name a file, relative to this one; there is no " + path);
+        }
+        return directory.resolve(path).normalize();
     }
 
     private static Map<String, Duration> timeouts(Fields cluster) {

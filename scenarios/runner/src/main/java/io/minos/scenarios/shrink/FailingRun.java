@@ -1,8 +1,10 @@
 package io.minos.scenarios.shrink;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
+import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.CheckResult;
@@ -16,6 +18,9 @@ import io.minos.reports.Reports;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.shrink.Observation.Injection;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -63,6 +68,15 @@ record FailingRun(Path directory, Scenario scenario, Judgement judgement, Sympto
         Stream<Long> shown = Stream.ofNullable(anomaly.impossible()).map(Impossible::line);
         return Stream.of(anomaly.operations().stream(), anomaly.calls().stream().map(Call::index), responses, shown)
                 .flatMap(indexes -> indexes).filter(Objects::nonNull);
+    }
+
+    /** Returns the store's profile, from the first line of the history. */
+    StoreProfile profile() {
+        try (Stream<String> lines = Files.lines(directory.resolve(Reports.HISTORY))) {
+            return StoreProfile.ofRun(new JsonMapper().readTree(lines.findFirst().orElse("")).path("value"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Returns a fact of the run, or an empty text. */

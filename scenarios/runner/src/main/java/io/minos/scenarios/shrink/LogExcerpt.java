@@ -1,5 +1,7 @@
 package io.minos.scenarios.shrink;
 
+import io.minos.checker.internal.profile.LineKind;
+import io.minos.checker.internal.profile.LogFormat;
 import io.minos.checker.logs.LogClock;
 import io.minos.checker.verdict.Call;
 import java.util.Collection;
@@ -24,17 +26,10 @@ final class LogExcerpt {
     private static final long BEFORE_NANOS = 500_000_000;
     /** The clocks of a log and of the history agree only to some tenths of a second. */
     private static final long AFTER_NANOS = 300_000_000;
-    private static final Pattern CRASH = Pattern.compile("^panic: |^fatal error: |^Exception in thread|^Traceback "
-            + "|\"level\":\"(?:panic|fatal)\"| C \\| |REDIS BUG REPORT START|\\bFATAL\\b");
     private static final Pattern CHANGE =
-            Pattern.compile("(?i)became (?:leader|follower)|(?:elected|lost|changed) leader"
-            + "|stepped down|switch-master|MASTER MODE|REPLICAOF|Full resync|\\b(?:LEADING|FOLLOWING)\\b"
-            + "|(?:appl|restor|receiv|send)\\w* (?:\\w+ ){0,2}snapshot|corrupt|mismatch|truncat");
+            Pattern.compile("(?i)(?:appl|restor|receiv|send)\\w* (?:\\w+ ){0,2}snapshot|corrupt|mismatch|truncat");
     private static final Pattern WARNING = Pattern.compile("(?i)\\b(?:warn(?:ing)?|error|failed)\\b| [WE] \\| |\\d # "
             + "|compact|defrag|revok");
-    /** Every partition and every kill fills etcd's log with these. */
-    private static final Pattern BROKEN_CONNECTION =
-            Pattern.compile("rafthttp|cannot get the version|failed to reach the peer");
     private static final Pattern VARIABLE = Pattern.compile("[0-9a-f]*+(?<=\\d)|\\b[0-9a-f]{8,}\\b|\\d++");
 
     private record Line(int number, boolean isChange, long distanceNanos, String text) {}
@@ -48,10 +43,11 @@ final class LogExcerpt {
      */
     static List<String> of(Supplier<Stream<String>> log, LogClock clock, FailingRun run, List<Long> stepNanos,
             long seenNanos) {
+        LogFormat format = run.profile().logs();
         if (run.example().calls().isEmpty()) {
             try (Stream<String> lines = log.get()) {
-                List<String> crash = lines.dropWhile(line -> !CRASH.matcher(line).find()).limit(CRASH_LINES_MAX)
-                        .map(line -> DraftText.cut(line, LINE_MAX)).toList();
+                List<String> crash = lines.dropWhile(line -> !format.is(LineKind.CRASH_REPORT, line))
+                        .limit(CRASH_LINES_MAX).map(line -> DraftText.cut(line, LINE_MAX)).toList();
                 if (!crash.isEmpty()) {
                     return crash;
                 }
@@ -71,8 +67,9 @@ final class LogExcerpt {
                 if (nanos < from || nanos > seenNanos + AFTER_NANOS) {
                     continue;
                 }
-                boolean isChange = CRASH.matcher(text).find() || CHANGE.matcher(text).find();
-                if (isChange || (WARNING.matcher(text).find() && !BROKEN_CONNECTION.matcher(text).find())) {
+                boolean isChange = format.is(LineKind.CRASH_REPORT, text) || format.is(LineKind.ROLE_CHANGE, text)
+                        || CHANGE.matcher(text).find();
+                if (isChange || (WARNING.matcher(text).find() && !format.is(LineKind.NOISE, text))) {
                     long distance = (isChange ? stepNanos : responseNanos).stream()
                             .mapToLong(step -> Math.abs(step - nanos))
                             .min().orElse(seenNanos - nanos);

@@ -5,7 +5,9 @@ import io.minos.checker.history.F;
 import io.minos.client.operation.WatchOptions;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Moment;
+import io.minos.scenarios.store.internal.ProgramProfile;
 import java.io.IOException;
+import java.net.URL;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -14,14 +16,30 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** A program that serves as a node of a cluster. */
+/**
+ * A program that serves as a node of a cluster. What is data stands in its {@link #profile}, which the defaults of the
+ * methods read. A new fact about stores becomes a field of the profile, and not a method here.
+ */
 public interface StoreProgram {
     /** The store's, as reports name it. */
     String name();
 
     /** As the program itself says; empty: it does not. */
     String version();
+
+    /**
+     * Returns the YAML file with the store's guarantees, log format, known bugs, settings and time scale, which
+     * docs/profiles.md describes. By default that is the resource {@code profile.yaml} in the package of this class.
+     */
+    default Optional<URL> profile() {
+        return Optional.ofNullable(getClass().getResource("profile.yaml"));
+    }
+
+    private ProgramProfile stated() {
+        return ProgramProfile.of(profile());
+    }
 
     /** What is executed, whose SHA-256 the reports give; empty: it is no single file. */
     default Optional<Path> file() {
@@ -85,7 +103,7 @@ public interface StoreProgram {
 
     /** Returns the settings that a hunt may draw. The first choice of each must give the strongest guarantees. */
     default List<SettingRange> settingRanges() {
-        return List.of();
+        return stated().settings().draw().stream().map(SettingRange::new).toList();
     }
 
     /**
@@ -93,7 +111,7 @@ public interface StoreProgram {
      * and some later. A hunt uses them when it damages the log.
      */
     default Map<String, String> longLogSettings() {
-        return Map.of();
+        return stated().settings().longLog();
     }
 
     /**
@@ -101,27 +119,28 @@ public interface StoreProgram {
      * each of them unset when it fills a disk or a quota.
      */
     default Map<String, String> slowReclaimSettings() {
-        return Map.of();
+        return stated().settings().slowReclaim();
     }
 
     /** Returns how long nodes with these flags wait for a silent leader. A hunt times its faults by it. */
     default Optional<Duration> electionTimeout(Map<String, String> flags) {
-        return Optional.empty();
+        return stated().electionTimeout(flags);
     }
 
     /** Returns about how long a node takes to start. The longer that is, the more load a hunt gives each cluster. */
     default Duration startTime() {
-        return Duration.ZERO;
+        return stated().startTime();
     }
 
     /** Returns what the store's documentation guarantees. A hunt expects no more, unless its scenario file does. */
     default Guarantees documentedPromises() {
-        return Guarantees.UNSTATED;
+        return stated().guarantees(Map.of());
     }
 
     /** Returns the same for nodes with these flags, for a store whose guarantees depend on its settings. */
     default Guarantees documentedPromises(Map<String, String> flags) {
-        return documentedPromises();
+        Guarantees withFlags = stated().guarantees(flags);
+        return withFlags.equals(stated().guarantees(Map.of())) ? documentedPromises() : withFlags;
     }
 
     /** Returns what is wrong with a scenario's flags, in one sentence. Flags that a node checks itself need no check. */
@@ -131,12 +150,12 @@ public interface StoreProgram {
 
     /** The files, below a node's data directory, of the log in which it keeps what it has promised: a pattern for the {@code -path} of {@code find}. */
     default String log() {
-        return "*";
+        return stated().wal();
     }
 
     /** Flags that every node of a judged cluster gets, unless the scenario sets them: they let more of what is promised be seen in a short run. */
     default Map<String, String> flagsWhenJudged() {
-        return Map.of();
+        return stated().settings().imposed();
     }
 
     /**
@@ -157,7 +176,7 @@ public interface StoreProgram {
 
     /** Returns the flags that nodes get for the workload {@code auth}, unless the scenario sets them. */
     default Map<String, String> flagsForUsers() {
-        return Map.of();
+        return stated().settings().forUsers();
     }
 
     /**
@@ -209,7 +228,7 @@ public interface StoreProgram {
      * of the workloads then, which know the final reads too.
      */
     default List<String> notJudged() {
-        return support().notJudged();
+        return Stream.concat(support().notJudged().stream(), stated().notJudged().stream()).distinct().toList();
     }
 
     /** Whether it raises an alarm when its data reach {@link NodePlace#bytesMax}, as etcd does at its quota. */
@@ -219,12 +238,12 @@ public interface StoreProgram {
 
     /** Returns whether the store's revisions leave gaps, so that a revision without a write is no violation. */
     default boolean hasSparseRevisions() {
-        return false;
+        return stated().hasSparseRevisions();
     }
 
     /** Returns whether a stack trace outside a crash is only a note. A store that returns false declares that each is a bug. */
     default boolean logsRoutineStackTraces() {
-        return true;
+        return stated().whole().logs().routineTraces();
     }
 
     /** Returns whether its nodes use the certificates of {@link NodePlace#tls}, for clients and for peers. */
@@ -265,10 +284,12 @@ public interface StoreProgram {
 
     /**
      * Returns the damage to one node's files that the store promises to detect, so that the node neither serves wrong
-     * data nor makes others lose any. The list is empty by default.
+     * data nor makes others lose any.
      */
     default List<Guarantees.Damage> detectedDamage() {
-        return List.of();
+        // A store that overrides log() has its log elsewhere than the profile that it inherits says.
+        return stated().detectedDamage().stream().map(damage -> damage.files().equals(stated().wal())
+                && !damage.files().equals("*") ? new Guarantees.Damage(damage.kind(), log()) : damage).toList();
     }
 
     /** Whether it can be seen that this moment has come, for which a fault waits. */

@@ -1,5 +1,7 @@
 package io.minos.scenarios.store;
 
+import io.minos.checker.internal.profile.ProfileException;
+import io.minos.scenarios.store.internal.ProgramProfile;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -43,6 +45,16 @@ public final class Stores {
      * @throws IllegalArgumentException there is no such kind
      */
     public static StoreProgram program(String target) throws IOException {
+        try {
+            StoreProgram program = find(target);
+            ProgramProfile.of(program.profile()); // A bad profile is refused before anything starts.
+            return program;
+        } catch (ProfileException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    private static StoreProgram find(String target) throws IOException {
         Optional<StoreKind> named = kind(target);
         if (named.isPresent()) {
             return named.get().program(target.length() > named.get().name().length() ? target.substring(named.get().name().length() + 1) : "");

@@ -9,6 +9,8 @@ import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreNodes;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
+import java.net.MalformedURLException;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -19,6 +21,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A store behind an adapter. It has no revisions, and the operations that its adapter speaks. */
 record DescribedProgram(Programs programs) implements StoreProgram {
@@ -26,7 +29,18 @@ record DescribedProgram(Programs programs) implements StoreProgram {
 
     @Override
     public boolean logsRoutineStackTraces() {
-        return !programs.noStackTraces();
+        return !programs.noStackTraces() && StoreProgram.super.logsRoutineStackTraces();
+    }
+
+    @Override
+    public Optional<URL> profile() {
+        return programs.profile().map(file -> {
+            try {
+                return file.toUri().toURL();
+            } catch (MalformedURLException e) {
+                throw new IllegalStateException("every file has a URL", e);
+            }
+        });
     }
 
     @Override
@@ -78,7 +92,8 @@ record DescribedProgram(Programs programs) implements StoreProgram {
 
     @Override
     public List<String> notJudged() {
-        return List.of("revision", "serializable-reads", "durability");
+        return Stream.concat(Stream.of("revision", "serializable-reads", "durability"),
+                StoreProgram.super.notJudged().stream()).distinct().toList();
     }
 
     @Override

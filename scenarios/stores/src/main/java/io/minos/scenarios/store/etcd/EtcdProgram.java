@@ -1,6 +1,5 @@
 package io.minos.scenarios.store.etcd;
 
-import io.minos.checker.check.Guarantees;
 import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.network.NameServer;
 import io.minos.scenarios.store.Journal;
@@ -11,6 +10,7 @@ import io.minos.scenarios.store.StoreNodes;
 import io.minos.scenarios.store.StoreProgram;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.URL;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -82,23 +82,7 @@ public interface EtcdProgram extends StoreProgram {
 
     @Override
     default List<SettingRange> settingRanges() {
-        return EtcdSettings.of(this);
-    }
-
-    @Override
-    default Map<String, String> longLogSettings() {
-        return EtcdSettings.LONG_LOG;
-    }
-
-    @Override
-    default Map<String, String> slowReclaimSettings() {
-        return EtcdSettings.SLOW_RECLAIM;
-    }
-
-    @Override
-    default Optional<Duration> electionTimeout(Map<String, String> flags) {
-        return Optional.ofNullable(flags.get(EtcdSettings.ELECTION_TIMEOUT)).filter(millis -> millis.matches("[1-9]\\d{0,4}"))
-                .map(millis -> Duration.ofMillis(Long.parseLong(millis)));
+        return EtcdSettings.known(StoreProgram.super.settingRanges(), this);
     }
 
     @Override
@@ -129,14 +113,14 @@ public interface EtcdProgram extends StoreProgram {
     }
 
     @Override
-    default String log() {
-        return "member/wal/*.wal";
+    default Optional<URL> profile() {
+        return Optional.ofNullable(EtcdProgram.class.getResource("profile.yaml"));
     }
 
-    /** Progress notifications, and snapshots taken and sent: their defaults, ten minutes, 100,000 and 5,000 entries, would leave what is promised about them untried. */
+    /** Returns those of the profile's flags that this version has. */
     @Override
     default Map<String, String> flagsWhenJudged() {
-        Map<String, String> flags = new TreeMap<>(Map.of("experimental-watch-progress-notify-interval", "500ms", "snapshot-count", "200", CATCH_UP, "300"));
+        Map<String, String> flags = new TreeMap<>(StoreProgram.super.flagsWhenJudged());
         flags.keySet().removeIf(flag -> !knows(flag));
         return flags;
     }
@@ -149,12 +133,6 @@ public interface EtcdProgram extends StoreProgram {
     default Map<String, String> flagsWithoutFaults(Duration load) {
         String check = "strict-reconfig-check";
         return load.toSeconds() < 5 && knows(check) ? Map.of(check, "false") : Map.of();
-    }
-
-    /** At the default cost of bcrypt, logins would take most of the processors' time. */
-    @Override
-    default Map<String, String> flagsForUsers() {
-        return Map.of("bcrypt-cost", "4");
     }
 
     /** Read from the command line, so that no flag can be forgotten here. */
@@ -172,12 +150,6 @@ public interface EtcdProgram extends StoreProgram {
     @Override
     default boolean answers(String f) {
         return support().supports(f);
-    }
-
-    /** Records of the log and snapshot files have checksums. The pages of bbolt have none, and a lost end shows none. */
-    @Override
-    default List<Guarantees.Damage> detectedDamage() {
-        return List.of(new Guarantees.Damage("bit-flip", log()), new Guarantees.Damage("bit-flip", "member/snap/*.snap"));
     }
 
     @Override

@@ -9,9 +9,9 @@ import io.minos.scenarios.store.ApiSupport;
 import io.minos.scenarios.store.Backends;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
-import io.minos.scenarios.store.SettingRange;
 import io.minos.scenarios.store.StoreNodes;
 import io.minos.scenarios.store.StoreProgram;
+import java.net.URL;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,26 +110,15 @@ record KineProgram(Path executable, ApiSupport support, Optional<Postgres> postg
     }
 
     @Override
-    public List<SettingRange> settingRanges() {
-        return List.of(postgres.isEmpty() ? SettingRange.of(SYNCHRONOUS, "full", SettingRange.DEFAULT)
-                        : SettingRange.of("datastore-max-open-connections", SettingRange.DEFAULT, "4"),
-                SettingRange.of("poll-batch-size", SettingRange.DEFAULT, "5"), SettingRange.of(PLAIN_PUTS, "false"));
+    public Optional<URL> profile() {
+        return Optional.ofNullable(getClass().getResource((postgres.isPresent() ? "postgres/" : "") + "profile.yaml"));
     }
 
-    /** SQLite documents that with kine's default, {@code synchronous=NORMAL}, a power cut may undo transactions. */
     @Override
     public Guarantees documentedPromises(Map<String, String> flags) {
-        if (postgres.isPresent()) {
-            return Postgres.syncs(Backends.flags(flags)) ? Guarantees.UNSTATED
-                    : Guarantees.UNSTATED.without("power-cut").without("kill");
-        }
-        return flags.getOrDefault(SYNCHRONOUS, "").matches("(?i)full|extra") ? Guarantees.UNSTATED
-                : Guarantees.UNSTATED.without("power-cut");
-    }
-
-    @Override
-    public Guarantees documentedPromises() {
-        return documentedPromises(Map.of());
+        boolean syncs = postgres.isEmpty() || Postgres.syncs(Backends.flags(flags));
+        return syncs ? StoreProgram.super.documentedPromises(flags)
+                : Guarantees.UNSTATED.without("power-cut").without("kill");
     }
 
     /** By default kine listens on all addresses, for clients and for metrics. */
@@ -149,33 +138,10 @@ record KineProgram(Path executable, ApiSupport support, Optional<Postgres> postg
         return words;
     }
 
-    /**
-     * kine acknowledges a compaction and yet keeps the last 1,000 revisions, which in a short run is nearly all. Its
-     * progress notifications come every 5 s, and its log has colours unless it is JSON.
-     */
-    @Override
-    public Map<String, String> flagsWhenJudged() {
-        Map<String, String> flags = new TreeMap<>(
-                Map.of("compact-min-retain", "0", "watch-progress-notify-interval", "500ms", "log-format", "json"));
-        postgres.ifPresent(server -> flags.putAll(Backends.inScenario(Postgres.imposedSettings())));
-        return flags;
-    }
-
     /** Each of these is a flag to kine, and could point it at somebody's database. */
     @Override
     public Set<String> withheld(Set<String> variables) {
         return variables.stream().filter(name -> name.startsWith("KINE_")).collect(Collectors.toSet());
-    }
-
-    @Override
-    public String log() {
-        return postgres.isPresent() ? "postgres/pg_wal/0*" : "db/state.db-wal";
-    }
-
-    /** kine takes revisions for two keys of its own, and for the rows with which it fills gaps (its docs/flow.md). */
-    @Override
-    public boolean hasSparseRevisions() {
-        return true;
     }
 
     /** The database server counts as the leader. */

@@ -67,12 +67,6 @@ record Postgres(Path programs) {
                 .results().map(MatchResult::group).findFirst().orElse("of an unknown version");
     }
 
-    /** These keep the server within a node's small disk, and leave nothing in shared memory when it is killed. */
-    static Map<String, String> imposedSettings() {
-        return Map.of("shared_buffers", "16MB", "max_wal_size", "32MB", "min_wal_size", "4MB",
-                "dynamic_shared_memory_type", "mmap");
-    }
-
     static boolean syncs(Map<String, String> settings) {
         return Stream.of("fsync", "synchronous_commit").noneMatch(name -> settings.getOrDefault(name, "").matches("(?i)off|false|no|0"));
     }

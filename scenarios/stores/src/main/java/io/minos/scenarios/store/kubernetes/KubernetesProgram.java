@@ -110,8 +110,7 @@ record KubernetesProgram(Path server, String version, StoreProgram backend) impl
     @Override
     public Map<String, String> flagsWhenJudged() {
         Map<String, String> flags = Backends.inScenario(backend.flagsWhenJudged());
-        flags.putAll(Map.of("disable-admission-plugins", "NamespaceLifecycle", "endpoint-reconciler-type", "none",
-                "etcd-compaction-interval", "5s"));
+        flags.putAll(StoreProgram.super.flagsWhenJudged());
         return flags;
     }
 
@@ -123,8 +122,7 @@ record KubernetesProgram(Path server, String version, StoreProgram backend) impl
 
     @Override
     public List<SettingRange> settingRanges() {
-        return Stream.concat(Stream.of(SettingRange.of("etcd-compaction-interval", "1s", "5s", "5m"),
-                        SettingRange.of("watch-cache", "true", "true", "true", "false")),
+        return Stream.concat(StoreProgram.super.settingRanges().stream(),
                 backend.settingRanges().stream().map(range ->
                         new SettingRange(range.choices().stream().map(Backends::inScenario).toList()))).toList();
     }
@@ -132,11 +130,6 @@ record KubernetesProgram(Path server, String version, StoreProgram backend) impl
     @Override
     public Optional<Duration> electionTimeout(Map<String, String> flags) {
         return backend.electionTimeout(Backends.flags(flags));
-    }
-
-    @Override
-    public Duration startTime() {
-        return Duration.ofSeconds(2);
     }
 
     @Override

@@ -57,10 +57,6 @@ record NatsSettings(Map<String, String> flags) {
         return !"false".equals(flags.get(FENCE));
     }
 
-    boolean syncsAlways() {
-        return "always".equalsIgnoreCase(flags.getOrDefault(SYNC, flags.get("jetstream." + SYNC)));
-    }
-
     /** Returns a node's configuration. NATS reads JSON, in which no value can end its own field. */
     String configuration(NodePlace node) {
         ObjectNode server = JsonNodeFactory.instance.objectNode();

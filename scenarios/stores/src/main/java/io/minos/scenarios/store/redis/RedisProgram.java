@@ -1,13 +1,11 @@
 package io.minos.scenarios.store.redis;
 
-import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.F;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.IoTracer;
 import io.minos.scenarios.process.Question;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
-import io.minos.scenarios.store.SettingRange;
 import io.minos.scenarios.store.StoreNodes;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
@@ -106,28 +104,8 @@ record RedisProgram(String name, Path server) implements StoreProgram {
     }
 
     @Override
-    public List<SettingRange> settingRanges() {
-        return List.of(SettingRange.of("appendfsync", "always", "everysec"),
-                SettingRange.of("repl-backlog-size", SettingRange.DEFAULT, "16kb"),
-                SettingRange.of("repl-diskless-sync", "yes", "no"),
-                SettingRange.of("auto-aof-rewrite-min-size", SettingRange.DEFAULT, "16kb"));
-    }
-
-    /** Replication is asynchronous, so a failover may lose acknowledged writes, and the replicas converge later. */
-    @Override
-    public Guarantees documentedPromises() {
-        return new Guarantees(Guarantees.Reads.EVENTUAL, Guarantees.Reads.EVENTUAL.defaultIsolation(), false,
-                Guarantees.Coverage.ALL, Guarantees.UNSTATED.settle(), true);
-    }
-
-    @Override
     public boolean answers(String f) {
         return ANSWERED.contains(f);
-    }
-
-    @Override
-    public List<String> notJudged() {
-        return List.of("revision", "serializable-reads", "durability");
     }
 
     @Override

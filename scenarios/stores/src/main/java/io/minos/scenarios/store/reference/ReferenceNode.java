@@ -1,7 +1,6 @@
 package io.minos.scenarios.store.reference;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.minos.checker.check.Guarantees;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.scenarios.installation.Launcher;
 import io.minos.scenarios.installation.Version;
@@ -12,13 +11,12 @@ import io.minos.scenarios.store.SettingRange;
 import io.minos.scenarios.store.StoreNodes;
 import io.minos.scenarios.store.etcd.EtcdNodes;
 import io.minos.scenarios.store.etcd.EtcdProgram;
-import io.minos.scenarios.store.etcd.EtcdSettings;
 import io.minos.scenarios.store.etcd.RenamedFlags;
 import java.io.IOException;
+import java.net.URL;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -48,13 +46,13 @@ public record ReferenceNode(List<String> command) implements EtcdProgram {
     }
 
     @Override
-    public String version() {
-        return Version.ofNode();
+    public Optional<URL> profile() {
+        return Optional.ofNullable(ReferenceNode.class.getResource("profile.yaml"));
     }
 
     @Override
-    public boolean logsRoutineStackTraces() {
-        return false;
+    public String version() {
+        return Version.ofNode();
     }
 
     /** Returns the node's own jars in the checkout or package whose launcher starts it; none for other commands. */
@@ -105,22 +103,7 @@ public record ReferenceNode(List<String> command) implements EtcdProgram {
 
     @Override
     public List<SettingRange> settingRanges() {
-        return knows(CATCH_UP) ? EtcdSettings.OF_RAFT : List.of();
-    }
-
-    @Override
-    public Duration startTime() {
-        return Duration.ofSeconds(1);
-    }
-
-    @Override
-    public List<Guarantees.Damage> detectedDamage() {
-        return List.of(new Guarantees.Damage("wipe", "*"), new Guarantees.Damage("bit-flip", log()));
-    }
-
-    @Override
-    public String log() {
-        return "member/wal/*.cq4";
+        return knows(CATCH_UP) ? EtcdProgram.super.settingRanges() : List.of();
     }
 
     @Override

@@ -5,13 +5,11 @@ import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.IoTracer;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
-import io.minos.scenarios.store.SettingRange;
 import io.minos.scenarios.store.StoreNodes;
 import io.minos.scenarios.store.StoreProgram;
 import java.lang.module.ModuleDescriptor.Version;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -114,27 +112,8 @@ record ZooKeeperProgram(Installation installation) implements StoreProgram {
     }
 
     @Override
-    public List<SettingRange> settingRanges() {
-        return List.of(SettingRange.of("snapCount", "20", "200", SettingRange.DEFAULT),
-                SettingRange.of("commitLogCount", "10", SettingRange.DEFAULT),
-                SettingRange.of("snapshotSizeFactor", "0.01", "10", SettingRange.DEFAULT),
-                SettingRange.of("flushDelay", "5", SettingRange.DEFAULT, SettingRange.DEFAULT));
-    }
-
-    @Override
-    public Duration startTime() {
-        return Duration.ofSeconds(1);
-    }
-
-    @Override
     public boolean answers(String f) {
         return ANSWERED.contains(f);
-    }
-
-    /** Sessions that begin and end use up zxids too, and each new leader starts a new range of them. */
-    @Override
-    public boolean hasSparseRevisions() {
-        return true;
     }
 
     @Override

@@ -1,13 +1,16 @@
 store: etcd
 wal: member/wal/*.wal
 guarantees:
+  # Records of the log and snapshot files have checksums. The pages of bbolt have none, and a lost end shows none.
   detects: {bit-flip: [member/wal/*.wal, member/snap/*.snap]}
 time: {electionTimeoutFlag: election-timeout}
 
+# A node gets only the flags that its version has.
 settings:
   optional: true
-  # A node gets only the flags that its version has.
+  # With the defaults (ten minutes, 100,000 and 5,000 entries), a run would see no progress notification or snapshot.
   imposed: {experimental-watch-progress-notify-interval: 500ms, snapshot-count: 200, experimental-snapshot-catchup-entries: 300}
+  # At the default cost of bcrypt, logins would take most of the processors' time.
   forUsers: {bcrypt-cost: 4}
   longLog: {snapshot-count: 1000}
   # etcd sleeps 10 ms after each batch, so it then compacts fewer revisions in a second than a load makes.
@@ -56,6 +59,7 @@ logs:
     - message: '"listener failed","error":"server is stopping"'
       under: [changes-members, damages-files]
       why: etcd stops when it learns of its removal while it starts
+  noise: ['rafthttp|cannot get the version|failed to reach the peer']
   snapshotInstalled: ['"applied snapshot"|finished applying incoming snapshot']
   # The lines of etcd's Raft library. Stores with several Raft groups reuse small ids, so only 64-bit ids are read.
   elected: ['\bbecame leader at term (?<term>\d+)']

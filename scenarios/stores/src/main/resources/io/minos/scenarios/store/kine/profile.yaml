@@ -1,11 +1,15 @@
 # kine on SQLite.
 wal: db/state.db-wal
 guarantees:
+  # SQLite documents that with kine's default, synchronous=NORMAL, a power cut may undo transactions.
   except: [power-cut]
   strongestWith: {sqlite.synchronous: [full, extra]}
+  # kine takes revisions for two keys of its own, and for the rows with which it fills gaps (its docs/flow.md).
   sparseRevisions: true
 
 settings:
+  # kine acknowledges a compaction and yet keeps the last 1,000 revisions, which in a short run is nearly all. Its
+  # progress notifications come every 5 s, and its log has colours unless it is JSON.
   imposed: {compact-min-retain: 0, watch-progress-notify-interval: 500ms, log-format: json}
   draw:
     - sqlite.synchronous: [full, '']

@@ -1,6 +1,7 @@
 # Valkey shares this profile, except for the known bugs and the terms.
 store: redis
 guarantees:
+  # Replication is asynchronous, so a failover may lose acknowledged writes, and the replicas converge later.
   reads: eventual
   durable: false
   notJudged: [revision, serializable-reads, durability]

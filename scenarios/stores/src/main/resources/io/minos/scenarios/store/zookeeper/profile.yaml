@@ -1,3 +1,4 @@
+# Sessions that begin and end use up zxids too, and each new leader starts a new range of them.
 guarantees: {sparseRevisions: true}
 time: {start: 1s}
 
