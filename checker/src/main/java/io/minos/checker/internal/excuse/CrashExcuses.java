@@ -54,7 +54,8 @@ public final class CrashExcuses {
     public Decision decide(String line, OptionalLong stamp, OptionalLong previous) {
         ExcusePeriods periods = engine.forCrash(node, line);
         Optional<Long> exitThen = exits.stream()
-                .filter(exit -> stamp.isPresent() && Math.abs(exit - stamp.getAsLong()) <= CLOCK_ERROR_NANOS).findFirst();
+                .filter(exit -> stamp.isPresent() && Math.abs(exit - stamp.getAsLong()) <= CLOCK_ERROR_NANOS)
+                .findFirst();
         if (exitThen.isPresent() || (clockIsOurs && stamp.isPresent())) {
             exitThen.ifPresent(exits::remove);
             return dated(line, periods, stamp.getAsLong(), CLOCK_ERROR_NANOS);
@@ -76,7 +77,8 @@ public final class CrashExcuses {
 
     private Decision dated(String line, ExcusePeriods periods, long nanos, long errorNanos) {
         String what = line.substring(0, Math.min(line.length(), LINE_KEPT_MAX));
-        Optional<Excuse> excuse = periods.last(nanos + errorNanos, nanos).map(period -> period.grant(node, what, nanos));
+        Optional<Excuse> excuse = periods.last(nanos + errorNanos, nanos)
+                .map(period -> period.grant(node, what, nanos));
         String why = excuse.isPresent() || periods.all().isEmpty() ? "" : "no " + periods.all().get(0).fault().kind()
                 + " of " + node + " was in force at " + Excuse.seconds(nanos) + " or in the "
                 + ExcuseEngine.GRACE_NANOS / 1_000_000_000 + " s before";

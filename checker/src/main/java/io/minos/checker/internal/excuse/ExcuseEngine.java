@@ -1,12 +1,10 @@
 package io.minos.checker.internal.excuse;
 
 import static io.minos.checker.internal.events.FaultTrait.CHANGES_MEMBERS;
-import static io.minos.checker.internal.events.FaultTrait.CORRUPTS_FILES;
 import static io.minos.checker.internal.events.FaultTrait.CUTS_LINKS;
 import static io.minos.checker.internal.events.FaultTrait.DAMAGES_CHOSEN_FILES;
 import static io.minos.checker.internal.events.FaultTrait.DAMAGES_FILES;
 import static io.minos.checker.internal.events.FaultTrait.ENDS_PROCESS;
-import static io.minos.checker.internal.events.FaultTrait.ERASES_FILES;
 import static io.minos.checker.internal.events.FaultTrait.FAILS_DISK;
 import static io.minos.checker.internal.events.FaultTrait.FILLS_DISK;
 import static io.minos.checker.internal.events.FaultTrait.LEAVES_DAMAGE;
@@ -22,12 +20,14 @@ import io.minos.checker.internal.events.NodeExit;
 import io.minos.checker.internal.events.RecordedFault;
 import io.minos.checker.internal.excuse.Excuse.Subject;
 import io.minos.checker.internal.excuse.ExcusePeriods.Period;
+import io.minos.checker.internal.profile.StoreProfile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Decides which faults can excuse what, and for how long. Each rule names its causes by their traits, and gives each
@@ -48,45 +48,30 @@ public final class ExcuseEngine {
     /** A failed write to a mapped file raises SIGBUS, and many stores stop by SIGABRT. */
     private static final Set<String> FAIL_STOP_SIGNALS = Set.of("SIGABRT", "SIGBUS");
     /** The faults to which a node may respond by stopping. */
-    private static final List<FaultTrait> STOPPING =
-            List.of(FILLS_DISK, FAILS_DISK, WRITE_PROTECTS_DISK, CHANGES_MEMBERS, SETS_FAILPOINT, DAMAGES_FILES);
+    private static final Set<FaultTrait> STOPPING =
+            Set.of(FILLS_DISK, FAILS_DISK, WRITE_PROTECTS_DISK, CHANGES_MEMBERS, SETS_FAILPOINT, DAMAGES_FILES);
 
     /** A message with which a node may rightly end itself under a fault that has one of these traits. */
-    private record Message(Pattern pattern, String because, List<FaultTrait> traits) {
-        Message(String regex, String because, FaultTrait... traits) {
-            this(Pattern.compile(regex), because, List.of(traits));
+    private record Message(Predicate<String> isIn, Set<FaultTrait> traits, String because) {
+        Message(String regex, FaultTrait trait, String because) {
+            this(Pattern.compile(regex).asPredicate(), Set.of(trait), because);
         }
     }
 
-    private static final List<Message> MESSAGES = List.of(
-            new Message("(?i)no space left on device", "it could not write to its full disk", FILLS_DISK),
-            new Message("(?i)input/output error", "a node must stop when its disk fails", FAILS_DISK),
+    /** A store's profile adds its own messages to these. */
+    private static final List<Message> OF_OPERATING_SYSTEM = List.of(
+            new Message("(?i)no space left on device", FILLS_DISK, "it could not write to its full disk"),
+            new Message("(?i)input/output error", FAILS_DISK, "a node must stop when its disk fails"),
             // Some kernels, such as Linux 6.12, answer a write to such a disk with EIO.
-            new Message("(?i)read-only file system|input/output error",
-                    "a node must stop when its disk turns read-only", WRITE_PROTECTS_DISK),
-            new Message("failpoint panic", "the failpoint was set to panic", SETS_FAILPOINT),
-            new Message("has already been bootstrapped", "a member that lost its data must not start as a new one",
-                    ERASES_FILES),
-            new Message("crc mismatch|\\bproto: |\\bwal(pb)?: ", "a member must not start on a damaged log",
-                    CORRUPTS_FILES),
-            new Message("(?i)corrupt(ed|ion)?\\b|checksum|crc mismatch|\\bsnap: ",
-                    "a node must stop when it finds its files damaged", DAMAGES_CHOSEN_FILES, LEAVES_DAMAGE),
-            new Message("Was the raft log corrupted, truncated, or lost",
-                    "etcd stops when its log lacks entries that it acknowledged", DAMAGES_FILES),
-            new Message("\"Verification failed\"", "with ETCD_VERIFY, etcd checks the damaged files when it stops",
-                    DAMAGES_FILES),
-            new Message("\"Verification failed\".*must be <= WAL\\.HardState\\.commit.*embed\\.StartEtcd",
-                    "with ETCD_VERIFY, a start that fails checks files that it has not recovered yet",
-                    FILLS_DISK, FAILS_DISK),
-            new Message("failed to find local ID", "etcd stops when it gets a request after its removal",
-                    CHANGES_MEMBERS, DAMAGES_FILES),
-            new Message("\"listener failed\",\"error\":\"server is stopping\"",
-                    "etcd stops when it learns of its removal while it starts", CHANGES_MEMBERS, DAMAGES_FILES));
+            new Message("(?i)read-only file system|input/output error", WRITE_PROTECTS_DISK,
+                    "a node must stop when its disk turns read-only"));
 
+    private final History history;
     private final EventIndex events;
     private final Guarantees guarantees;
 
     public ExcuseEngine(History history) {
+        this.history = history;
         events = EventIndex.of(history);
         guarantees = Guarantees.of(history);
     }
@@ -95,9 +80,11 @@ public final class ExcuseEngine {
     ExcusePeriods forCrash(String node, String line) {
         List<RecordedFault> faults = events.faultsOf(node);
         List<Period> periods = new ArrayList<>();
-        for (Message message : MESSAGES) {
+        Stream<Message> ofStore = StoreProfile.of(history).logs().excused().stream()
+                .map(crash -> new Message(crash.message()::isIn, crash.traits(), crash.why()));
+        for (Message message : Stream.concat(OF_OPERATING_SYSTEM.stream(), ofStore).toList()) {
             faults.stream().filter(fault -> hadAny(fault, node, message.traits()))
-                    .filter(fault -> message.pattern().matcher(line).find())
+                    .filter(fault -> message.isIn().test(line))
                     .forEach(fault -> periods.add(period(fault, GRACE_NANOS, Subject.CRASH, message.because())));
         }
         faults.stream().filter(fault -> fault.has(DAMAGES_CHOSEN_FILES, LEAVES_DAMAGE) && !isCovered(fault))
@@ -167,7 +154,7 @@ public final class ExcuseEngine {
                 .map(fault -> period(fault, GRACE_NANOS, Subject.EXIT, "that fault may end it")).toList());
     }
 
-    private static boolean hadAny(RecordedFault fault, String node, List<FaultTrait> traits) {
+    private static boolean hadAny(RecordedFault fault, String node, Set<FaultTrait> traits) {
         return traits.stream().anyMatch(trait -> fault.hadOn(node, trait));
     }
 

@@ -34,7 +34,7 @@ public final class UnloggedExits {
             Optional<Excuse> excuse = engine.forExit(exit, crashed ? exit.signal() : "exit status " + status);
             if (excuse.isEmpty()) {
                 report(exit, status, ruling);
-            } else if (loggedNanos.getOrDefault(exit.node(), List.of()).stream().noneMatch(nanos -> isOf(exit, nanos))) {
+            } else if (loggedNanos.getOrDefault(exit.node(), List.of()).stream().noneMatch(at -> isOf(exit, at))) {
                 excuses.add(excuse.get());
             }
         }

@@ -76,7 +76,8 @@ public final class ViolationExcuses {
     private void observedKeys(Operation operation, Consumer<String> consumer) {
         keys(operation, consumer);
         if (operation.action() instanceof Action.Range range) {
-            firstUseNanos.tailMap(range.prefix()).keySet().stream().takeWhile(key -> key.startsWith(range.prefix())).forEach(consumer);
+            firstUseNanos.tailMap(range.prefix()).keySet().stream()
+                    .takeWhile(key -> key.startsWith(range.prefix())).forEach(consumer);
         }
     }
 
