@@ -27,8 +27,8 @@ import java.util.stream.Stream;
  *   "prev" in an event is left out or null when the server did not send it.
  *
  * nemesis (process "nemesis"): type info, in pairs
- * fault-inject            {"id","kind","target":[nodes],"parameters":{…}}
- * fault-active            {"id","evidence":[{"what","detail"}]}      (as evidence is seen; may repeat)
+ * fault-inject            {"id","kind","target":[nodes],"parameters":{…},"traits":[…],"amountsTo"?:[kinds]}
+ * fault-active            {"id","evidence":[{"what","detail","kind"?,"node"?,"traits"?,"error"?}]}      (as evidence is seen; may repeat)
  * fault-hit               {"id","agoNanos"}                          (the fault took effect so long before this event)
  * fault-heal              {"id"}
  * fault-healed            {"id","evidence":[…],"effective":bool}
@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  * run                     {"seed","scenario","target","nodes":[…],"version",…}   first line; HistoryWriter adds "historyVersion"; "limitsMillis": how long the service may be away
  * phase                   {"name":"setup|load|overtime|heal|recovery|resumed|final|held-back|done"}
  * leader                  {"node","term"}            as seen by the runner's probe
- * node-state              {"node","state":"started|ready|exited","detail"}
+ * node-state              {"node","state":"started|ready|exited","detail"}; an exit also has "requested","status","signal"?
  * probe                   {"ok":bool,"node"}         the availability probe, where one runs
  * fail-fast               {"check","reason"}: a violation was seen, and the load ended; or {"gaveUp"}: why none was looked for any more
  * abort                   {"reason"}: the scenario's abort condition was met; no more faults were injected, and the load ended

@@ -123,7 +123,8 @@ public final class EventIndex {
     /** Returns whether this event ends a fault, which the last try of a heal that fails does not. */
     public boolean endsFault(Event note) {
         JsonNode value = note.f().equals(F.FAULT_HEALED) ? note.value() : null;
-        return value != null && fault(value.path("id").asText()).map(RecordedFault::stage).orElse(null) != Stage.UNHEALED;
+        return value != null
+                && fault(value.path("id").asText()).filter(fault -> fault.stage() == Stage.UNHEALED).isEmpty();
     }
 
     /** Returns when the last fault was healed: 0 without faults, and {@link Long#MAX_VALUE} if one never was. */

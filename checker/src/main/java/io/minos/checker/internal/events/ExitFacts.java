@@ -28,8 +28,14 @@ public record ExitFacts(boolean requested, int status, String signal) {
         return signal.isEmpty() ? state : state.put("signal", signal);
     }
 
+    /** Adds the fields for the end of a node that is no process, and so has no status. */
+    public static ObjectNode writeWithoutStatus(ObjectNode state) {
+        return state.put("state", "exited").putNull("status");
+    }
+
     static Optional<ExitFacts> read(JsonNode state) {
-        return !state.hasNonNull("status") ? OlderHistories.exit(state) : Optional.of(new ExitFacts(
+        if (!state.has("status")) return OlderHistories.exit(state);
+        return state.get("status").isNull() ? Optional.empty() : Optional.of(new ExitFacts(
                 state.path("requested").asBoolean(), state.path("status").asInt(), state.path("signal").asText("")));
     }
 }

@@ -224,7 +224,8 @@ public final class RecordedFault {
     /** Returns the sentences for a heal that has failed or is unconfirmed, with the error and what to run. */
     public Optional<String> warning() {
         if (!hasFailedHeal() && stage != Stage.UNCONFIRMED) return Optional.empty();
-        return Optional.of("Fault " + record.describe() + (hasFailedHeal() ? " is NOT HEALED: " : " may not be healed: ")
+        return Optional.of("Fault " + record.describe()
+                + (hasFailedHeal() ? " is NOT HEALED: " : " may not be healed: ")
                 + healError + (healError.endsWith(".") ? "" : ".")
                 + (remedies.isEmpty() ? "" : " Its heal is `" + String.join("`, and `", remedies)
                         + "`: correct that if it is wrong, and run it by hand."));

@@ -60,7 +60,8 @@ public final class FaultsEffective implements Check {
     /** Quotes the first observation that speaks against the fault, a malfunction before others. */
     private static String counterEvidence(RecordedFault fault) {
         return Stream.concat(fault.evidence().stream().filter(RecordedFault.Observation::malfunction),
-                fault.evidence().stream().filter(seen -> seen.against() || seen.facts().kind() == EvidenceKind.NOT_INJECTED))
+                fault.evidence().stream()
+                        .filter(seen -> seen.against() || seen.facts().kind() == EvidenceKind.NOT_INJECTED))
                 .findFirst().map(seen -> ": " + seen.detail()).orElse("");
     }
 }
