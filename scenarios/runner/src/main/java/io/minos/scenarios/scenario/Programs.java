@@ -1,6 +1,7 @@
 package io.minos.scenarios.scenario;
 
 import io.minos.nemesis.disk.IoTracer;
+import io.minos.nemesis.internal.ShellScripts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,16 +59,7 @@ public record Programs(String name, Path directory, Template start, Template ada
     private static final Map<String, Duration> DEFAULT_TIMEOUTS = new TreeMap<>(Map.of(
             "setup", Duration.ofSeconds(60), "ready", Duration.ofSeconds(5),
             "leader", Duration.ofSeconds(3), "version", Duration.ofSeconds(10)));
-    /** Its arguments are the directory, pairs of a file and its text, "--", and the command. */
-    private static final String WRITE_AND_RUN = """
-            while [ "$1" != -- ]; do
-              mkdir -p "${1%/*}" && printf %s "$2" >"$1" || exit 1
-              shift 2
-            done
-            shift
-            printf '+ %s\\n' "$*" >&2
-            cd "$0" && exec "$@"
-            """;
+    private static final String WRITE_AND_RUN = ShellScripts.read(Programs.class, "write-and-run.sh");
 
     public Programs {
         speaks = Set.copyOf(speaks);

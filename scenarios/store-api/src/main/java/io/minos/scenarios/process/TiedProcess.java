@@ -1,5 +1,6 @@
 package io.minos.scenarios.process;
 
+import io.minos.nemesis.internal.ShellScripts;
 import io.minos.nemesis.process.ProcFs;
 import io.minos.nemesis.process.ProcessTable;
 import java.io.IOException;
@@ -18,24 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TiedProcess {
     private static final long SECONDS_MAX = 5;
-    /**
-     * Argument: the mark. Reads the process's pid, then waits for the end of the pipe. Says whom it finds; fails when somebody
-     * does not die within some five seconds. A process that sudo started has lost the mark, and is still in the group.
-     */
-    private static final String REAPER = """
-            trap '' HUP INT TERM PIPE
-            marked() { grep -lsF "$1" /proc/[0-9]*/environ | tr -dc '0-9\\n'; }
-            read -r root || root=
-            read -r over
-            for pid in $(marked "$1"); do read -r name </proc/$pid/comm && echo "$name (pid $pid)"; done 2>/dev/null
-            [ -z "$root" ] || kill -s KILL -- "-$root" 2>/dev/null
-            tries=0
-            while left=$(marked "$1"); [ -n "$left" ]; do
-              [ $tries -lt 250 ] || exit 1
-              kill -s KILL $left 2>/dev/null
-              tries=$((tries + 1)); sleep 0.02 2>/dev/null || sleep 1
-            done
-            """;
+    private static final String REAPER = ShellScripts.read(TiedProcess.class, "reap.sh");
 
     private final Process root;
     private final Process reaper;

@@ -1,6 +1,7 @@
 package io.minos.scenarios.store.kine;
 
 import io.minos.nemesis.disk.IoTracer;
+import io.minos.nemesis.internal.ShellScripts;
 import io.minos.scenarios.process.Question;
 import io.minos.scenarios.store.Executables;
 import io.minos.scenarios.store.NodePlace;
@@ -34,17 +35,7 @@ record Postgres(Path programs) {
     private static final String USER = "minos";
     /** Other users of the machine can reach the port, and a superuser of the database can run programs. */
     private static final String PASSWORD = UUID.randomUUID().toString();
-    /** PostgreSQL refuses to run as root. In a user namespace root has another number, and keeps its files. */
-    private static final String START = """
-            programs=$1 data=$2/postgres; shift 2
-            [ "$(id -u)" != 0 ] || as='unshare --user --map-user=65534 --map-group=65534'
-            if [ ! -e "$data" ]; then
-              mkdir -p "$data.new" && (umask 077 && printf %s "$MINOS_PASSWORD" > "$data.password") || exit 1
-              $as "$programs/initdb" -D "$data.new" -U minos --pwfile="$data.password" -A scram-sha-256 \\
-                --locale=C -E UTF8 --wal-segsize=1 && mv "$data.new" "$data" && sync -f "$data" || exit 1
-            fi
-            exec $as "$programs/postgres" -D "$data" "$@"
-            """;
+    private static final String START = ShellScripts.read(Postgres.class, "start-postgres.sh");
 
     /** @param given the directory of its programs; empty for those on the PATH, or else Debian's newest */
     static Postgres find(String given) throws IOException {

@@ -4,6 +4,7 @@ import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.F;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.IoTracer;
+import io.minos.nemesis.internal.ShellScripts;
 import io.minos.scenarios.store.Backends;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
@@ -35,11 +36,7 @@ record KubernetesProgram(Path server, String version, StoreProgram backend) impl
 
     /** Other users of the machine can reach the port, so clients need a token, which stays out of the command line. */
     private static final String TOKEN = UUID.randomUUID().toString();
-    private static final String START = """
-            mkdir -p "$1" && cd "$1" && shift && umask 077 || exit 1
-            printf '%s,minos,minos,system:masters\\n' "$MINOS_TOKEN" > tokens.csv && printf %s "$MINOS_KEY" > accounts.key || exit 1
-            exec "$@"
-            """;
+    private static final String START = ShellScripts.read(KubernetesProgram.class, "start.sh");
 
     @Override
     public String name() {

@@ -3,6 +3,7 @@ package io.minos.scenarios.store.zookeeper;
 import io.minos.checker.history.F;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.IoTracer;
+import io.minos.nemesis.internal.ShellScripts;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreNodes;
@@ -33,13 +34,7 @@ record ZooKeeperProgram(Installation installation) implements StoreProgram {
     private static final Version TELLS_NAME = Version.parse("3.8.2");
     private static final String WILDCARD = "0.0.0.0";
 
-    /** $1 Java, $2 the class path, $3 the data directory, $4 the server's number, $5 its hosts, $6 its configuration; the files are written where the node sees them. */
-    private static final String START = """
-            mkdir -p "$3/store" && cd "$3" && printf %s "$4" > store/myid && printf %s "$5" > hosts && printf %s "$6" > zoo.cfg || exit 1
-            exec "$1" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Djdk.net.hosts.file=hosts \\
-              -Dorg.slf4j.simpleLogger.showDateTime=true '-Dorg.slf4j.simpleLogger.dateTimeFormat=yyyy-MM-dd HH:mm:ss.SSS' \\
-              -cp "$2" org.apache.zookeeper.server.quorum.QuorumPeerMain ./zoo.cfg
-            """;
+    private static final String START = ShellScripts.read(ZooKeeperProgram.class, "start.sh");
 
     /** A follower or leader is given up after a second, and an election begins at once. */
     private static final List<String> SETTINGS = List.of("tickTime=200", "initLimit=10", "syncLimit=5", "fastleader.maxNotificationInterval=1000",
