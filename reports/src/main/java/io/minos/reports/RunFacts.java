@@ -4,9 +4,9 @@ import static java.util.Map.entry;
 
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.internal.events.RunHeader;
-import io.minos.checker.internal.evidence.EnoughEvidence;
 import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.internal.revision.RevisionMonotonic;
+import io.minos.checker.internal.workload.PlannedWorkloads;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.judge.SegmentedJudgement;
@@ -30,7 +30,7 @@ public record RunFacts(Map<String, Object> run, String directory) {
 
     /** What stands elsewhere in every report. */
     private static final Set<String> BY_THEMSELVES = Set.of(COMMAND, Judge.HYPOTHESIS, Caveats.PLAN, Caveats.IMPOSED_SETTINGS,
-            HistoryReader.CUT_OFF_LINE, EnoughEvidence.WORKLOADS,
+            HistoryReader.CUT_OFF_LINE, PlannedWorkloads.PREFIXES, PlannedWorkloads.WORKLOADS,
             NodeLogs.ROUTINE_TRACES, RunHeader.REMOTE, Judgement.HARNESS_FAILURES,
             RevisionMonotonic.SPARSE, Judge.WEAKER_PROMISES, Judge.EXCUSED_VIOLATIONS, Judge.FAIL_FAST, SegmentedJudgement.GROWTH);
 

@@ -6,12 +6,15 @@ import io.minos.checker.history.Event.Type;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.history.WatchStream;
+import io.minos.checker.history.WorkloadAction;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.WatchEnd;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * real one, or the judge would call a correct store wrong.
  */
 public final class RecordedStore {
+    /** Bounds an operation of a workload that retries without end. */
+    private static final int REQUESTS_MAX = 256;
+
     private final Recorder recorder;
     private final Store store;
     private final String node;
@@ -54,9 +60,35 @@ public final class RecordedStore {
     /** The caller must not use {@code process} again once an outcome was {@code Info}. */
     public CompletableFuture<Outcome<Answer>> perform(String process, Operation operation) {
         recorder.record(process, node, Type.INVOKE, operation.f(), operation.asked(), null, null);
-        return store.perform(operation).thenApply(outcome -> {
+        CompletableFuture<Outcome<Answer>> sent = operation.asked() instanceof WorkloadAction own
+                ? proceed(process + "-requests", own, List.of()) : store.perform(operation);
+        return sent.thenApply(outcome -> {
             complete(process, operation, outcome);
             return outcome;
+        });
+    }
+
+    /**
+     * Sends the remaining requests of a workload's own operation. They have a process of their own, because a process
+     * has one operation at a time.
+     */
+    private CompletableFuture<Outcome<Answer>> proceed(String process, WorkloadAction operation, List<Action> responses) {
+        Action next = operation.proceed(responses);
+        if (next instanceof WorkloadAction) {
+            return CompletableFuture.completedFuture(Outcome.ok(new Answer(next)));
+        } else if (responses.size() == REQUESTS_MAX) {
+            throw new IllegalStateException(operation.f() + " has not ended after " + REQUESTS_MAX + " requests");
+        }
+        return perform(process, Operation.of(next)).thenCompose(outcome -> {
+            if (outcome instanceof Outcome.Ok<Answer> ok) {
+                return proceed(process, operation, Stream.concat(responses.stream(), Stream.of(ok.value().told())).toList());
+            }
+            // After a request that has changed something, the operation as a whole has not failed.
+            CallError error = outcome.problem().orElseThrow();
+            boolean changed = responses.stream()
+                    .anyMatch(done -> done.effects().isOfKeys() ? done.effects().mayChange() : !done.readOnly());
+            return CompletableFuture.completedFuture(changed || outcome instanceof Outcome.Info
+                    ? new Outcome.Info<>(new CallError(error.name(), false, error.detail())) : outcome);
         });
     }
 
