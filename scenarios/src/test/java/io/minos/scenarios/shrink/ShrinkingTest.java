@@ -18,8 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -187,16 +186,22 @@ class ShrinkingTest {
 
         assertThat(new EventSequence(failing).markdown()).containsSubsequence("are traced.", "`write s/0/1=e`",
                 "**0.040 s** n1 crashes: `n1: killed before ftruncate on log`", "n1 is started again", "`range s/0/*`");
-        assertThat(FaultWords.brief(failing.injected().get(0), "the leader")).isEqualTo("a crash of the leader at ftruncate");
+        assertThat(new FaultWords(failing.events().index()).brief(failing.injected().get(0), "the leader"))
+                .isEqualTo("a crash of the leader at ftruncate");
     }
 
     @Test
-    void a_fault_of_the_learning_run_is_described_by_what_it_does_to_the_node() {
-        var fault = new Judgement.FaultRecord("f1", "io-point", List.of("n1"), Map.of("action", "record", "during", "start"),
-                0, 1L, false, List.of("system-call: n1: calls were only recorded"), null, false);
+    void a_fault_of_the_learning_run_is_described_by_what_it_does_to_the_node() throws IOException {
+        Path run = Files.createDirectory(temporary.resolve("learning"));
+        Judgement.FaultRecord fault = LostWriteRun.judged(run, """
+                0 "process":"runner","type":"info","f":"run","value":{"historyVersion":1,"target":"mine"}
+                10 NEMESIS"fault-inject","value":{"id":"f1","kind":"io-point","target":["n1"],"parameters":{"action":"record","during":"start"}}
+                20 NEMESIS"fault-healed","value":{"id":"f1","evidence":[{"what":"system-call","detail":"n1: calls were only recorded"}]}
+                """.replace("NEMESIS", "\"process\":\"nemesis\",\"type\":\"info\",\"f\":")).faults().get(0);
+        var words = new FaultWords(RunEvents.read(run.resolve("history.jsonl"), Set.of()).index());
 
-        assertThat(FaultWords.injected(fault, "n1")).isEqualTo("From now on the system calls of n1 are traced.");
-        assertThat(FaultWords.brief(fault, "the only node")).isEqualTo("the only node is killed");
+        assertThat(words.injected(fault, "n1")).isEqualTo("From now on the system calls of n1 are traced.");
+        assertThat(words.brief(fault, "the only node")).isEqualTo("the only node is killed");
     }
 
     @Test

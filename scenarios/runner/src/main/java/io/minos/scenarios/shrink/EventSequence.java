@@ -33,6 +33,7 @@ final class EventSequence {
 
     private final FailingRun run;
     private final StoreTerms terms;
+    private final FaultWords words;
     private final long seenNanos;
     private final List<Step> steps = new ArrayList<>();
     private final List<String> omissions = new ArrayList<>();
@@ -40,6 +41,7 @@ final class EventSequence {
     EventSequence(FailingRun run) {
         this.run = run;
         this.terms = StoreTerms.of(run);
+        this.words = new FaultWords(run.events().index());
         this.seenNanos = run.seenNanos(run.example()).orElse(run.events().lastNanos());
         addCalls();
         addFaults();
@@ -170,37 +172,36 @@ final class EventSequence {
             String role = fault.target().size() == 1
                     && run.leaderAt(fault.effectNanos()).filter(fault.target()::contains).isPresent()
                     ? " (the " + terms.leader() + ")" : "";
-            boolean traces = FaultWords.hit(fault).isPresent();
-            steps.add(new Step(traces ? fault.injectedNanos() : fault.effectNanos(), -1, FaultWords.injected(fault, who + role)
+            boolean traces = words.hit(fault).isPresent();
+            steps.add(new Step(traces ? fault.injectedNanos() : fault.effectNanos(), -1, words.injected(fault, who + role)
                     + (fault.effective() || FaultWords.onlyRecords(fault) ? "" : " There is no evidence that this had an effect.")));
-            if (FaultWords.crashedAtCall(fault)) {
+            if (words.crashedAtCall(fault)) {
                 fault.target().forEach(node -> addCrash(fault, node));
             } else if (fault.tookEffectNanos() != null) {
-                FaultWords.hit(fault).ifPresent(hit -> steps.add(new Step(fault.effectNanos(), -1, "The fault takes effect: " + DraftText.code(hit) + ".")));
+                words.hit(fault).ifPresent(hit -> steps.add(new Step(fault.effectNanos(), -1, "The fault takes effect: " + DraftText.code(hit) + ".")));
             }
             run.events().faultNanos(F.FAULT_HEAL, fault.id()).stream().filter(nanos -> nanos <= seenNanos)
-                    .forEach(nanos -> steps.add(new Step(nanos, -1, FaultWords.healed(fault, who))));
+                    .forEach(nanos -> steps.add(new Step(nanos, -1, words.healed(fault, who))));
         }
         listed.stream().findFirst().ifPresent(first -> addRestarts(first.injectedNanos()));
     }
 
     /** Many faults restart a node on the way, which may be all that a bug needs. */
     private void addRestarts(long fromNanos) {
-        List<FaultRecord> told = run.injected().stream().filter(FaultWords::tellsOfRestart).toList();
+        List<FaultRecord> told = run.injected().stream().filter(words::tellsOfRestart).toList();
         run.events().notes(F.NODE_STATE).filter(note -> note.timeNanos() >= fromNanos && note.timeNanos() <= seenNanos)
                 .filter(note -> told.stream().noneMatch(fault -> fault.target().contains(RunEvents.text(note, "node"))
-                        && (FaultWords.crashedAtCall(fault) ? fault.effectNanos() : fault.injectedNanos()) <= note.timeNanos()
+                        && (words.crashedAtCall(fault) ? fault.effectNanos() : fault.injectedNanos()) <= note.timeNanos()
                         && note.timeNanos() <= Objects.requireNonNullElse(fault.healedNanos(), Long.MAX_VALUE)))
-                .flatMap(note -> FaultWords.restart(note).map(text -> new Step(note.timeNanos(), -1, text)).stream())
+                .flatMap(note -> words.restart(note).map(text -> new Step(note.timeNanos(), -1, text)).stream())
                 .limit(CALLS_MAX).forEach(steps::add);
     }
 
     /** The node runs on after the injection of an {@code io-point}, until it makes the call. */
     private void addCrash(FaultRecord fault, String node) {
-        FaultWords.hit(fault, node).ifPresent(hit -> run.events().notes(F.NODE_STATE)
-                .filter(note -> note.timeNanos() >= fault.effectNanos() && note.timeNanos() <= seenNanos
-                        && RunEvents.text(note, "node").equals(node) && RunEvents.text(note, "state").equals("exited"))
-                .findFirst().ifPresent(exit -> steps.add(new Step(exit.timeNanos(), -1,
+        words.hit(fault, node).ifPresent(hit -> run.events().index().exits(node).stream()
+                .filter(exit -> exit.nanos() >= fault.effectNanos() && exit.nanos() <= seenNanos)
+                .findFirst().ifPresent(exit -> steps.add(new Step(exit.nanos(), -1,
                         DraftText.prose(node) + " crashes: " + DraftText.code(hit) + "."))));
     }
 
@@ -210,12 +211,11 @@ final class EventSequence {
                 .filter(change -> between.test(change.timeNanos()))
                 .forEach(change -> steps.add(new Step(change.timeNanos(), -1,
                         DraftText.prose(change.node()) + " is first seen as the new " + terms.leader() + ".")));
-        run.events().notes(F.NODE_STATE)
-                .filter(note -> RunEvents.text(note, "detail").startsWith("unexpected") && note.timeNanos() >= fromNanos
-                        && (note.timeNanos() <= seenNanos || run.example().calls().isEmpty()))
-                .limit(FAULTS_MAX).forEach(note -> steps.add(new Step(note.timeNanos(), -1,
-                        DraftText.prose(RunEvents.text(note, "node") + " exits by itself ("
-                                + RunEvents.text(note, "detail").replace("unexpected, ", "") + ")."))));
+        run.events().index().exits().stream()
+                .filter(exit -> exit.isUnexpected() && exit.nanos() >= fromNanos
+                        && (exit.nanos() <= seenNanos || run.example().calls().isEmpty()))
+                .limit(FAULTS_MAX).forEach(exit -> steps.add(new Step(exit.nanos(), -1, DraftText.prose(exit.node()
+                        + " exits by itself (exit status " + exit.facts().orElseThrow().status() + ")."))));
         Stream.ofNullable(run.example().prelude()).flatMap(prelude -> prelude.events().stream())
                 .filter(entry -> entry.what().endsWith("installed a snapshot from the leader")
                         && between.test(entry.timeNanos()))

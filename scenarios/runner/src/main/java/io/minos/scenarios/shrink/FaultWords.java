@@ -1,8 +1,12 @@
 package io.minos.scenarios.shrink;
 
 import io.minos.checker.history.Event;
+import io.minos.checker.internal.events.EventIndex;
+import io.minos.checker.internal.events.EvidenceKind;
+import io.minos.checker.internal.events.RecordedFault.Observation;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.nemesis.fault.FaultKind;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -10,13 +14,16 @@ import java.util.stream.Stream;
 
 /** Says what a fault did, for somebody who does not know the kinds of faults. */
 final class FaultWords {
-    private static final String SYSTEM_CALL = "system-call: ";
     private static final Set<String> CRASHES = Set.of("kill", "power-cut", "torn-write");
 
-    private FaultWords() {}
+    private final EventIndex events;
+
+    FaultWords(EventIndex events) {
+        this.events = events;
+    }
 
     /** Returns a sentence about the injection; {@code who} names the targets. */
-    static String injected(FaultRecord fault, String who) {
+    String injected(FaultRecord fault, String who) {
         String is = fault.target().size() > 1 ? " are " : " is ";
         boolean byLinks = fault.parameters().containsKey("groups") || fault.parameters().containsKey("links");
         String sentence = switch (byLinks ? "" : fault.kind()) {
@@ -53,45 +60,42 @@ final class FaultWords {
     }
 
     /** Returns what an {@code io-point} did to which call; empty for other faults, and if it hit none. */
-    static Optional<String> hit(FaultRecord fault) {
-        return hits(fault).findFirst();
+    Optional<String> hit(FaultRecord fault) {
+        return calls(fault).map(Observation::detail).findFirst();
     }
 
     /** As {@link #hit(FaultRecord)}, on one of the fault's targets. */
-    static Optional<String> hit(FaultRecord fault, String node) {
-        return hits(fault).filter(hit -> hit.startsWith(node + ": ")).findFirst();
+    Optional<String> hit(FaultRecord fault, String node) {
+        return calls(fault).filter(call -> call.facts().node().equals(node)).map(Observation::detail).findFirst();
     }
 
-    private static Stream<String> hits(FaultRecord fault) {
-        return fault.evidence().stream()
-                .filter(line -> fault.kind().equals(FaultKind.IO_POINT.text()) && line.startsWith(SYSTEM_CALL))
-                .map(line -> line.substring(SYSTEM_CALL.length()));
+    /** What speaks against the fault comes first, as in its record. */
+    private Stream<Observation> calls(FaultRecord fault) {
+        return events.fault(fault.id()).stream().flatMap(known -> known.evidence(EvidenceKind.SYSTEM_CALL).stream())
+                .sorted(Comparator.comparing(call -> !call.against()));
     }
 
     /** Returns whether this is an {@code io-point} that ended the node's process. */
-    static boolean crashedAtCall(FaultRecord fault) {
+    boolean crashedAtCall(FaultRecord fault) {
         return fault.effective() && hit(fault).isPresent()
                 && CRASHES.contains(String.valueOf(fault.parameters().getOrDefault("action", "kill")));
     }
 
     /** Returns whether the sentences about the fault say already that its node ends and starts. */
-    static boolean tellsOfRestart(FaultRecord fault) {
+    boolean tellsOfRestart(FaultRecord fault) {
         return crashedAtCall(fault) || fault.kind().equals("kill") || fault.kind().equals("power-cut");
     }
 
     /** Returns a sentence if the note says that Minos stopped or started a node. */
-    static Optional<String> restart(Event note) {
+    Optional<String> restart(Event note) {
         String node = DraftText.prose(RunEvents.text(note, "node"));
-        String detail = RunEvents.text(note, "detail");
-        return switch (RunEvents.text(note, "state")) {
-            case "started" -> Optional.of(node + " is started.");
-            case "exited" -> Optional.of(node + (detail.endsWith(" 137") ? " is killed with SIGKILL." : " is stopped."))
-                    .filter(any -> detail.startsWith("wanted"));
-            default -> Optional.empty();
-        };
+        return RunEvents.text(note, "state").equals("started") ? Optional.of(node + " is started.")
+                : events.exits().stream().filter(exit -> exit.index() == note.index() && exit.isRequested()).findFirst()
+                        .map(exit -> exit.signal().equals("SIGKILL") ? " is killed with SIGKILL." : " is stopped.")
+                        .map(node::concat);
     }
 
-    static String healed(FaultRecord fault, String who) {
+    String healed(FaultRecord fault, String who) {
         String is = fault.target().size() > 1 ? " are " : " is ";
         return switch (crashedAtCall(fault) ? "kill" : fault.kind()) {
             case "kill", "power-cut" -> who + is + "started again on the same data directory.";
@@ -102,7 +106,7 @@ final class FaultWords {
     }
 
     /** Returns a few words for a title, such as {@code the leader is paused}. */
-    static String brief(FaultRecord fault, String role) {
+    String brief(FaultRecord fault, String role) {
         if (crashedAtCall(fault)) {
             Object call = fault.parameters().get("call");
             return "a crash of " + role + " at " + (call == null ? "a system call" : call);

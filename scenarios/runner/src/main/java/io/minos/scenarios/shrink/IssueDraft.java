@@ -75,7 +75,8 @@ final class IssueDraft {
     }
 
     private void summary() {
-        List<String> faults = faultsBefore().map(fault -> FaultWords.brief(fault, role(fault))).distinct().toList();
+        var words = new FaultWords(run.events().index());
+        List<String> faults = faultsBefore().map(fault -> words.brief(fault, role(fault))).distinct().toList();
         // A reader takes what a title names for the cause, so it names faults only if few are left.
         String circumstances = faults.isEmpty() ? ", without any fault"
                 : faults.size() <= 2 ? " after " + DraftText.list(faults) : "";

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.HistoryReader;
+import io.minos.checker.internal.events.EventIndex;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** The few events of a history that explain a violation: what Minos did, compactions, and some chosen lines. */
 final class RunEvents {
     private final List<Event> notes = new ArrayList<>();
+    private final EventIndex index = new EventIndex();
     private final List<Event> compactions = new ArrayList<>();
     private final Map<Long, Event> chosen = new HashMap<>();
     private final Map<String, String> nodesById = new LinkedHashMap<>();
@@ -49,6 +51,7 @@ final class RunEvents {
             if (event.process().equals(Event.NEMESIS) || event.f().equals(F.PHASE) || event.f().equals(F.NODE_STATE)
                     || event.f().equals(F.FAIL_FAST)) {
                 events.notes.add(event);
+                events.index.observe(event);
             } else if (event.f().equals(F.COMPACT) && event.type() == Event.Type.OK) {
                 events.compactions.add(event);
             }
@@ -89,6 +92,10 @@ final class RunEvents {
 
     Optional<Event> line(@Nullable Long index) {
         return Optional.ofNullable(chosen.get(index));
+    }
+
+    EventIndex index() {
+        return index;
     }
 
     Stream<Event> notes(String f) {
