@@ -126,7 +126,7 @@ class RewordedHistoryTest {
     }
 
     @Test
-    void no_wording_changes_the_verdict_of_a_simulation() {
+    void no_wording_changes_the_verdict_or_the_exits_of_a_simulation() {
         List<Event> events = SimulatedRun.play(SimulatedScenarioFile.parse("test", """
                 name: reworded
                 duration: 4s
@@ -139,9 +139,10 @@ class RewordedHistoryTest {
         List<NodeExit> exits = EventIndex.of(History.of(events)).exits();
 
         assertThat(exits).isNotEmpty();
-        for (List<String> wording : WORDINGS.subList(0, 1)) {
+        for (List<String> wording : WORDINGS) {
             History history = History.of(reworded(events, wording));
             assertThat(verdicts(JUDGE.judgeRun(history, CheckContext.ofSimulation(0)))).isEqualTo(expected);
+            assertThat(EventIndex.of(history).exits()).isEqualTo(exits);
         }
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
+import io.minos.checker.internal.events.ExitFacts;
 import io.minos.checker.internal.revision.Compactions;
 import io.minos.node.raft.Membership;
 import io.minos.node.replica.Effects;
@@ -68,7 +69,8 @@ public final class SimulatedRun {
         @Override
         public void died(SimulatedMember member) {
             dead.add(member.id());
-            system.note(F.NODE_STATE, JsonNodeFactory.instance.objectNode().put("node", SimulatedSystem.name(member.id())).put("state", "exited").put("detail", "life " + member.life()));
+            var state = JsonNodeFactory.instance.objectNode().put("node", SimulatedSystem.name(member.id()));
+            system.note(F.NODE_STATE, ExitFacts.writeWithoutStatus(state).put("detail", "life " + member.life()));
         }
 
         @Override
