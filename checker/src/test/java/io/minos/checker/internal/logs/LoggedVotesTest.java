@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
+import io.minos.checker.internal.excuse.Excuse;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -67,6 +69,15 @@ class LoggedVotesTest {
 
         assertThat(kinds(check(FORGOTTEN, "received a"))).isEqualTo(expected);
         assertThat(kinds(check("cast b, recall 0", ""))).as("without a restart").isEqualTo("vote-forgotten");
+    }
+
+    @Test
+    void the_damage_that_explains_a_lost_vote_is_recorded_as_an_excuse() {
+        fault("wipe", "n1", 10);
+
+        assertThat((List<?>) check(FORGOTTEN, "received a").facts().get(Excuse.FACT)).singleElement()
+                .asInstanceOf(InstanceOfAssertFactories.MAP).containsEntry("subject", "votes").containsEntry("node", "n1")
+                .containsEntry("fromNanos", 10_000_000_000L).containsKey("fault").doesNotContainKey("toNanos");
     }
 
     @Test
