@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * A request of a client: an {@link Action} without its response, under the name that the history gives it. The action
  * is the only definition of an operation. Create requests with {@link #of}, and inspect them through {@link #asked}.
  * Only what an action cannot express has a record here: the second names {@code add}, {@code members} and
- * {@code final-read}, and the URL of a new member, which the history does not keep.
+ * {@code final-read}, and the URL of a new member, which the history does not keep. The deprecated records only
+ * forward to their actions. A run still sends them to stores that do not come with Minos, which may test for them.
  */
 @SuppressWarnings("deprecation")
 public sealed interface Operation
@@ -19,7 +20,7 @@ public sealed interface Operation
                 LeaseOperation, LockOperation {
     /** Returns the request for this action, whose response fields must be empty. */
     static Operation of(Action action) {
-        return ReleasedOperations.of(action);
+        return new Asked(action);
     }
 
     /** As the history tells it while it has no answer. */

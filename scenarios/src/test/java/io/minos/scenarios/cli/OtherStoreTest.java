@@ -8,7 +8,7 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.store.StoreKind;
-import io.minos.scenarios.store.toy.ToyKind;
+import com.example.toy.ToyKind;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.Seen;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
-import io.minos.client.operation.Operation.MicroOp;
 import io.minos.scenarios.scenario.Workload;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -81,7 +81,7 @@ class GeneratorTest {
         for (int i = 0; i < 2_000; i++) {
             Generator.Step step = generator.next(random);
             Outcome<Answer> outcome = answer(store, step.operation());
-            if (step.operation() instanceof Operation.Cas) {
+            if (step.operation().asked() instanceof Action.Cas) {
                 tried++;
                 succeeded += Boolean.TRUE.equals(((Action.Cas) outcome.orElseThrow().told()).succeeded()) ? 1 : 0;
             }
@@ -94,7 +94,7 @@ class GeneratorTest {
     void an_unknown_outcome_teaches_nothing() {
         Generator generator = new Workload.Register(1, 2, 100).generator();
 
-        assertThat(generator.observe(new Operation.Write("r/0", "x"), Outcome.of(new CallError("timeout", false, "")))).isEqualTo(generator);
+        assertThat(generator.observe(Operation.of(new Action.Write("r/0", "x")), Outcome.of(new CallError("timeout", false, "")))).isEqualTo(generator);
     }
 
     @Test
@@ -111,11 +111,11 @@ class GeneratorTest {
     @Test
     void a_transaction_keeps_to_one_group_and_a_group_retires() {
         List<Operation> operations = operations(new Workload.Txn(1, 3, 3, 25).generator(), 1);
-        Function<Operation, List<String>> groups = op -> ((Operation.Txn) op).ops().stream().map(micro -> micro.key().split("/")[1]).distinct().toList();
+        Function<Operation, List<String>> groups = op -> ((Action.Txn) op.asked()).micros().stream().map(micro -> micro.key().split("/")[1]).distinct().toList();
 
         assertThat(operations).allSatisfy(op -> assertThat(groups.apply(op)).hasSize(1));
         assertThat(operations.stream().collect(Collectors.groupingBy(groups, Collectors.counting())).values()).allMatch(count -> count <= 25);
-        assertThat(operations.stream().flatMap(op -> ((Operation.Txn) op).ops().stream()).<Class<?>>map(Object::getClass).distinct()).containsExactlyInAnyOrder(MicroOp.Read.class, MicroOp.Write.class, MicroOp.Delete.class);
+        assertThat(operations.stream().flatMap(op -> ((Action.Txn) op.asked()).micros().stream()).<Class<?>>map(Object::getClass).distinct()).containsExactlyInAnyOrder(Action.Micro.Read.class, Action.Micro.Write.class, Action.Micro.Delete.class);
     }
 
     @Test
@@ -129,8 +129,8 @@ class GeneratorTest {
 
     @Test
     void a_mix_tells_the_part_whose_operation_it_was() {
-        Generator told = mix().observe(new Operation.Write("r/0", "v0"),
-                Outcome.ok(new Answer(new Operation.Write("r/0", "v0").asked(), new Event.Facts(2, 1, "a"))));
+        Generator told = mix().observe(Operation.of(new Action.Write("r/0", "v0")),
+                Outcome.ok(new Answer(Operation.of(new Action.Write("r/0", "v0")).asked(), new Event.Facts(2, 1, "a"))));
 
         assertThat(((Mix) told).parts().get(0).generator().toString()).contains("key=r/0, used=0, known=v0");
         assertThat(((Mix) told).parts().subList(1, 3)).isEqualTo(((Mix) mix()).parts().subList(1, 3));
@@ -165,26 +165,26 @@ class GeneratorTest {
         String key = key(operation);
         String now = store.get(key);
         Seen seen = now == null ? Seen.MISSING : new Seen(new Kv(key, now, 0, 0, 0, 0));
-        if (operation instanceof Operation.Write write) {
+        if (operation.f().equals(F.WRITE) && operation.asked() instanceof Action.Write write) {
             store.put(key, write.value());
-        } else if (operation instanceof Operation.Delete) {
+        } else if (operation.asked() instanceof Action.Delete) {
             store.remove(key);
-        } else if (operation instanceof Operation.Cas cas) {
+        } else if (operation.asked() instanceof Action.Cas cas) {
             boolean holds = java.util.Objects.equals(now, cas.expect());
             told = new Action.Cas(key, cas.expect(), cas.value(), holds, holds ? null : seen);
             if (holds) {
                 store.put(key, cas.value());
             }
         }
-        if (operation instanceof Operation.Read) {
+        if (operation.asked() instanceof Action.Read) {
             told = new Action.Read(key, false, seen);
         }
         return Outcome.ok(new Answer(told, new Event.Facts(1, 1, "a")));
     }
 
     private static Stream<String> written(Operation operation) {
-        if (operation instanceof Operation.Txn txn) {
-            return txn.ops().stream().filter(MicroOp.Write.class::isInstance).map(op -> "t" + ((MicroOp.Write) op).value());
+        if (operation.asked() instanceof Action.Txn txn) {
+            return txn.micros().stream().filter(Action.Micro.Write.class::isInstance).map(op -> "t" + ((Action.Micro.Write) op).value());
         }
         Action asked = operation.asked();
         String value = asked instanceof Action.Write write ? write.value() : asked instanceof Action.Cas cas ? cas.value() : null;
@@ -192,8 +192,8 @@ class GeneratorTest {
     }
 
     private static String key(Operation operation) {
-        if (operation instanceof Operation.Txn txn) {
-            return txn.ops().get(0).key();
+        if (operation.asked() instanceof Action.Txn txn) {
+            return txn.micros().get(0).key();
         }
         var asked = new Event(0, 0, "0", "n1", Event.Type.INVOKE, operation.f(), operation.asked(), null, null).value();
         return asked.has("key") ? asked.get("key").asText() : asked.get("prefix").asText();

@@ -9,6 +9,7 @@ import io.minos.checker.history.Seen;
 import io.minos.checker.history.WatchStream.WatchEvent;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
+import io.minos.client.internal.ReleasedOperations;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.LeaseOperation;
 import io.minos.client.operation.LockOperation;
@@ -75,7 +76,8 @@ final class LeasingStore {
         });
     }
 
-    Outcome<Answer> perform(Operation operation) {
+    Outcome<Answer> perform(Operation request) {
+        Operation operation = ReleasedOperations.of(request);
         Object answer = operation instanceof LeaseOperation lease ? ofLease(lease) : operation instanceof LockOperation lock ? ofLock(lock) : ofKeys(operation);
         return answer instanceof Action told ? Outcome.ok(new Answer(told, new Event.Facts(revision, 2, "n1"))) : Outcome.of(new CallError((String) answer, true, ""));
     }

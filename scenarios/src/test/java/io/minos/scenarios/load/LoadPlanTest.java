@@ -78,10 +78,10 @@ class LoadPlanTest {
 
     @Test
     void what_the_store_does_not_answer_is_not_asked_and_the_rest_is() {
-        List<Operation> operations = play(planFor(operation -> operation instanceof Operation.Read || operation instanceof Operation.Write), 2 * SECOND, 9_999);
+        List<Operation> operations = play(planFor(operation -> operation.asked() instanceof Action.Read || operation.asked() instanceof Action.Write), 2 * SECOND, 9_999);
 
-        assertThat(operations).hasOnlyElementsOfTypes(Operation.Read.class, Operation.Write.class).hasSizeBetween(170, 230);
-        assertThat(play(planFor(operation -> true), 2 * SECOND, 7)).hasAtLeastOneElementOfType(Operation.Cas.class).hasAtLeastOneElementOfType(Operation.Delete.class);
+        assertThat(operations).map(Operation::asked).hasOnlyElementsOfTypes(Action.Read.class, Action.Write.class).hasSizeBetween(170, 230);
+        assertThat(play(planFor(operation -> true), 2 * SECOND, 7)).map(Operation::asked).hasAtLeastOneElementOfType(Action.Cas.class).hasAtLeastOneElementOfType(Action.Delete.class);
     }
 
     @Test
@@ -123,15 +123,15 @@ class LoadPlanTest {
     @Test
     void compaction_comes_in_its_time_and_leaves_what_old_watches_need() {
         LoadPlan<String> plan = plan(List.of("a"), List.of(), Duration.ofSeconds(2), REGISTERS);
-        assertThat(play(plan, 9 * SECOND, 1_000)).filteredOn(Operation.Compact.class::isInstance).hasSize(4).containsOnly(new Operation.Compact(800));
-        assertThat(play(plan(List.of("a"), List.of(), Duration.ofSeconds(2), REGISTERS), 9 * SECOND, 150)).noneMatch(Operation.Compact.class::isInstance);
+        assertThat(play(plan, 9 * SECOND, 1_000)).map(Operation::asked).filteredOn(Action.Compact.class::isInstance).hasSize(4).containsOnly(new Action.Compact(800));
+        assertThat(play(plan(List.of("a"), List.of(), Duration.ofSeconds(2), REGISTERS), 9 * SECOND, 150)).map(Operation::asked).noneMatch(Action.Compact.class::isInstance);
     }
 
     @Test
     void frequent_compactions_begin_while_the_store_has_few_revisions() {
         assertThat(play(plan(List.of("a"), List.of(), Duration.ofMillis(500), REGISTERS), 9 * SECOND, 40))
-                .filteredOn(Operation.Compact.class::isInstance).hasSizeGreaterThan(10)
-                .allMatch(compaction -> ((Operation.Compact) compaction).revision() > 0);
+                .map(Operation::asked).filteredOn(Action.Compact.class::isInstance).hasSizeGreaterThan(10)
+                .allMatch(compaction -> ((Action.Compact) compaction).revision() > 0);
     }
 
     @Test
@@ -139,21 +139,21 @@ class LoadPlanTest {
         LoadPlan<String> plan = plan(List.of("a"), List.of(), Duration.ofSeconds(2), REGISTERS);
         deleted(plan, 300, 1);
         deleted(plan, 400, 0);
-        assertThat(play(plan, 5 * SECOND, 1_000)).filteredOn(Operation.Compact.class::isInstance).containsExactly(new Operation.Compact(300), new Operation.Compact(800));
+        assertThat(play(plan, 5 * SECOND, 1_000)).map(Operation::asked).filteredOn(Action.Compact.class::isInstance).containsExactly(new Action.Compact(300), new Action.Compact(800));
     }
 
     private static void deleted(LoadPlan<String> plan, long revision, long keys) {
-        plan.ended("b", new Operation.Delete("r/1"), Outcome.ok(new Answer(new Action.Delete("r/1", keys, null), new Event.Facts(revision, 1, null))), 0);
+        plan.ended("b", Operation.of(new Action.Delete("r/1")), Outcome.ok(new Answer(new Action.Delete("r/1", keys, null), new Event.Facts(revision, 1, null))), 0);
     }
 
     @Test
     void readers_read_what_was_changed_last_and_nothing_before_anything_was() {
         LoadPlan<String> plan = plan(List.of(), List.of("r1", "r2"), Duration.ZERO, REGISTERS, new Workload.Readers(10));
         assertThat(plan.next(SECOND)).isEmpty();
-        plan.ended("elsewhere", new Operation.Write("r/9", "v"), ok(new Operation.Write("r/9", "v"), 5), SECOND);
+        plan.ended("elsewhere", Operation.of(new Action.Write("r/9", "v")), ok(Operation.of(new Action.Write("r/9", "v")), 5), SECOND);
         assertThat(List.of(plan.next(SECOND).orElseThrow(), plan.next(SECOND).orElseThrow()))
-                .containsExactly(new LoadPlan.Order<>("r1", new Operation.Read("r/9")), new LoadPlan.Order<>("r2", new Operation.Read("r/9")));
-        Operation read = new Operation.Read("r/9");
+                .containsExactly(new LoadPlan.Order<>("r1", Operation.of(new Action.Read("r/9"))), new LoadPlan.Order<>("r2", Operation.of(new Action.Read("r/9"))));
+        Operation read = Operation.of(new Action.Read("r/9"));
         plan.ended("r1", read, Outcome.ok(new Answer(read.asked(), new Event.Facts(5, 1, null))), SECOND);
         assertThat(plan.next(SECOND).orElseThrow().client()).isEqualTo("elsewhere"); // it is idle, and comes first
         assertThat(plan.nextDueNanos()).isEqualTo(SECOND + 100 * MILLI);
@@ -166,10 +166,10 @@ class LoadPlanTest {
         LoadPlan<String> plan = new LoadPlan<>(scenario, new LoadPlan.Clients<>(List.of("a"), List.of(), List.of("s", "t")), new SplittableRandom(1), 0);
         List<Operation> operations = play(plan, 10 * SECOND, 1_000);
         List<Operation> sessions = operations.stream().filter(operation -> operation.toString().contains("c/")).toList();
-        assertThat(sessions).hasSizeBetween(190, 210).hasAtLeastOneElementOfType(Operation.Write.class).hasAtLeastOneElementOfType(Operation.Delete.class);
-        assertThat(sessions.stream().filter(Operation.Read.class::isInstance).count()).isBetween(45L, 55L);
-        assertThat(operations).contains(new Operation.Compact(800));
-        assertThat(sessions.stream().filter(Operation.ReadAt.class::isInstance).map(read -> ((Operation.ReadAt) read).revision())).contains(799L, 800L, 801L, 1_000L).allMatch(revision -> revision <= 1_000);
+        assertThat(sessions).map(Operation::asked).hasSizeBetween(190, 210).hasAtLeastOneElementOfType(Action.Write.class).hasAtLeastOneElementOfType(Action.Delete.class);
+        assertThat(sessions.stream().map(Operation::asked).filter(Action.Read.class::isInstance).count()).isBetween(45L, 55L);
+        assertThat(operations).map(Operation::asked).contains(new Action.Compact(800));
+        assertThat(sessions.stream().map(Operation::asked).filter(Action.ReadAt.class::isInstance).map(read -> ((Action.ReadAt) read).revision())).contains(799L, 800L, 801L, 1_000L).allMatch(revision -> revision <= 1_000);
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.internal.revision.RevisionMonotonic;
 import io.minos.client.Outcome;
 import io.minos.client.coverage.RequestCounter;
+import io.minos.client.internal.PlugInStore;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.RecordedStore;
@@ -237,7 +238,8 @@ public class ManagedCluster implements SystemUnderTest {
 
     @Override
     public boolean answers(Operation operation) {
-        return answers(operation.f()) && spec.program().support().supports(operation) && store.answers(operation);
+        return answers(operation.f()) && spec.program().support().supports(operation)
+                && store.answers(PlugInStore.adapt(operation, store));
     }
 
     @Override
@@ -295,12 +297,12 @@ public class ManagedCluster implements SystemUnderTest {
 
     @Override
     public Store connect(String node, Duration timeout) {
-        return store.connect(node, entrances(placement::entrance), timeout);
+        return PlugInStore.adapt(store.connect(node, entrances(placement::entrance), timeout));
     }
 
     @Override
     public Store connectDirectly(String node, Duration timeout) {
-        return store.connectDirectly(node, entrances(this::address), timeout);
+        return PlugInStore.adapt(store.connectDirectly(node, entrances(this::address), timeout));
     }
 
     /** Returns where clients reach the node, on the way that faults can hit. */

@@ -1,4 +1,4 @@
-package io.minos.scenarios.store.toy;
+package com.example.toy;
 
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.minos.scenarios.store.toy;
+package com.example.toy;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
