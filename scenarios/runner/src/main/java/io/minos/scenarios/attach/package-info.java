@@ -1,4 +1,4 @@
-/** A cluster that runs already, and that others use: judged as a guest, who leaves nothing behind. */
+/** The credentials with which a run enters an existing cluster. */
 @NullMarked
 package io.minos.scenarios.attach;
 

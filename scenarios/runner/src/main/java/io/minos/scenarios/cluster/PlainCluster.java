@@ -1,10 +1,9 @@
 package io.minos.scenarios.cluster;
 
-import io.minos.client.EtcdClient;
 import io.minos.client.HttpTransport;
-import io.minos.client.Outcome;
 import io.minos.nemesis.network.NodeAddress;
 import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.internal.etcd.GatewayProbe;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.process.Pause;
 import io.minos.scenarios.process.Tether;
@@ -41,7 +40,7 @@ public final class PlainCluster implements Closeable {
 
     /** Returns when every node has taken a write. The directory is made, and removed by {@link #close}. */
     public static PlainCluster start(StoreProgram program, int nodes, Path directory, HttpTransport http) throws IOException {
-        return start(program, nodes, directory, false, endpoint -> new EtcdClient(http, endpoint, Duration.ofSeconds(2)).put("ready", "") instanceof Outcome.Ok);
+        return start(program, nodes, directory, false, endpoint -> GatewayProbe.acceptsWrite(http, endpoint));
     }
 
     /**

@@ -2,9 +2,9 @@ package io.minos.scenarios.internal.run;
 
 import io.minos.checker.verdict.Judgement;
 import io.minos.scenarios.attach.Access;
-import io.minos.scenarios.attach.ExistingCluster;
 import io.minos.scenarios.internal.console.Interruption;
 import io.minos.scenarios.internal.console.ProgressLine;
+import io.minos.scenarios.internal.etcd.attach.ExistingCluster;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.runner.Faults;
 import io.minos.scenarios.runner.Options;

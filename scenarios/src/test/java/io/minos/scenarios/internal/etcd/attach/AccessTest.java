@@ -1,4 +1,4 @@
-package io.minos.scenarios.attach;
+package io.minos.scenarios.internal.etcd.attach;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import io.minos.client.CallError;
+import io.minos.scenarios.attach.Access;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -121,6 +122,6 @@ class AccessTest {
         "HTTP 400: CommonName of client sending a request against gateway will be ignored and not used as expected | without a common name, and --user",
         "Connection refused | (Connection refused)"})
     void the_option_that_helps_is_named_if_there_is_one(String detail, String end) {
-        assertThat(Access.explained(new CallError("connection-lost", false, detail))).contains(detail).endsWith(end);
+        assertThat(TlsRemedies.explained(new CallError("connection-lost", false, detail))).contains(detail).endsWith(end);
     }
 }

@@ -1,4 +1,4 @@
-package io.minos.scenarios.attach;
+package io.minos.scenarios.internal.etcd.attach;
 
 import com.google.protobuf.Message;
 import io.minos.client.Endpoint;

@@ -1,4 +1,4 @@
-package io.minos.scenarios.attach;
+package io.minos.scenarios.internal.etcd.attach;
 
 import io.minos.client.EtcdClient;
 import io.minos.client.Outcome;
@@ -39,7 +39,7 @@ final class Login implements Closeable {
         Outcome<AuthenticateResponse> first = authenticate();
         if (first.problem().isPresent()) {
             renewing.shutdownNow();
-            throw new IOException("the cluster does not let " + user + " in: " + Access.explained(first.problem().get()));
+            throw new IOException("the cluster does not let " + user + " in: " + TlsRemedies.explained(first.problem().get()));
         }
         renewing.scheduleWithFixedDelay(this::authenticate, RENEW_SECONDS, RENEW_SECONDS, TimeUnit.SECONDS);
     }

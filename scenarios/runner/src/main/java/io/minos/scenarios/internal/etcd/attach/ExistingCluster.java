@@ -1,4 +1,4 @@
-package io.minos.scenarios.attach;
+package io.minos.scenarios.internal.etcd.attach;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -32,6 +32,7 @@ import io.minos.nemesis.network.HostedNode;
 import io.minos.nemesis.network.Network;
 import io.minos.nemesis.process.Host;
 import io.minos.reports.runs.Provenance;
+import io.minos.scenarios.attach.Access;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.plan.Place;

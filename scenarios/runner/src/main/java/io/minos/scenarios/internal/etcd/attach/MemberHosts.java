@@ -1,4 +1,4 @@
-package io.minos.scenarios.attach;
+package io.minos.scenarios.internal.etcd.attach;
 
 import io.minos.nemesis.internal.ShellScripts;
 import io.minos.nemesis.network.HostedNode;

@@ -1,4 +1,4 @@
-package io.minos.scenarios.attach;
+package io.minos.scenarios.internal.etcd.attach;
 
 import io.minos.client.ClientMix;
 import io.minos.client.Diagnosis;
@@ -78,7 +78,7 @@ final class ExistingMembers {
             if (found.finding() == Diagnosis.Finding.OTHER_PROTOCOL && gatewayPercent.isEmpty()) {
                 return protocol(connector, endpoints, OptionalInt.of(100));
             } else if (found.finding() != Diagnosis.Finding.SERVES) {
-                throw new IOException(node + " (" + endpoints.url(node) + ") " + Access.withRemedy(found.explanation()));
+                throw new IOException(node + " (" + endpoints.url(node) + ") " + TlsRemedies.withRemedy(found.explanation()));
             }
         }
         return mix;
@@ -102,7 +102,7 @@ final class ExistingMembers {
 
     private <T> T required(String node, Outcome<T> answer) throws IOException {
         return answer.success().orElseThrow(() -> new IOException(
-                named(node) + " does not answer as etcd does: " + Access.explained(answer.problem().orElseThrow())));
+                named(node) + " does not answer as etcd does: " + TlsRemedies.explained(answer.problem().orElseThrow())));
     }
 
     private EtcdClient client(String node, Duration timeout) {

@@ -1,4 +1,4 @@
-package io.minos.scenarios.attach;
+package io.minos.scenarios.internal.etcd.attach;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
