@@ -66,7 +66,7 @@ final class SegmentedCheck {
             }
         }
         if (result.facts().get(Excuse.FACT) instanceof Collection<?> granted) {
-            granted.stream().limit(EXCUSED_MAX - excuses.size()).forEach(excuse -> {
+            granted.stream().filter(Map.class::isInstance).limit(EXCUSED_MAX - excuses.size()).forEach(excuse -> {
                 Map<Object, Object> fields = new LinkedHashMap<>((Map<?, ?>) excuse);
                 fields.put(SegmentEnd.SEGMENT, segment);
                 excuses.add(fields);
