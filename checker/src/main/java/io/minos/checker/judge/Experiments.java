@@ -5,6 +5,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
+import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.evidence.FaultsEffective;
 import io.minos.checker.internal.liveness.AvailabilityCheck;
 import io.minos.checker.verdict.CheckResult;
@@ -73,7 +74,7 @@ record Experiments(History history, List<FaultRecord> faults) {
         if (most == 0) return null;
         List<Operation> load = history.operations().stream().filter(Operation::ofLoad).toList();
         long hit = load.stream().filter(operation -> faults.stream().anyMatch(fault -> inForce(fault, operation.invokedNanos()) && fault.target().contains(String.valueOf(operation.node())))).count();
-        return new BlastRadius(most, Math.max(most, history.run().path("nodes").size()), hit, load.size());
+        return new BlastRadius(most, Math.max(most, EventIndex.of(history).header().nodes().size()), hit, load.size());
     }
 
     private static boolean inForce(FaultRecord fault, long nanos) {

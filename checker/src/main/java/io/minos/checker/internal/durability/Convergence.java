@@ -63,7 +63,7 @@ public final class Convergence implements Check {
     @Override
     public Optional<String> skipReason(History history) {
         if (comparesSettledReads(history)) return Optional.empty();
-        boolean alone = history.run().path("nodes").size() <= 1 && lastReads(history).values().stream().allMatch(byNode -> byNode.size() <= 1);
+        boolean alone = EventIndex.of(history).header().nodes().size() <= 1 && lastReads(history).values().stream().allMatch(byNode -> byNode.size() <= 1);
         if (alone) return Optional.of(ONE_MEMBER);
         // A prefix without keys gives nothing to compare, whichever nodes answered.
         List<Map<String, Operation>> reads = lastReads(history).values().stream().filter(byNode -> byNode.values().stream()
@@ -79,7 +79,7 @@ public final class Convergence implements Check {
         if (comparesSettledReads(history)) return compareSettledReads(FinalValues.of(history), ruling);
         Map<String, Map<String, Operation>> reads = lastReads(history);
         Set<String> nodes = new TreeSet<>();
-        history.run().path("nodes").forEach(node -> nodes.add(node.isObject() ? node.path("name").asText() : node.asText()));
+        nodes.addAll(EventIndex.of(history).header().nodes());
         reads.values().forEach(byNode -> nodes.addAll(byNode.keySet()));
         long healed = EventIndex.of(history).allHealedNanos();
         long compared = 0;

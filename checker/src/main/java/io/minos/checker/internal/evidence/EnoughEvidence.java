@@ -13,6 +13,7 @@ import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.etcd.api.ApiCheck;
 import io.minos.checker.internal.etcd.auth.AuthCheck;
+import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.facts.Changes;
 import io.minos.checker.internal.facts.FinalReads;
 import io.minos.checker.internal.facts.Keys;
@@ -211,7 +212,7 @@ public final class EnoughEvidence implements Check {
             return;
         }
         Set<String> nodes = new TreeSet<>();
-        history.run().path("nodes").forEach(node -> nodes.add(node.isObject() ? node.path("name").asText() : node.asText()));
+        nodes.addAll(EventIndex.of(history).header().nodes());
         for (String node : List.copyOf(nodes)) {
             if (answered.stream().anyMatch(read -> node.equals(read.node()))) continue;
             ruling.doubt("no final read of " + node + " was answered");

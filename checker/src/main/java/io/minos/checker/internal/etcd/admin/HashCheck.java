@@ -66,7 +66,7 @@ public final class HashCheck implements Check {
                 && history.run().path("protocol").asText().equals("JSON gateway")) {
             return Optional.of("all clients use the JSON gateway, and this store's gateway has no path for HashKV");
         }
-        boolean alone = history.run().path("nodes").size() <= 1
+        boolean alone = EventIndex.of(history).header().nodes().size() <= 1
                 && history.operations(HashKv.class).stream().map(Operation::node).distinct().count() <= 1;
         return alone ? Optional.of(Convergence.ONE_MEMBER) : Optional.empty();
     }

@@ -10,6 +10,7 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.etcd.auth.AuthDecisions;
+import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.facts.FinalReads;
 import io.minos.checker.internal.facts.RunOrigin;
 import io.minos.checker.linear.Budget;
@@ -157,7 +158,7 @@ public final class ApiCheck implements Check {
         long lastWrite = space.calls().stream().filter(call -> call.call().madeRevision())
                 .mapToLong(call -> call.operation().completed()).max().orElse(0);
         Set<String> unread = new TreeSet<>();
-        history.run().path("nodes").forEach(node -> unread.add(node.isObject() ? node.path("name").asText() : node.asText()));
+        unread.addAll(EventIndex.of(history).header().nodes());
         space.calls().stream().filter(call -> call.operation().index() > lastWrite && call.showsEverything() && !call.call().serializable())
                 .forEach(call -> unread.remove(String.valueOf(call.operation().node())));
         unread.forEach(node -> ruling.doubt("no final read of " + space.prefix() + "* was answered by " + node));
