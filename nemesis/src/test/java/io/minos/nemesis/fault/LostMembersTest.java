@@ -8,6 +8,8 @@ import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.HistoryWriter;
+import io.minos.checker.internal.events.EvidenceFacts;
+import io.minos.checker.internal.events.EvidenceKind;
 import io.minos.nemesis.testkit.ChangingCluster;
 import io.minos.nemesis.testkit.ListRecorder;
 import java.io.IOException;
@@ -141,6 +143,7 @@ final class LostMembersTest {
         ActiveFault fault = done(cluster, of(kind).with("files", "*.blk").with("stays", "true"));
 
         assertThat(fault.effective()).as(fault.evidence().toString()).isTrue();
+        assertThat(fault.evidence()).extracting(Evidence::facts).contains(EvidenceFacts.of(EvidenceKind.DAMAGE_STAYS, "n2"));
         assertThat(Files.exists(block) ? Files.readString(block) : "").isNotEqualTo("x".repeat(200));
         assertThat(cluster.log("n2")).isEqualTo("what b has promised\n".repeat(2));
         assertThat(cluster.members).containsEntry("n2", "b");

@@ -108,7 +108,7 @@ final class NemesisTest {
         nemesis.heal(fault);
         assertThat(history.events()).extracting(Event::f).containsExactly(F.FAULT_INJECT, F.FAULT_HIT, F.FAULT_ACTIVE, F.FAULT_HEAL, F.FAULT_HEALED);
         assertThat(history.events()).allMatch(event -> event.process().equals(Event.NEMESIS) && event.type() == Event.Type.INFO && event.node() == null);
-        assertThat(history.events().get(0).value()).hasToString("{\"id\":\"f1\",\"kind\":\"pause\",\"target\":[\"n2\"],\"parameters\":{}}");
+        assertThat(history.events().get(0).value()).hasToString("{\"id\":\"f1\",\"kind\":\"pause\",\"target\":[\"n2\"],\"parameters\":{},\"traits\":[\"stalls\"]}");
         JsonNode active = history.last(F.FAULT_ACTIVE).value();
         assertThat(active.path("id").textValue()).isEqualTo("f1");
         assertThat(active.path("evidence").path(0).path("what").textValue()).isEqualTo("process-state");
