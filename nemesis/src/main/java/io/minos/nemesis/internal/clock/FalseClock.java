@@ -57,11 +57,7 @@ public final class FalseClock implements Fault {
 
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {
-        Attempts attempts = new Attempts();
-        for (String node : targets) {
-            attempts.attempt(() -> seen.accept(inject(node)));
-        }
-        attempts.finish();
+        Attempts.each(targets, node -> seen.accept(inject(node)));
     }
 
     private Evidence inject(String node) throws IOException {
@@ -80,13 +76,10 @@ public final class FalseClock implements Fault {
 
     @Override
     public void heal(Consumer<Evidence> seen) throws IOException {
-        Attempts attempts = new Attempts();
-        for (Map.Entry<String, ProcessClocks> node : List.copyOf(wrong.entrySet())) {
-            if (attempts.attempt(node.getValue()::restore)) {
-                wrong.remove(node.getKey());
-                seen.accept(Evidence.note("clock", node.getKey() + ": its clock is corrected"));
-            }
-        }
-        attempts.finish();
+        Attempts.each(wrong.entrySet(), node -> {
+            node.getValue().restore();
+            wrong.remove(node.getKey());
+            seen.accept(Evidence.note("clock", node.getKey() + ": its clock is corrected"));
+        });
     }
 }

@@ -80,11 +80,7 @@ public final class BadSyncs implements Fault {
 
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {
-        Attempts attempts = new Attempts();
-        for (String node : targets) {
-            attempts.attempt(() -> hit(node, seen));
-        }
-        attempts.finish();
+        Attempts.each(targets, node -> hit(node, seen));
     }
 
     private void hit(String node, Consumer<Evidence> seen) throws IOException {
@@ -159,13 +155,10 @@ public final class BadSyncs implements Fault {
 
     @Override
     public void heal(Consumer<Evidence> seen) throws IOException {
-        Attempts attempts = new Attempts();
-        for (String node : List.copyOf(traced.keySet())) {
-            if (attempts.attempt(() -> release(node, seen))) {
-                traced.remove(node);
-            }
-        }
-        attempts.finish();
+        Attempts.each(traced.keySet(), node -> {
+            release(node, seen);
+            traced.remove(node);
+        });
     }
 
     private void release(String node, Consumer<Evidence> seen) throws IOException {

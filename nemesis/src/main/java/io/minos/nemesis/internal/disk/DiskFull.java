@@ -87,11 +87,7 @@ public final class DiskFull implements Fault {
 
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {
-        Attempts attempts = new Attempts();
-        for (String node : targets) {
-            attempts.attempt(() -> seen.accept(fill(node)));
-        }
-        attempts.finish();
+        Attempts.each(targets, node -> seen.accept(fill(node)));
     }
 
     private Evidence fill(String node) throws IOException {

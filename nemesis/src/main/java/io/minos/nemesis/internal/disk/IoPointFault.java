@@ -30,30 +30,20 @@ public final class IoPointFault implements Fault {
 
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {
-        forEach(IoTrap::inject, seen);
+        Attempts.each(traps, trap -> trap.inject(seen));
     }
 
     @Override
     public void observe(Consumer<Evidence> seen) throws IOException {
-        forEach(IoTrap::observe, seen);
+        Attempts.each(traps, trap -> trap.observe(seen));
     }
 
     @Override
     public void heal(Consumer<Evidence> seen) throws IOException {
         // A node may need the others to start, so none of them may still be frozen.
         Attempts attempts = new Attempts();
-        attempts.attempt(() -> forEach(IoTrap::disarm, seen));
-        attempts.attempt(() -> forEach(IoTrap::restart, seen));
-        attempts.finish();
-    }
-
-    private interface Step {
-        void run(IoTrap trap, Consumer<Evidence> seen) throws IOException;
-    }
-
-    private void forEach(Step step, Consumer<Evidence> seen) throws IOException {
-        Attempts attempts = new Attempts();
-        traps.forEach(trap -> attempts.attempt(() -> step.run(trap, seen)));
+        traps.forEach(trap -> attempts.attempt(() -> trap.disarm(seen)));
+        traps.forEach(trap -> attempts.attempt(() -> trap.restart(seen)));
         attempts.finish();
     }
 }

@@ -191,11 +191,7 @@ public final class LostFiles implements Fault {
 
     @Override
     public void heal(Consumer<Evidence> seen) throws IOException {
-        Attempts attempts = new Attempts();
-        for (Map.Entry<String, Kill> node : kills.entrySet()) {
-            attempts.attempt(() -> heal(node.getKey(), node.getValue(), seen));
-        }
-        attempts.finish();
+        Attempts.each(kills.entrySet(), node -> heal(node.getKey(), node.getValue(), seen));
     }
 
     private void heal(String node, Kill kill, Consumer<Evidence> seen) throws IOException {

@@ -117,11 +117,7 @@ public final class PowerCut implements Fault {
 
     @Override
     public void heal(Consumer<Evidence> seen) throws IOException {
-        Attempts attempts = new Attempts();
-        for (String node : List.copyOf(dark)) {
-            attempts.attempt(() -> seen.accept(look(node)));
-        }
-        attempts.finish();
+        Attempts.each(dark, node -> seen.accept(look(node)));
         kill.heal(seen);
     }
 }

@@ -61,11 +61,7 @@ public final class ReadOnlyDisk implements Fault {
 
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {
-        Attempts attempts = new Attempts();
-        for (String node : targets) {
-            attempts.attempt(() -> seen.accept(turn(node)));
-        }
-        attempts.finish();
+        Attempts.each(targets, node -> seen.accept(turn(node)));
     }
 
     private Evidence turn(String node) throws IOException {

@@ -149,13 +149,10 @@ public final class Failpoint implements Fault {
     @Override
     public void heal(Consumer<Evidence> seen) throws IOException {
         observe(seen);
-        Attempts attempts = new Attempts();
-        for (Map.Entry<String, Gofail> node : Map.copyOf(enabled).entrySet()) {
-            if (attempts.attempt(() -> disable(node.getKey(), node.getValue(), seen))) {
-                enabled.remove(node.getKey());
-            }
-        }
-        attempts.finish();
+        Attempts.each(enabled.entrySet(), node -> {
+            disable(node.getKey(), node.getValue(), seen);
+            enabled.remove(node.getKey());
+        });
     }
 
     private void disable(String node, Gofail failpoints, Consumer<Evidence> seen) throws IOException {

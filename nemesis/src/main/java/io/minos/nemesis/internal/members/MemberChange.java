@@ -84,14 +84,10 @@ public final class MemberChange implements Fault {
 
     @Override
     public void heal(Consumer<Evidence> seen) throws IOException {
-        Attempts attempts = new Attempts();
-        for (String node : List.copyOf(vacant)) {
-            attempts.attempt(() -> {
-                succession.leave(node); // unless it has
-                fill(node);
-                seen.accept(Evidence.note("members", node + " is a member again, a new one"));
-            });
-        }
-        attempts.finish();
+        Attempts.each(vacant, node -> {
+            succession.leave(node); // unless it has
+            fill(node);
+            seen.accept(Evidence.note("members", node + " is a member again, a new one"));
+        });
     }
 }

@@ -63,11 +63,7 @@ public final class CpuThrottle implements Fault {
 
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {
-        Attempts attempts = new Attempts();
-        for (String node : injection.targets()) {
-            attempts.attempt(() -> limit(node, seen));
-        }
-        attempts.finish();
+        Attempts.each(injection.targets(), node -> limit(node, seen));
     }
 
     private void limit(String node, Consumer<Evidence> seen) throws IOException {

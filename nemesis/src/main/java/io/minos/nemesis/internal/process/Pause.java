@@ -55,11 +55,7 @@ public final class Pause implements Fault {
 
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {
-        Attempts attempts = new Attempts();
-        for (String node : targets) {
-            attempts.attempt(() -> stop(node, seen));
-        }
-        attempts.finish();
+        Attempts.each(targets, node -> stop(node, seen));
     }
 
     private void stop(String node, Consumer<Evidence> seen) throws IOException {

@@ -80,11 +80,7 @@ public final class ThreadStall implements Fault {
 
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {
-        Attempts attempts = new Attempts();
-        for (String node : injection.targets()) {
-            attempts.attempt(() -> seen.accept(stall(node)));
-        }
-        attempts.finish();
+        Attempts.each(injection.targets(), node -> seen.accept(stall(node)));
     }
 
     private Evidence stall(String node) throws IOException {
@@ -166,13 +162,10 @@ public final class ThreadStall implements Fault {
 
     @Override
     public void heal(Consumer<Evidence> seen) throws IOException {
-        Attempts attempts = new Attempts();
-        for (Map.Entry<String, Stall> stall : List.copyOf(stalls.entrySet())) {
-            if (attempts.attempt(() -> release(stall.getKey(), stall.getValue(), seen))) {
-                stalls.remove(stall.getKey());
-            }
-        }
-        attempts.finish();
+        Attempts.each(stalls.entrySet(), stall -> {
+            release(stall.getKey(), stall.getValue(), seen);
+            stalls.remove(stall.getKey());
+        });
     }
 
     private static void release(String node, Stall stall, Consumer<Evidence> seen) throws IOException {

@@ -25,7 +25,8 @@ public final class Upgrade implements Fault {
             given -> Optional.ofNullable(given.get("to")).filter(target -> !target.isBlank())
                     .orElseThrow(() -> new IllegalArgumentException("upgrade needs to, the program that takes over, such as STORE:/opt/new/PROGRAM")));
     private static final Parameter<Boolean> BACK = Parameters.flag("back", "true");
-    public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.PROCESS, it -> new Upgrade(it.cluster(), it.targets(), TO.in(it.spec().parameters()), BACK.in(it.spec().parameters())), TO, BACK)
+    public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.PROCESS,
+            it -> new Upgrade(it.cluster(), it.targets(), TO.in(it.spec().parameters()), BACK.in(it.spec().parameters())), TO, BACK)
             .needs(Capability.RESTARTS)
             .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CHANGES_VERSION)
             .notDrawn("needs several versions in --target")
