@@ -1,10 +1,10 @@
 package io.minos.checker.judge;
 
 import io.minos.checker.check.Check;
-import io.minos.checker.check.ObjectOrders;
-import io.minos.checker.check.RecordedCheck;
 import io.minos.checker.check.told.NamedCheck;
 import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.internal.evidence.RecordedCheck;
+import io.minos.checker.internal.linear.ObjectOrders;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.interop.Refusals;
 import io.minos.checker.linear.Crew;

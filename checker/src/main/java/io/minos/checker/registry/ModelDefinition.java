@@ -1,9 +1,9 @@
 package io.minos.checker.registry;
 
 import io.minos.checker.check.Check;
-import io.minos.checker.check.ModelCheck;
-import io.minos.checker.check.TxnsCheck;
 import io.minos.checker.check.told.NamedCheck;
+import io.minos.checker.internal.linear.ModelCheck;
+import io.minos.checker.internal.txn.TxnsCheck;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.interop.Refusals;
 import io.minos.checker.interop.Transactions;

@@ -3,6 +3,7 @@ package io.minos.checker.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.history.History;
+import io.minos.checker.internal.txn.TxnsCheck;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.txn.TxnNotation;

@@ -1,7 +1,6 @@
 package io.minos.checker.internal.durability;
 
 import io.minos.checker.check.Check;
-import io.minos.checker.check.FinalValues;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
@@ -11,9 +10,10 @@ import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.facts.FinalReads;
+import io.minos.checker.internal.facts.FinalValues;
+import io.minos.checker.internal.facts.ForeignWrites;
 import io.minos.checker.internal.facts.Lists;
 import io.minos.checker.internal.facts.Told;
-import io.minos.checker.internal.revision.RevisionMonotonic;
 import io.minos.checker.internal.weak.FinalAgreement;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
@@ -133,7 +133,7 @@ public final class Convergence implements Check {
     }
 
     private long compare(List<Operation> reads, History history, long healed, Ruling ruling) {
-        boolean shared = RevisionMonotonic.isShared(history.run());
+        boolean shared = ForeignWrites.isShared(history.run());
         Operation newest = reads.stream().max(Comparator.comparingLong(Operation::revision)).orElseThrow();
         long compared = 0;
         for (Operation read : reads) {

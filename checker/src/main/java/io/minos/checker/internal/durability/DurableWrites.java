@@ -1,7 +1,6 @@
 package io.minos.checker.internal.durability;
 
 import io.minos.checker.check.Check;
-import io.minos.checker.check.FinalValues;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
@@ -9,9 +8,10 @@ import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.facts.Changes;
 import io.minos.checker.internal.facts.FinalReads;
+import io.minos.checker.internal.facts.FinalValues;
+import io.minos.checker.internal.facts.Leases;
 import io.minos.checker.internal.facts.RegisterAccess;
 import io.minos.checker.internal.facts.Workloads;
-import io.minos.checker.internal.lease.Leases;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import java.util.ArrayList;

@@ -4,6 +4,7 @@ import io.minos.checker.history.Effects;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.Operation;
+import io.minos.checker.history.WatchStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -38,6 +39,11 @@ public final class Changes {
     /** Returns the operations that may have made a revision, in order of invocation. */
     public static List<Operation> operations(History history) {
         return history.derived(Changes.class, Changes::new).operations;
+    }
+
+    /** Returns the watches on plain keys, and not those on a key space that a model of its own judges. */
+    public static List<WatchStream> watches(History history) {
+        return history.watches().stream().filter(stream -> !stream.watch().binary()).toList();
     }
 
     /** Returns the changes that the request asks for, whatever its outcome. */

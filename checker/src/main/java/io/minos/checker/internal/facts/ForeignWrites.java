@@ -1,12 +1,14 @@
 package io.minos.checker.internal.facts;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.internal.events.EventIndex;
-import io.minos.checker.internal.revision.RevisionMonotonic;
+import io.minos.checker.internal.events.FaultFacts;
+import io.minos.checker.internal.events.FaultTrait;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -17,6 +19,9 @@ import java.util.Set;
  * cluster, a JUnit test, requests of an unknown kind, and a fault that fills the store.
  */
 public final class ForeignWrites {
+    /** The field of the run event that is true if others write to the store too, and may compact it. */
+    public static final String SHARED = "sharedWithOthers";
+
     /** From the injection of a fault that fills the store until its keys must be gone, as indices of the history. */
     private record Period(long from, long to) {}
 
@@ -32,7 +37,7 @@ public final class ForeignWrites {
 
     private ForeignWrites(History history) {
         ofTest = RunOrigin.of(history) == RunOrigin.TEST;
-        always = ofTest || RevisionMonotonic.isShared(history.run()) || !history.operations(Action.Other.class).isEmpty();
+        always = ofTest || isShared(history.run()) || !history.operations(Action.Other.class).isEmpty();
         Set<String> active = new HashSet<>();
         long from = -1;
         for (Event note : history.notes()) {
@@ -40,7 +45,7 @@ public final class ForeignWrites {
             String id = note.value().path("id").asText();
             if (note.f().equals(F.FAULT_INJECT)) {
                 active.add(id);
-                if (from < 0 && RevisionMonotonic.writesItself(note)) from = note.index();
+                if (from < 0 && writesItself(note)) from = note.index();
             } else if (EventIndex.of(history).endsFault(note) && active.remove(id) && active.isEmpty() && from >= 0) {
                 // Another fault may have held back one of the writes, so the period lasts until no fault is in force.
                 periods.add(new Period(from, untilDisarmed(note.index(), history)));
@@ -55,7 +60,7 @@ public final class ForeignWrites {
 
     /** If the heal left an alarm, the keys are deleted later, just before that alarm is disarmed. */
     private static long untilDisarmed(long healed, History history) {
-        long nextFill = history.notes(F.FAULT_INJECT).stream().filter(RevisionMonotonic::writesItself).mapToLong(Event::index)
+        long nextFill = history.notes(F.FAULT_INJECT).stream().filter(ForeignWrites::writesItself).mapToLong(Event::index)
                 .filter(index -> index > healed).min().orElse(Operation.NEVER);
         return history.operations(Action.Administration.Disarm.class, Action.Administration.Defragment.class).stream()
                 .mapToLong(Operation::index).filter(index -> index > healed && index < nextFill).max().orElse(healed);
@@ -78,5 +83,18 @@ public final class ForeignWrites {
     /** Returns whether another writer may have made a revision between two events of the history. */
     public boolean mayHaveWritten(long after, long before) {
         return always || periods.stream().anyMatch(period -> period.from() < before && after < period.to());
+    }
+
+    /** Returns whether somebody writes behind the history's back from this note on: a fault, or other users of the store. */
+    public static boolean writesItself(Event note) {
+        JsonNode value = note.value();
+        if (value == null) return false;
+        return note.f().equals(F.RUN) ? isShared(value)
+                : note.f().equals(F.FAULT_INJECT) && FaultFacts.read(value).has(FaultTrait.FILLS_DISK);
+    }
+
+    /** @param run what the run event says */
+    public static boolean isShared(JsonNode run) {
+        return run.path(SHARED).asBoolean();
     }
 }

@@ -7,7 +7,6 @@ import io.minos.checker.history.Operation;
 import io.minos.checker.history.Sorted;
 import io.minos.checker.history.WatchStream;
 import io.minos.checker.history.WatchStream.WatchEvent;
-import io.minos.checker.internal.etcd.api.KeySpaces;
 import io.minos.checker.internal.facts.Changes.Change;
 import io.minos.checker.model.Footprint.Fact;
 import java.util.ArrayList;
@@ -126,7 +125,7 @@ public final class Timeline {
                 Changes.shown(operation, kv -> shown(operation, kv));
             }
         }
-        complete(history, KeySpaces.otherWatches(history), event -> true);
+        complete(history, Changes.watches(history), event -> true);
     }
 
     /**

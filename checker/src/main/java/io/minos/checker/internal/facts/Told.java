@@ -46,6 +46,14 @@ public final class Told {
                 .anyMatch(response -> response.revision() != 0 || response.events().stream().anyMatch(event -> event.revision() != 0));
     }
 
+    /** Returns whether the history is whole, and its acknowledged writes have revisions. */
+    public static boolean revisesEveryWrite(History history) {
+        if (!history.isWhole() || of(history).answers().isEmpty()) return false;
+        // A test may record its own client's writes without revisions, although Minos's final reads have them.
+        return RunOrigin.of(history) != RunOrigin.TEST
+                || Changes.operations(history).stream().noneMatch(write -> write.ok() && write.revision() == 0);
+    }
+
     /** Whether the answer's revision is the store's: a compaction's, an administrator's and that of a lease itself need not be. */
     public static boolean tells(Operation operation) {
         return operation.ok() && operation.revision() != 0 && isOfKeys(operation.action());

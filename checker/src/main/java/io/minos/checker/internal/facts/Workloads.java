@@ -4,8 +4,6 @@ import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
-import io.minos.checker.internal.lease.Leases;
-import io.minos.checker.internal.revision.KeyVersions;
 import io.minos.checker.internal.workload.PlannedWorkloads;
 import io.minos.checker.workload.WorkloadDefinition.KeyModel;
 import java.util.ArrayList;
@@ -76,7 +74,7 @@ public record Workloads(Workload txns, Workload sets, Workload registers) {
         }
         single.addAll(changed);
         // A leased key may go without a request, which no register does. The checks lease and versions judge it.
-        if (new KeyVersions().concerns(history)) single.removeAll(Leases.of(history).keys());
+        if (Told.revisesEveryWrite(history)) single.removeAll(Leases.of(history).keys());
         single.removeAll(txn);
         added.removeAll(changed);
         added.removeAll(txn);

@@ -8,8 +8,9 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.facts.Leases;
+import io.minos.checker.internal.facts.Leases.Lease;
 import io.minos.checker.internal.facts.Told;
-import io.minos.checker.internal.lease.Leases.Lease;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import java.time.Duration;
@@ -34,8 +35,7 @@ import java.time.Duration;
  * </ul>
  */
 public final class LeaseCheck implements Check {
-    /** The field of the run event that is true if every request on a lease may renew it, as in a session of ZooKeeper. */
-    public static final String RENEWED_BY_USE = "leasesRenewedByUse";
+    public static final String RENEWED_BY_USE = Leases.RENEWED_BY_USE;
 
     private static final double DRIFT = 0.01;
     public static final Duration END_BOUND = Duration.ofSeconds(8);

@@ -8,7 +8,8 @@ import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
 import io.minos.checker.history.Operation;
 import io.minos.checker.internal.facts.Changes;
-import io.minos.checker.internal.lease.Leases.Lease;
+import io.minos.checker.internal.facts.Leases;
+import io.minos.checker.internal.facts.Leases.Lease;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the ids and the times to live in the responses about leases. */

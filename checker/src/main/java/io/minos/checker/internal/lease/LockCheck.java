@@ -5,6 +5,7 @@ import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
 import io.minos.checker.history.LockAction;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.facts.Leases;
 import io.minos.checker.internal.facts.Told;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;

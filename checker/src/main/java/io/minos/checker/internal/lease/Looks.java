@@ -1,6 +1,5 @@
 package io.minos.checker.internal.lease;
 
-import io.minos.checker.check.FinalValues;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
@@ -8,7 +7,9 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Sorted;
+import io.minos.checker.internal.facts.FinalValues;
 import io.minos.checker.internal.facts.Keys;
+import io.minos.checker.internal.facts.Leases;
 import io.minos.checker.internal.facts.Told;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

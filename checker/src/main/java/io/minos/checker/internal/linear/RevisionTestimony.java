@@ -1,6 +1,5 @@
 package io.minos.checker.internal.linear;
 
-import io.minos.checker.check.WitnessColumns;
 import io.minos.checker.history.History;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.linear.witness.Columns;

@@ -13,7 +13,7 @@ import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
 import io.minos.checker.history.MaintenanceAction;
 import io.minos.checker.history.Operation;
-import io.minos.checker.internal.etcd.auth.AuthResponses;
+import io.minos.checker.internal.etcd.api.AuthErrors;
 import io.minos.checker.internal.facts.Told;
 import java.util.Set;
 
@@ -54,7 +54,7 @@ final class ImpossibleErrors {
             return true; // The first two have checks of their own, and the others are no calls of etcd.
         } else if (request instanceof AuthCall call) {
             boolean namesRevision = call.request().has("revision") || call.request().has("start_revision");
-            return AuthResponses.ERRORS.contains(error) || namesRevision && OF_REVISIONS.contains(error);
+            return AuthErrors.OF_SERVICE.contains(error) || namesRevision && OF_REVISIONS.contains(error);
         }
         return errorsOf(request).contains(error) || error.equals("empty-key") && Told.isOfKeys(request) && "".equals(request.firstKey());
     }

@@ -8,8 +8,9 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.MaintenanceAction;
 import io.minos.checker.history.Operation;
+import io.minos.checker.internal.etcd.admin.ListedAttributes;
+import io.minos.checker.internal.facts.ForeignWrites;
 import io.minos.checker.internal.facts.RunOrigin;
-import io.minos.checker.internal.revision.RevisionMonotonic;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -38,7 +39,7 @@ final class ListedElements {
     }
 
     void check() {
-        if (!history.isWhole() || RevisionMonotonic.isShared(history.run())) return;
+        if (!history.isWhole() || ForeignWrites.isShared(history.run())) return;
         Operation previous = null;
         for (Operation list : history.operations(Administration.MemberList.class, MaintenanceAction.MemberUpdate.class)) {
             if (!list.ok()) continue;

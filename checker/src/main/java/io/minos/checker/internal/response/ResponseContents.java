@@ -60,7 +60,7 @@ final class ResponseContents {
         hasVersions = found[0];
         omitted = OmittedFields.of(history);
         streamsHaveRevisions = Told.hasRevisions(history);
-        hasRevisions = new KeyVersions().concerns(history);
+        hasRevisions = Told.revisesEveryWrite(history);
         allowsExcuses = Guarantees.of(history).allowsExcuses();
         readsRepeat = Stream.of(Phenomenon.INTERNAL, Phenomenon.G_SINGLE).anyMatch(Guarantees.of(history).isolation()::forbids);
     }

@@ -11,9 +11,9 @@ import io.minos.checker.history.Operation;
 import io.minos.checker.history.Sorted;
 import io.minos.checker.history.Values;
 import io.minos.checker.history.WatchStream;
+import io.minos.checker.internal.facts.ForeignWrites;
 import io.minos.checker.internal.facts.RunOrigin;
 import io.minos.checker.internal.facts.Told;
-import io.minos.checker.internal.revision.RevisionMonotonic;
 import io.minos.checker.verdict.Impossible;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -86,7 +86,7 @@ final class ResponseHeaders {
         }
         Map<String, List<Header>> byNode = byNode(headers);
         byNode.forEach(this::check);
-        if (recordsEveryField && !RevisionMonotonic.isShared(history.run())) distinctIds(headers);
+        if (recordsEveryField && !ForeignWrites.isShared(history.run())) distinctIds(headers);
         boolean namesMembers = byNode.values().stream().anyMatch(ofNode -> ofNode.get(0).facts().memberId() != null);
         if (withoutHeader != null && namesMembers && recordsEveryField) {
             ruling.doubt("the response to #" + withoutHeader.index() + " has no header, so its revisions were not checked");
@@ -163,7 +163,7 @@ final class ResponseHeaders {
     /** Minos does not see the processes of a cluster that others run, so there any fault may have restarted a node. */
     private boolean mayRestart(Event note, String node) {
         if (note.f().equals(F.NODE_STATE)) return note.value() != null && note.value().path("node").asText().equals(node);
-        return note.process().equals(Event.NEMESIS) && RevisionMonotonic.isShared(history.run());
+        return note.process().equals(Event.NEMESIS) && ForeignWrites.isShared(history.run());
     }
 
     /** @param headers in the order in which they arrived */

@@ -10,6 +10,7 @@ import io.minos.checker.history.Quantity;
 import io.minos.checker.history.RequestFields;
 import io.minos.checker.history.Values;
 import io.minos.checker.history.WatchStream;
+import io.minos.checker.internal.etcd.admin.ListedAttributes;
 import io.minos.checker.internal.etcd.admin.MaintenanceResponses;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;

@@ -4,6 +4,7 @@ import io.minos.checker.history.Action;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Sorted;
+import io.minos.checker.internal.facts.ForeignWrites;
 import io.minos.checker.internal.facts.RunOrigin;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +27,7 @@ public final class CompactionRequests {
     }
 
     private CompactionRequests(History history) {
-        unrecorded = RevisionMonotonic.isShared(history.run()) || history.run().path(Compactions.COMPACTS_ITSELF).asBoolean();
+        unrecorded = ForeignWrites.isShared(history.run()) || history.run().path(Compactions.COMPACTS_ITSELF).asBoolean();
         requests = history.operations(Action.Compact.class).stream().filter(operation -> !operation.failed()).toList();
         greatestSoFar = new long[requests.size() + 1];
         // Another program need not record compactions. If it records none, a canceled watch proves one, at an unknown time.

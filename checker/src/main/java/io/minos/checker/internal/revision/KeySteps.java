@@ -7,7 +7,6 @@ import io.minos.checker.history.LockAction;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Seen;
 import io.minos.checker.history.WatchStream;
-import io.minos.checker.internal.etcd.api.KeySpaces;
 import io.minos.checker.internal.facts.Changes;
 import io.minos.checker.internal.facts.RevisionOwners;
 import io.minos.checker.internal.revision.KeyStep.Claim;
@@ -61,7 +60,7 @@ public final class KeySteps {
             if (operation.ok() && operation.revision() > 0 && operation.action() instanceof Action.Range) ranges.add(operation);
             else steps.add(operation);
         }
-        KeySpaces.otherWatches(history).forEach(steps::add);
+        Changes.watches(history).forEach(steps::add);
         steps.addLockQueues(history);
         ranges.forEachShown((range, kv) -> steps.shown(range, null, kv, range.revision()));
         NavigableMap<String, OfKey> sorted = new TreeMap<>(steps.keys);

@@ -5,10 +5,8 @@ import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.Quantity;
-import io.minos.checker.internal.facts.Changes;
 import io.minos.checker.internal.facts.ForeignWrites;
 import io.minos.checker.internal.facts.RevisionOwners;
-import io.minos.checker.internal.facts.RunOrigin;
 import io.minos.checker.internal.facts.Told;
 import io.minos.checker.internal.facts.WrittenValues;
 import io.minos.checker.internal.revision.KeyStep.Observation;
@@ -41,9 +39,7 @@ public final class KeyVersions implements Check {
 
     @Override
     public boolean concerns(History history) {
-        if (!history.isWhole() || Told.of(history).answers().isEmpty()) return false;
-        // A test may record its own client's writes without revisions, although Minos's final reads have them.
-        return RunOrigin.of(history) != RunOrigin.TEST || Changes.operations(history).stream().noneMatch(write -> write.ok() && write.revision() == 0);
+        return Told.revisesEveryWrite(history);
     }
 
     @Override

@@ -1,12 +1,9 @@
 package io.minos.checker.internal.revision;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.check.Check;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Effects;
-import io.minos.checker.history.Event;
-import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.LeaseAction;
@@ -14,9 +11,8 @@ import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.history.SegmentEnd;
 import io.minos.checker.history.WatchStream;
-import io.minos.checker.internal.events.FaultFacts;
-import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.facts.Changes;
+import io.minos.checker.internal.facts.ForeignWrites;
 import io.minos.checker.internal.facts.Timeline;
 import io.minos.checker.internal.facts.Told;
 import io.minos.checker.linear.Budget;
@@ -34,7 +30,7 @@ import java.util.Map;
  */
 public final class RevisionMonotonic implements Check {
     /** Of the run event: true when others than the run write to the store, and may compact it: keys of their own, of which the history knows nothing. */
-    public static final String SHARED = "sharedWithOthers";
+    public static final String SHARED = ForeignWrites.SHARED;
 
     /** Of the run event: true when the store's revisions order its changes and leave gaps, as ZooKeeper's zxids do. */
     public static final String SPARSE = "sparseRevisions";
@@ -159,18 +155,6 @@ public final class RevisionMonotonic implements Check {
                         List.of(attempts.get(0).index(), before.proof(), known.proof()), List.of("#" + before.proof() + " proves: " + before + ".", "#" + known.proof() + " proves: " + known + "."));
             }
         }
-    }
-
-    /** Whether from this note on somebody writes to the store behind the history's back: a fault, or others who share it. */
-    public static boolean writesItself(Event note) {
-        JsonNode value = note.value();
-        if (value == null) return false;
-        return note.f().equals(F.RUN) ? isShared(value) : note.f().equals(F.FAULT_INJECT) && FaultFacts.read(value).has(FaultTrait.FILLS_DISK);
-    }
-
-    /** @param run what the run event says */
-    public static boolean isShared(JsonNode run) {
-        return run.path(SHARED).asBoolean();
     }
 
     /** Whether it made the revision that it was told. */

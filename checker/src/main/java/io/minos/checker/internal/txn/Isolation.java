@@ -3,7 +3,6 @@ package io.minos.checker.internal.txn;
 import io.minos.checker.check.Check;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.Ruling;
-import io.minos.checker.check.TxnsCheck;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;

@@ -4,9 +4,9 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Sorted;
 import io.minos.checker.internal.facts.Timeline;
+import io.minos.checker.internal.facts.Told;
 import io.minos.checker.internal.revision.KeyStep;
 import io.minos.checker.internal.revision.KeySteps;
-import io.minos.checker.internal.revision.KeyVersions;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,7 +23,7 @@ final class UndatedDeletions {
     /** Returns those that no watch delivered either, since {@link Timeline} dates the others. */
     static List<Deletion> of(History history) {
         List<Deletion> deletions = new ArrayList<>();
-        if (!new KeyVersions().concerns(history)) return deletions;
+        if (!Told.revisesEveryWrite(history)) return deletions;
         Timeline timeline = Timeline.of(history);
         KeySteps.of(history).forEach((key, ofKey) -> {
             long existed = 0;

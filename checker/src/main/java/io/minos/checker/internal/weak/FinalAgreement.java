@@ -1,9 +1,9 @@
 package io.minos.checker.internal.weak;
 
-import io.minos.checker.check.FinalValues;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Operation;
+import io.minos.checker.internal.facts.FinalValues;
 import io.minos.checker.internal.facts.RegisterAccess;
 import java.util.List;
 import java.util.Objects;

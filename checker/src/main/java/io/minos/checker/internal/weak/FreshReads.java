@@ -1,12 +1,12 @@
 package io.minos.checker.internal.weak;
 
 import io.minos.checker.check.Check;
-import io.minos.checker.check.FinalValues;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.facts.FinalValues;
 import io.minos.checker.internal.facts.RegisterAccess;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;

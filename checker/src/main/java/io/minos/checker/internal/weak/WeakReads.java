@@ -1,7 +1,6 @@
 package io.minos.checker.internal.weak;
 
 import io.minos.checker.check.Check;
-import io.minos.checker.check.FinalValues;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.Guarantees.Reads;
 import io.minos.checker.check.Ruling;
@@ -9,6 +8,7 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.facts.Changes;
+import io.minos.checker.internal.facts.FinalValues;
 import io.minos.checker.internal.facts.RegisterAccess;
 import io.minos.checker.internal.facts.Workloads;
 import io.minos.checker.linear.Budget;

@@ -1,6 +1,5 @@
 package io.minos.checker.internal.workload;
 
-import io.minos.checker.check.FinalValues;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
@@ -9,6 +8,7 @@ import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Seen;
 import io.minos.checker.history.StoredValues;
+import io.minos.checker.internal.facts.FinalValues;
 import io.minos.checker.interop.Format;
 import io.minos.checker.interop.Recorded;
 import io.minos.checker.interop.Recording;

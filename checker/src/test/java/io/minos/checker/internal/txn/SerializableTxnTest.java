@@ -2,7 +2,6 @@ package io.minos.checker.internal.txn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.check.TxnsCheck;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Notation;
 import io.minos.checker.linear.Budget;

@@ -2,8 +2,8 @@ package io.minos.checker.linear.witness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.check.WitnessColumns;
 import io.minos.checker.history.Notation;
+import io.minos.checker.internal.linear.WitnessColumns;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -2,11 +2,10 @@ package io.minos.checker.linear.witness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.check.WitnessColumns;
 import io.minos.checker.history.Notation;
+import io.minos.checker.internal.linear.WitnessColumns;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.linear.witness.Testimony.Contradicted;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

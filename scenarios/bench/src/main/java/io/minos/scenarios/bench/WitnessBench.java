@@ -1,7 +1,7 @@
 package io.minos.scenarios.bench;
 
-import io.minos.checker.check.WitnessColumns;
 import io.minos.checker.history.HistoryReader;
+import io.minos.checker.internal.linear.WitnessColumns;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.linear.witness.Columns;
 import io.minos.checker.linear.witness.Testimony;

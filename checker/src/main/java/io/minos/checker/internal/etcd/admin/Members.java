@@ -12,7 +12,6 @@ import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.events.NodeExit;
 import io.minos.checker.internal.facts.Changes;
 import io.minos.checker.internal.logs.RaftLogs;
-import io.minos.checker.internal.response.ListedAttributes;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import java.util.HashMap;

@@ -9,7 +9,6 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
-import io.minos.checker.internal.etcd.auth.AuthDecisions;
 import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.facts.FinalReads;
 import io.minos.checker.internal.facts.RunOrigin;
@@ -131,7 +130,7 @@ public final class ApiCheck implements Check {
         Operation refused = call.operation();
         Operation witness = sighting.witness();
         boolean readsRevision = call.request() instanceof Request.Txn && (UNREADABLE_REVISION.contains(String.valueOf(refused.error()))
-                || AuthDecisions.DENIED.equals(refused.error()) && call.request().leaves().stream().anyMatch(Request.Range.class::isInstance));
+                || AuthErrors.DENIED.equals(refused.error()) && call.request().leaves().stream().anyMatch(Request.Range.class::isInstance));
         String summary = "#" + refused.index() + " (" + call.call().rpc() + ") was refused" + at(refused) + " with the error "
                 + refused.error() + ", but its write took effect: #" + witness.index() + at(witness) + " shows "
                 + ByteText.escape(sighting.kv().toString()) + ".";

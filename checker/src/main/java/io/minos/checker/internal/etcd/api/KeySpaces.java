@@ -4,7 +4,6 @@ import io.minos.checker.check.OmittedFields;
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
-import io.minos.checker.history.WatchStream;
 import io.minos.checker.internal.etcd.api.PossibleStates.Effort;
 import io.minos.checker.linear.Budget;
 import java.util.ArrayList;
@@ -22,11 +21,6 @@ public record KeySpaces(List<Space> all) {
 
     public static KeySpaces of(History history, Budget budget) {
         return history.derived(KeySpaces.class, whole -> replayed(whole, budget));
-    }
-
-    /** Returns the watches on all other keys. */
-    public static List<WatchStream> otherWatches(History history) {
-        return history.watches().stream().filter(stream -> !stream.watch().binary()).toList();
     }
 
     /** Returns a key space that was only watched. */

@@ -6,6 +6,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
+import io.minos.checker.internal.etcd.api.AuthErrors;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -45,9 +46,9 @@ final class AuditRequests {
         if (caller == null || caller.token().isEmpty()) {
             return;
         }
-        if (request.ok() || AuthDecisions.DENIED.equals(request.error())) {
+        if (request.ok() || AuthErrors.DENIED.equals(request.error())) {
             acceptingTokens.add(String.valueOf(request.node()));
-        } else if (AuthTokens.INVALID.equals(request.error()) || AuthDecisions.OLD_REVISION.equals(request.error())) {
+        } else if (AuthErrors.INVALID_TOKEN.equals(request.error()) || AuthErrors.OLD_REVISION.equals(request.error())) {
             refusedTokens.put(String.valueOf(request.node()), request);
         }
     }

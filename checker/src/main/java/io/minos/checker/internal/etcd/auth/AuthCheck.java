@@ -8,10 +8,10 @@ import io.minos.checker.history.Credentials;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.etcd.api.AuthErrors;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import java.util.List;
-import java.util.Set;
 
 /** Checks etcd's role-based access control while users, roles, permissions and passwords change. */
 public final class AuthCheck implements Check {
@@ -19,8 +19,6 @@ public final class AuthCheck implements Check {
 
     /** A VALID needs so many allowed and so many denied requests of the load for which the other outcome was impossible. */
     private static final int DECISIONS_MIN = 10;
-    private static final Set<String> REFUSALS =
-            Set.of(AuthDecisions.DENIED, AuthDecisions.NO_USER, AuthDecisions.OLD_REVISION, AuthTokens.INVALID);
 
     @Override
     public String name() {
@@ -29,7 +27,7 @@ public final class AuthCheck implements Check {
 
     /** Returns whether a healthy store answers with this error because of who asks, or of its users and roles. */
     public static boolean isAboutTheCaller(String error) {
-        return REFUSALS.contains(error) || AuthResponses.ERRORS.contains(error);
+        return AuthErrors.contains(error);
     }
 
     /**
@@ -67,7 +65,7 @@ public final class AuthCheck implements Check {
             if (operation.action() instanceof AuthCall) {
                 responses.check(operation);
             }
-            if (caller == null && AuthDecisions.DENIED.equals(operation.error())) {
+            if (caller == null && AuthErrors.DENIED.equals(operation.error())) {
                 ruling.anomaly("wrongly-denied", "#" + operation.index() + " (" + operation.f() + ") was denied to root.", null, operation);
             } else if (caller != null && !operation.f().equals(AuthCall.LOGIN)) {
                 tokens.add(operation, caller, ruling);

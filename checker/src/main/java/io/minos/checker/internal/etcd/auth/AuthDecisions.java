@@ -6,6 +6,7 @@ import io.minos.checker.history.AuthCall;
 import io.minos.checker.history.Credentials;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
+import io.minos.checker.internal.etcd.api.AuthErrors;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Impossible;
 import java.util.ArrayList;
@@ -20,10 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Judges whether each request of a user was rightly allowed or denied, by the rights that are possible during it. */
 public final class AuthDecisions {
-    public static final String DENIED = "permission-denied";
-    static final String NO_USER = "user-name-empty";
-    static final String OLD_REVISION = "auth-revision-old";
-
     /** These errors tell something about users and roles, so they are only for callers with permission. */
     private static final Set<String> REVEALING = Set.of("user-exists", "role-exists", "role-not-found",
             "role-not-granted", "permission-not-granted");
@@ -68,12 +65,12 @@ public final class AuthDecisions {
     void check(Operation request, Credentials caller, boolean counted) {
         String error = String.valueOf(request.error());
         boolean wasAllowed = request.ok() || REVEALING.contains(error) || error.equals("key-not-found") && request.f().equals(ApiCall.PUT);
-        if (error.equals(OLD_REVISION)) {
+        if (error.equals(AuthErrors.OLD_REVISION)) {
             checkOldRevision(request, caller);
-        } else if (error.equals(NO_USER) && !caller.isAnonymous()) {
+        } else if (error.equals(AuthErrors.NO_USER) && !caller.isAnonymous()) {
             ruling.anomaly("wrongly-denied", "#" + request.index() + " was sent " + caller + ", and was refused for having no user.",
                     null, request);
-        } else if (wasAllowed || error.equals(DENIED) || error.equals(NO_USER)) {
+        } else if (wasAllowed || error.equals(AuthErrors.DENIED) || error.equals(AuthErrors.NO_USER)) {
             checkDecision(request, caller, wasAllowed, counted);
         }
     }

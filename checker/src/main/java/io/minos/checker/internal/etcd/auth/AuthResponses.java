@@ -5,6 +5,7 @@ import io.minos.checker.check.Ruling;
 import io.minos.checker.history.AuthCall;
 import io.minos.checker.history.ByteText;
 import io.minos.checker.history.Operation;
+import io.minos.checker.internal.etcd.api.AuthErrors;
 import io.minos.checker.internal.etcd.auth.AuthStore.Fact;
 import io.minos.checker.internal.etcd.auth.AuthStore.Membership;
 import io.minos.checker.internal.etcd.auth.AuthStore.Permission;
@@ -16,16 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Judges the responses and errors of the Auth service by the users and roles that are possible during each call. */
 public final class AuthResponses {
-    public static final Set<String> ERRORS = Set.of("login-failed", "user-exists", "user-not-found", "role-exists", "role-not-found",
-            "role-not-granted", "permission-not-granted");
-
     /** The call succeeds only if the fact has a value that meets the condition, and otherwise fails with the error. */
     private record Precondition(Fact fact, Predicate<String> condition, String error) {}
 
@@ -44,7 +41,7 @@ public final class AuthResponses {
             preconditions.stream().filter(needed -> values(needed.fact(), operation).noneMatch(needed.condition())).findFirst()
                     .ifPresent(unmet -> report("wrong-success", operation, unmet.fact(), "succeeded, but had to fail with " + unmet.error()));
             contents(operation, call);
-        } else if (ERRORS.contains(String.valueOf(operation.error())) && !callerMayBeMissing(operation, call)) {
+        } else if (AuthErrors.OF_SERVICE.contains(String.valueOf(operation.error())) && !callerMayBeMissing(operation, call)) {
             List<Precondition> causes = preconditions.stream().filter(needed -> needed.error().equals(operation.error())).toList();
             if (causes.stream().allMatch(needed -> values(needed.fact(), operation).allMatch(needed.condition()))) {
                 report("wrong-error", operation, causes.isEmpty() ? new AuthStore.Enabled() : causes.get(0).fact(),

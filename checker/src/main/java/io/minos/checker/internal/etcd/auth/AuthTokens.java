@@ -5,6 +5,7 @@ import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.AuthCall;
 import io.minos.checker.history.Credentials;
 import io.minos.checker.history.Operation;
+import io.minos.checker.internal.etcd.api.AuthErrors;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -20,8 +21,6 @@ import java.util.Set;
  * simple token after it has itself changed the user's password or deleted the user.
  */
 final class AuthTokens {
-    static final String INVALID = "invalid-token";
-
     private static final Set<String> REVOKING = Set.of("UserChangePassword", "UserDelete");
 
     private final MemberProgress members;
@@ -52,7 +51,7 @@ final class AuthTokens {
     /** Takes the requests in the order of their invocations. */
     void add(Operation request, Credentials credentials, Ruling ruling) {
         if (credentials.token().isEmpty()) {
-            if (INVALID.equals(request.error())) {
+            if (AuthErrors.INVALID_TOKEN.equals(request.error())) {
                 ruling.anomaly("token-refused", "#" + request.index() + " had no token, and was refused for an invalid one.", null, request);
             }
             return;
@@ -93,7 +92,7 @@ final class AuthTokens {
     /** Reports each token that a member refused between two requests in which it accepted it. */
     void checkRefusals(Ruling ruling) {
         for (List<Operation> requests : uses.values()) {
-            for (Operation refused : requests.stream().filter(request -> INVALID.equals(request.error())).toList()) {
+            for (Operation refused : requests.stream().filter(request -> AuthErrors.INVALID_TOKEN.equals(request.error())).toList()) {
                 Optional<Operation> before = requests.stream().filter(request -> accepted(request) && request.completed() < refused.index())
                         .reduce((earlier, later) -> later);
                 Optional<Operation> after = requests.stream().filter(request -> accepted(request) && request.index() > refused.completed())

@@ -1,6 +1,5 @@
 package io.minos.checker.internal.workload.bank;
 
-import io.minos.checker.check.FinalValues;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.check.told.NamedCheck;
@@ -11,6 +10,7 @@ import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.history.Seen;
 import io.minos.checker.history.StoredValues;
+import io.minos.checker.internal.facts.FinalValues;
 import io.minos.checker.internal.workload.WorkloadCheck;
 import io.minos.checker.internal.workload.WorkloadOperations;
 import io.minos.checker.internal.workload.WorkloadOperations.Performed;

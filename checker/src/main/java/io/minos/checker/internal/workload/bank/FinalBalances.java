@@ -1,10 +1,10 @@
 package io.minos.checker.internal.workload.bank;
 
-import io.minos.checker.check.FinalValues;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
 import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Operation;
+import io.minos.checker.internal.facts.FinalValues;
 import io.minos.checker.internal.workload.WorkloadOperations.Performed;
 import io.minos.checker.internal.workload.counter.Addition;
 import io.minos.checker.internal.workload.counter.EventualCounter;

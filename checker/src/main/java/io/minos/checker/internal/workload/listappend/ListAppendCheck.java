@@ -2,12 +2,12 @@ package io.minos.checker.internal.workload.listappend;
 
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.Ruling;
-import io.minos.checker.check.TxnsCheck;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.History;
 import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.StoredValues;
+import io.minos.checker.internal.txn.TxnsCheck;
 import io.minos.checker.internal.workload.WorkloadCheck;
 import io.minos.checker.internal.workload.WorkloadOperations;
 import io.minos.checker.internal.workload.WorkloadOperations.Performed;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.cli.internal.check;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.minos.checker.check.ModelCheck;
+import io.minos.checker.internal.linear.ModelCheck;
 import io.minos.checker.interop.Format;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.verdict.CheckResult;

@@ -1,11 +1,9 @@
-package io.minos.checker.internal.durability;
+package io.minos.checker.internal.facts;
 
-import io.minos.checker.check.FinalValues.Shown;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
-import io.minos.checker.internal.facts.Changes;
-import io.minos.checker.internal.lease.Leases;
+import io.minos.checker.internal.facts.FinalValues.Shown;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package io.minos.checker.internal.response;
+package io.minos.checker.internal.etcd.admin;
 
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Action;
@@ -7,7 +7,7 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.MaintenanceAction;
 import io.minos.checker.history.MemberAttributes;
 import io.minos.checker.history.Operation;
-import io.minos.checker.internal.revision.RevisionMonotonic;
+import io.minos.checker.internal.facts.ForeignWrites;
 import io.minos.checker.verdict.Shapes;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,7 +39,7 @@ public final class ListedAttributes {
 
     private record Sighting(String value, Operation list) {}
 
-    ListedAttributes(History history, Ruling ruling) {
+    public ListedAttributes(History history, Ruling ruling) {
         this.history = history;
         this.ruling = ruling;
         for (Operation operation : history.operations(MaintenanceAction.MemberUpdate.class)) {
@@ -49,8 +49,8 @@ public final class ListedAttributes {
         }
     }
 
-    void check() {
-        if (RevisionMonotonic.isShared(history.run())) {
+    public void check() {
+        if (ForeignWrites.isShared(history.run())) {
             return;
         }
         for (Operation operation : history.operations(Administration.MemberList.class, MaintenanceAction.MemberUpdate.class)) {

@@ -1,6 +1,5 @@
-package io.minos.checker.check;
+package io.minos.checker.internal.linear;
 
-import io.minos.checker.internal.linear.LongestOrder;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.linear.Engine;
 import io.minos.checker.linear.Finding;

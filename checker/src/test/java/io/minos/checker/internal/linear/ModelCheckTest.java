@@ -1,4 +1,4 @@
-package io.minos.checker.check;
+package io.minos.checker.internal.linear;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,14 +1,11 @@
-package io.minos.checker.internal.lease;
+package io.minos.checker.internal.facts;
 
 import io.minos.checker.history.History;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.WatchStream;
-import io.minos.checker.internal.etcd.api.KeySpaces;
-import io.minos.checker.internal.facts.Changes;
 import io.minos.checker.internal.facts.Changes.Change;
-import io.minos.checker.internal.facts.Told;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -22,16 +19,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Every lease of a history, and what was asked of it; the same reading for every check. */
 public final class Leases {
+    /** The field of the run event that is true if every request on a lease may renew it, as in a session. */
+    public static final String RENEWED_BY_USE = "leasesRenewedByUse";
+
     /** A lease by its id. Lists are in order of invocation and hold nothing that certainly failed, refusals aside. */
     public static final class Lease {
-        final long id;
-        final List<Operation> grants = new ArrayList<>();
+        public final long id;
+        public final List<Operation> grants = new ArrayList<>();
         public final List<Operation> keepAlives = new ArrayList<>();
         public final List<Operation> revokes = new ArrayList<>();
         /** The answered changes that hung a key on it, by key, the first of each. */
-        final Map<String, Operation> keys = new TreeMap<>();
+        public final Map<String, Operation> keys = new TreeMap<>();
         /** Requests that were refused because there is no such lease: puts and, without revisions, all others. */
-        final List<Operation> refused = new ArrayList<>();
+        public final List<Operation> refused = new ArrayList<>();
 
         /** When the last request on it ended, in a store in which that may have renewed it; otherwise 0. */
         long lastUsedNanos;
@@ -41,7 +41,7 @@ public final class Leases {
         }
 
         /** What is invoked from here on may concern another lease under the same id. */
-        long until() {
+        public long until() {
             return grants.size() < 2 ? Long.MAX_VALUE : grants.get(1).index();
         }
 
@@ -58,7 +58,7 @@ public final class Leases {
         }
 
         /** The index from which on somebody may have revoked it. */
-        long mayBeRevokedFrom() {
+        public long mayBeRevokedFrom() {
             return revokes.isEmpty() ? Long.MAX_VALUE : revokes.get(0).index();
         }
 
@@ -92,7 +92,7 @@ public final class Leases {
     }
 
     /** That a key which hangs on a lease is gone, as a watcher was told. */
-    record Deletion(WatchStream stream, WatchStream.Response response, WatchStream.WatchEvent event, Lease lease) {}
+    public record Deletion(WatchStream stream, WatchStream.Response response, WatchStream.WatchEvent event, Lease lease) {}
 
     private static final String NO_LEASE = "lease-not-found";
 
@@ -113,14 +113,14 @@ public final class Leases {
     private Leases(History history) {
         hasRevisions = Told.hasRevisions(history);
         for (Operation operation : history.operations(LeaseAction.class)) asked(operation, (LeaseAction) operation.action());
-        if (history.run().path(LeaseCheck.RENEWED_BY_USE).asBoolean()) history.operations(LeaseAction.class).forEach(this::used);
+        if (history.run().path(RENEWED_BY_USE).asBoolean()) history.operations(LeaseAction.class).forEach(this::used);
         for (Operation operation : history.operations(LeaseAction.Revoke.class, LockAction.Try.class)) {
             if (hasRevisions || !operation.failed() || !NO_LEASE.equals(operation.error())) continue;
             long id = operation.action() instanceof LeaseAction revoke ? revoke.lease() : Changes.lease(operation);
             lease(id).refused.add(operation);
         }
         for (Change change : Changes.of(history)) changed(change);
-        for (WatchStream stream : KeySpaces.otherWatches(history)) watched(stream);
+        for (WatchStream stream : Changes.watches(history)) watched(stream);
     }
 
     private void asked(Operation operation, LeaseAction action) {
@@ -167,7 +167,7 @@ public final class Leases {
     }
 
     /** Stream by stream, in the order they were told. */
-    List<Deletion> deletions() {
+    public List<Deletion> deletions() {
         return deletions;
     }
 
@@ -181,7 +181,7 @@ public final class Leases {
     }
 
     /** The lease that the key hangs on, and no other, as long as no client deletes it; null: there is none. */
-    @Nullable Lease ofKey(String key) {
+    public @Nullable Lease ofKey(String key) {
         Long id = shared.contains(key) ? null : ofKey.get(key);
         return id == null ? null : leases.get(id);
     }
@@ -192,7 +192,7 @@ public final class Leases {
     }
 
     /** Whether a client may have deleted the key by the event of this index. */
-    boolean mayBeDeletedBy(String key, long index) {
+    public boolean mayBeDeletedBy(String key, long index) {
         return deletedFrom.getOrDefault(key, Long.MAX_VALUE) < index;
     }
 
@@ -203,7 +203,7 @@ public final class Leases {
     }
 
     /** Whether the keep-alive was told that the lease lives on. */
-    static boolean renewed(Operation keepAlive) {
+    public static boolean renewed(Operation keepAlive) {
         return seconds(keepAlive) > 0;
     }
 

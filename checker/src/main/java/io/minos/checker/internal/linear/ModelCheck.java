@@ -1,8 +1,9 @@
-package io.minos.checker.check;
+package io.minos.checker.internal.linear;
 
+import io.minos.checker.check.Check;
+import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Quantity;
-import io.minos.checker.internal.linear.LinearJudge;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.linear.Crew;
 import io.minos.checker.linear.Engine;

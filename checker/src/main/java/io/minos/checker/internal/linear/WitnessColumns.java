@@ -1,4 +1,4 @@
-package io.minos.checker.check;
+package io.minos.checker.internal.linear;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.ApiCall;
@@ -11,9 +11,8 @@ import io.minos.checker.history.LockAction;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Seen;
 import io.minos.checker.history.WatchStream;
-import io.minos.checker.internal.etcd.api.KeySpaces;
 import io.minos.checker.internal.facts.Changes;
-import io.minos.checker.internal.revision.RevisionMonotonic;
+import io.minos.checker.internal.facts.ForeignWrites;
 import io.minos.checker.linear.witness.Columns;
 import io.minos.checker.linear.witness.ColumnsBuilder;
 import java.util.HashSet;
@@ -36,7 +35,7 @@ public final class WitnessColumns {
             columns.accept(operation);
             if (columns.unfit) return columns;
         }
-        KeySpaces.otherWatches(history).forEach(columns::accept);
+        Changes.watches(history).forEach(columns::accept);
         history.notes().forEach(columns::note);
         return columns;
     }
@@ -158,6 +157,6 @@ public final class WitnessColumns {
 
     /** A note of nemesis or runner: filling a disk up writes keys that the history does not have, and so do others who share the store. */
     public void note(Event note) {
-        if (RevisionMonotonic.writesItself(note)) columns.others();
+        if (ForeignWrites.writesItself(note)) columns.others();
     }
 }

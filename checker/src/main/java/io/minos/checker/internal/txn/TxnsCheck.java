@@ -1,9 +1,10 @@
-package io.minos.checker.check;
+package io.minos.checker.internal.txn;
 
+import io.minos.checker.check.Check;
+import io.minos.checker.check.Guarantees;
+import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Quantity;
-import io.minos.checker.internal.txn.ImpossibleReads;
-import io.minos.checker.internal.txn.SerializableTxn;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.interop.Transactions;
 import io.minos.checker.linear.Budget;

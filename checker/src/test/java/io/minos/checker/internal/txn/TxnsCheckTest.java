@@ -1,4 +1,4 @@
-package io.minos.checker.check;
+package io.minos.checker.internal.txn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,12 +1,11 @@
-package io.minos.checker.check;
+package io.minos.checker.internal.facts;
 
+import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
-import io.minos.checker.internal.durability.SettledReads;
 import io.minos.checker.internal.events.EventIndex;
-import io.minos.checker.internal.facts.FinalReads;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
