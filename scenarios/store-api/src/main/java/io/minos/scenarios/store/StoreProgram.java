@@ -34,7 +34,7 @@ public interface StoreProgram {
      * docs/profiles.md describes. By default that is the resource {@code profile.yaml} in the package of this class.
      */
     default Optional<URL> profile() {
-        return Optional.ofNullable(getClass().getResource("profile.yaml"));
+        return ProgramProfile.beside(getClass());
     }
 
     private ProgramProfile stated() {
@@ -134,13 +134,12 @@ public interface StoreProgram {
 
     /** Returns what the store's documentation guarantees. A hunt expects no more, unless its scenario file does. */
     default Guarantees documentedPromises() {
-        return stated().guarantees(Map.of());
+        return stated().documented();
     }
 
     /** Returns the same for nodes with these flags, for a store whose guarantees depend on its settings. */
     default Guarantees documentedPromises(Map<String, String> flags) {
-        Guarantees withFlags = stated().guarantees(flags);
-        return withFlags.equals(stated().guarantees(Map.of())) ? documentedPromises() : withFlags;
+        return stated().isStrongestWith(flags) ? Guarantees.UNSTATED : documentedPromises();
     }
 
     /** Returns what is wrong with a scenario's flags, in one sentence. Flags that a node checks itself need no check. */

@@ -1,6 +1,7 @@
 package io.minos.scenarios.store.internal;
 
 import io.minos.checker.internal.profile.ProfileNode;
+import io.minos.checker.internal.profile.StoreProfile;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -19,8 +20,10 @@ import java.util.stream.IntStream;
 public record StoreSettings(List<List<Map<String, String>>> draw, Map<String, String> imposed,
         Map<String, String> forUsers, Map<String, String> longLog, Map<String, String> slowReclaim,
         boolean areOptional) {
-    static StoreSettings read(ProfileNode settings) {
-        settings.withOnly("draw", "imposed", "forUsers", "longLog", "slowReclaim", "optional");
+    /** @throws ProfileException if the section is wrong */
+    public static StoreSettings of(StoreProfile profile) {
+        ProfileNode settings = profile.at("settings")
+                .withOnly("draw", "imposed", "forUsers", "longLog", "slowReclaim", "optional");
         return new StoreSettings(settings.at("draw").list(StoreSettings::choices), flags(settings.at("imposed")),
                 flags(settings.at("forUsers")), flags(settings.at("longLog")), flags(settings.at("slowReclaim")),
                 settings.at("optional").truth(false));

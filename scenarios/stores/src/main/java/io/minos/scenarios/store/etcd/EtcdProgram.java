@@ -8,6 +8,7 @@ import io.minos.scenarios.store.NodeTls;
 import io.minos.scenarios.store.SettingRange;
 import io.minos.scenarios.store.StoreNodes;
 import io.minos.scenarios.store.StoreProgram;
+import io.minos.scenarios.store.internal.ProgramProfile;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URL;
@@ -114,7 +115,7 @@ public interface EtcdProgram extends StoreProgram {
 
     @Override
     default Optional<URL> profile() {
-        return Optional.ofNullable(EtcdProgram.class.getResource("profile.yaml"));
+        return ProgramProfile.beside(EtcdProgram.class);
     }
 
     /** Returns those of the profile's flags that this version has. */

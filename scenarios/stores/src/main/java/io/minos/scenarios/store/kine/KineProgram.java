@@ -111,7 +111,7 @@ record KineProgram(Path executable, ApiSupport support, Optional<Postgres> postg
 
     @Override
     public Optional<URL> profile() {
-        return Optional.ofNullable(getClass().getResource((postgres.isPresent() ? "postgres/" : "") + "profile.yaml"));
+        return postgres.isPresent() ? Postgres.PROFILE : StoreProgram.super.profile();
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.minos.scenarios.store.NodePlace;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.URL;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ import java.util.stream.Stream;
  */
 record Postgres(Path programs) {
     static final String NAME = "postgres";
+    static final Optional<URL> PROFILE = Optional.ofNullable(Postgres.class.getResource("postgres/profile.yaml"));
 
     private static final Path OF_DEBIAN = Path.of("/usr/lib/postgresql");
     private static final String USER = "minos";

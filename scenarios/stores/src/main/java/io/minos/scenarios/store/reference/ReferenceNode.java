@@ -12,6 +12,7 @@ import io.minos.scenarios.store.StoreNodes;
 import io.minos.scenarios.store.etcd.EtcdNodes;
 import io.minos.scenarios.store.etcd.EtcdProgram;
 import io.minos.scenarios.store.etcd.RenamedFlags;
+import io.minos.scenarios.store.internal.ProgramProfile;
 import java.io.IOException;
 import java.net.URL;
 import java.nio.file.DirectoryStream;
@@ -47,7 +48,7 @@ public record ReferenceNode(List<String> command) implements EtcdProgram {
 
     @Override
     public Optional<URL> profile() {
-        return Optional.ofNullable(ReferenceNode.class.getResource("profile.yaml"));
+        return ProgramProfile.beside(ReferenceNode.class);
     }
 
     @Override
