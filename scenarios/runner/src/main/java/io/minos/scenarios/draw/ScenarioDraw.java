@@ -80,7 +80,7 @@ public final class ScenarioDraw {
         this.learned = learned;
         ioPoints = new IoPointDraw(subject, learned);
         damage = FaultRecipes.damage(subject);
-        knownBugs = subject.program().map(program -> new KnownBugTriggers(program.name(), program.version()));
+        knownBugs = subject.program().map(KnownBugTriggers::of);
         unsupportedWorkloads = subject.unsupportedWorkloads();
         ScenarioFile.workloads().forEach(workload -> workloads.add(workload.kind()));
         workloads.removeAll(unsupportedWorkloads.keySet());

@@ -65,7 +65,7 @@ public final class StoreOffer implements Offer {
 
     @Override
     public Optional<KnownBugTriggers> knownBugs() {
-        return installed.map(program -> new KnownBugTriggers(program.name(), program.version()));
+        return installed.map(KnownBugTriggers::of);
     }
 
     @Override

@@ -81,8 +81,8 @@ final class GeneratedLoad implements TimedLoad {
 
     private Scenario withoutCorruption() {
         Map<String, ?> facts = system.facts();
-        return new KnownBugTriggers(String.valueOf(facts.get("target")), String.valueOf(facts.get("targetVersion")))
-                .withoutCorruption(scenario);
+        return KnownBugTriggers.of(system.profile(), String.valueOf(facts.get("target")),
+                String.valueOf(facts.get("targetVersion"))).withoutCorruption(scenario);
     }
 
     private Load clients() {

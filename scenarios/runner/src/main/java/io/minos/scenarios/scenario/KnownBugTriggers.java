@@ -1,42 +1,51 @@
 package io.minos.scenarios.scenario;
 
-import io.minos.checker.known.KnownBugs;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.checker.internal.profile.BugDescription;
+import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.workload.WorkloadDefinition;
+import io.minos.scenarios.store.StoreProgram;
+import io.minos.scenarios.store.internal.ProgramProfile;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 
-/** Knows which parts of a load trigger which known bugs, and takes them out of a scenario. */
+/** Takes out of a scenario the parts of its load that, by the store's profile, trigger known bugs. */
 public final class KnownBugTriggers {
-    private static final String DIVERGENCE = "etcd issue 18667";
     private static final String COMPACTION = "compactEvery";
     private static final double HELD_BACK_RATE = 2_000;
-    /** For each bug, the parameters without which it cannot happen. Other bugs need only faults and ordinary requests. */
-    private static final Map<String, List<String>> TRIGGERS = Map.of(
-            DIVERGENCE, List.of("api.revisionsInWrites", "auth.rangesInWrites"),
-            "etcd issue 22445", List.of("api.putAndDelete"),
-            "etcd issue 21694", List.of("maintenance.updateLearners"),
-            "etcd issue 20221", List.of("watch.future"),
-            "etcd issue 15220", List.of("watch.askProgress"),
-            "etcd pull request 20693", List.of("watch.negative"),
-            "etcd issue 18089", List.of(COMPACTION),
-            "etcd issue 19179", List.of(COMPACTION),
-            "etcd issue 17529", List.of(COMPACTION));
 
-    private final List<String> bugs;
+    private final List<BugDescription> bugs;
 
+    /** Creates the triggers of a built-in store. */
     public KnownBugTriggers(String store, String version) {
-        bugs = KnownBugs.of(store, version).names();
+        this(StoreProfile.bundled(store).orElse(StoreProfile.EMPTY), store, version);
+    }
+
+    private KnownBugTriggers(StoreProfile profile, String store, String version) {
+        bugs = profile.knownBugs(store).stream().filter(bug -> bug.isIn(version)).toList();
+    }
+
+    public static KnownBugTriggers of(StoreProgram program) {
+        StoreProfile profile = ProgramProfile.of(program.profile()).judging(program.name());
+        return new KnownBugTriggers(profile, program.name(), program.version());
+    }
+
+    /** @param profile the store's profile as a history keeps it */
+    public static KnownBugTriggers of(Optional<JsonNode> profile, String store, String version) {
+        return profile.map(copy -> new KnownBugTriggers(StoreProfile.ofCopy(copy), store, version))
+                .orElseGet(() -> new KnownBugTriggers(store, version));
     }
 
     /** Returns the parameters of the scenario that trigger a bug of this version, each with the reason. */
     public Map<String, String> in(Scenario scenario) {
         Map<String, String> triggers = new LinkedHashMap<>();
-        for (String bug : bugs) {
-            for (String trigger : TRIGGERS.getOrDefault(bug, List.of())) {
+        for (BugDescription description : bugs) {
+            String bug = description.bug().name();
+            for (String trigger : description.triggers()) {
                 if (!without(scenario, List.of(trigger)).equals(scenario)) {
                     triggers.merge(trigger, "triggers " + bug, (others, ignored) -> others + " and " + bug);
                 }
@@ -48,7 +57,8 @@ public final class KnownBugTriggers {
     /** Returns the scenario with these parameters turned off. */
     public static Scenario without(Scenario scenario, Collection<String> triggers) {
         List<Workload> workloads = scenario.definitions().stream().map(workload -> Components.changed((Record) workload,
-                (name, value) -> triggers.contains(workload.kind() + "." + name) ? false : value))
+                (name, value) -> value instanceof Boolean && triggers.contains(workload.kind() + "." + name)
+                        ? false : value))
                 .map(changed -> Workload.of((WorkloadDefinition) changed)).toList();
         // Only watches are hit by the bugs that compactions trigger.
         boolean compacts = !triggers.contains(COMPACTION) || scenario.workloads(Workload.Watch.class).findAny().isEmpty();
@@ -60,8 +70,10 @@ public final class KnownBugTriggers {
      * diverges from its own past if a fault restarts it: it replays its log as a member that responds to no client.
      */
     public Scenario withoutCorruption(Scenario scenario) {
-        return bugs.contains(DIVERGENCE) && (scenario.cluster().nodes() > 1 || !scenario.faults().isEmpty())
-                ? without(scenario, Objects.requireNonNull(TRIGGERS.get(DIVERGENCE))) : scenario;
+        List<String> heldBack = bugs.stream().filter(BugDescription::heldBack)
+                .flatMap(bug -> bug.triggers().stream()).toList();
+        return !heldBack.isEmpty() && (scenario.cluster().nodes() > 1 || !scenario.faults().isEmpty())
+                ? without(scenario, heldBack) : scenario;
     }
 
     /** Returns the load that sends what {@link #withoutCorruption} has left out: the workloads api and auth alone, at every node. */

@@ -1,17 +1,22 @@
 package io.minos.scenarios.shrink;
 
 import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.scenario.BlastRadius;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.store.SettingRange;
+import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.Stores;
+import io.minos.scenarios.store.internal.ProgramProfile;
+import io.minos.scenarios.store.internal.StoreSettings;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -56,24 +61,27 @@ final class GuaranteeBounds {
             return List.of();
         }
         List<Set<String>> groups = new ArrayList<>();
-        for (SettingRange range : ranges(scenario.cluster().target())) {
+        Optional<StoreProgram> program = program(scenario.cluster().target());
+        for (SettingRange range : program.map(StoreProgram::settingRanges).orElse(List.of())) {
             Set<String> group = range.choices().stream().flatMap(choice -> choice.keySet().stream())
                     .filter(flags::contains).collect(Collectors.toSet());
             if (range.choices().contains(Map.<String, String>of()) && flags.removeAll(group)) {
                 groups.add(group);
             }
         }
-        if (scenario.cluster().target().matches("(?s)(etcd|reference)(:.*)?")) {
+        Optional<StoreProfile> profile = program.map(found -> ProgramProfile.of(found.profile()).whole())
+                .or(() -> StoreProfile.bundled(scenario.cluster().target().split(":", 2)[0]));
+        if (profile.filter(found -> StoreSettings.of(found).areOptional()).isPresent()) {
             flags.forEach(flag -> groups.add(Set.of(flag)));
         }
         return groups;
     }
 
-    private static List<SettingRange> ranges(String target) {
+    private static Optional<StoreProgram> program(String target) {
         try {
-            return Stores.program(target).settingRanges();
+            return Optional.of(Stores.program(target));
         } catch (IOException notInstalled) {
-            return List.of(); // its runs will be refused, with the reason
+            return Optional.empty(); // its runs will be refused, with the reason
         }
     }
 }
