@@ -8,6 +8,7 @@ import io.minos.checker.history.Action;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.history.SegmentEnd;
 import io.minos.checker.internal.logs.NodeLogs;
+import io.minos.checker.internal.profile.LogFormat;
 import io.minos.checker.internal.revision.RevisionMonotonic;
 import io.minos.client.Outcome;
 import io.minos.client.coverage.RequestCounter;
@@ -145,6 +146,8 @@ public class ManagedCluster implements SystemUnderTest {
         Capabilities all = place
                 .with(LeaderQuery.class, () -> leadership().map(Leadership::node))
                 .with(WallClocks.class, store::wallClock)
+                .with(LogFormat.class,
+                        ProgramProfile.of(spec.program().profile()).judging(spec.program().name()).logs())
                 .with(WriteProbe.class,
                         new StoreWriteProbe(spec, roster, store, node -> connectDirectly(node, ANSWER_WITHIN),
                                 this::recorded))
