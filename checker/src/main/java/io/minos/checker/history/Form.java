@@ -1,6 +1,6 @@
 package io.minos.checker.history;
 
-import io.minos.checker.internal.workload.WorkloadRegistry;
+import io.minos.checker.history.internal.OperationCatalog;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.ServiceLoader;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +54,9 @@ final class Form {
     private static final Map<String, Form> ACTIONS = actions(Action.class).map(Form::of)
             .flatMap(form -> form.names.stream().map(name -> Map.entry(name, form))).collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
 
+    private static final OperationCatalog OF_WORKLOADS =
+            ServiceLoader.load(OperationCatalog.class, Form.class.getClassLoader()).findFirst().orElseThrow();
+
     private final List<String> names;
     private final Part[] parts;
     private final Constructor<?> constructor;
@@ -80,7 +84,7 @@ final class Form {
     /** Null: no action has this f. */
     static @Nullable Form named(String f) {
         Form form = ACTIONS.get(f);
-        return form != null ? form : WorkloadRegistry.operation(f).map(Form::of).orElse(null);
+        return form != null ? form : OF_WORKLOADS.operation(f).map(Form::of).orElse(null);
     }
 
     /** Under which f an action stands, the usual one first. */

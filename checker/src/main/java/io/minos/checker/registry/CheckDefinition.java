@@ -4,13 +4,13 @@ import io.minos.checker.check.Check;
 import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.F;
-import io.minos.checker.txn.Phenomenon;
-import java.time.Duration;
+import io.minos.checker.workload.RequiredGuarantee;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * An entry of the {@link CheckRegistry}: a check of a run, what it needs, and where it runs. Whether a history concerns
@@ -44,19 +44,7 @@ public record CheckDefinition(String name, Function<CheckContext, Check> factory
     }
 
     /** A guarantee that a check presumes, with its name for a reader: "linearizable reads". */
-    public record Need(String description, Predicate<Guarantees> isMetBy) {
-        public static final Need LINEARIZABLE = new Need("linearizable reads", Guarantees::hasLinearizableReads);
-        public static final Need STRICT = new Need("strictly serializable transactions with linearizable reads",
-                Guarantees::isStrictlySerializable);
-        public static final Need SNAPSHOTS = new Need("snapshot isolation or repeatable read",
-                Guarantees::hasSnapshots);
-        public static final Need NO_LOST_UPDATES = new Need("an isolation level that forbids lost updates",
-                guarantees -> guarantees.isolation().forbids(Phenomenon.LOST_UPDATE));
-        public static final Need DURABLE = new Need("durable writes", Guarantees::durable);
-    }
-
-    /** A check's time limit in the simulator, which checks liveness by itself and knows how bad its world is. */
-    public static final Duration UNBOUNDED = Duration.ofDays(1);
+    public record Need(String description, Predicate<Guarantees> isMetBy) {}
 
     public CheckDefinition {
         operations = List.copyOf(operations);
@@ -64,23 +52,22 @@ public record CheckDefinition(String name, Function<CheckContext, Check> factory
         traits = Set.copyOf(traits);
     }
 
-    public static CheckDefinition of(Check check, Trait... traits) {
+    static CheckDefinition of(Check check, Trait... traits) {
         return of(context -> check, traits);
     }
 
-    public static CheckDefinition of(Function<CheckContext, Check> factory, Trait... traits) {
+    static CheckDefinition of(Function<CheckContext, Check> factory, Trait... traits) {
         return new CheckDefinition(factory.apply(CheckContext.NONE).name(), factory, List.of(), List.of(),
                 Set.of(traits));
     }
 
-    /** Returns the same with these {@link #operations}. */
-    public CheckDefinition judging(String... judged) {
+    CheckDefinition judging(String... judged) {
         return new CheckDefinition(name, factory, List.of(judged), needs, traits);
     }
 
-    /** Returns the same with these {@link #needs}. */
-    public CheckDefinition needing(Need... needed) {
-        return new CheckDefinition(name, factory, operations, List.of(needed), traits);
+    CheckDefinition needing(RequiredGuarantee... needed) {
+        return new CheckDefinition(name, factory, operations,
+                Stream.of(needed).map(need -> new Need(need.description(), need::isMetBy)).toList(), traits);
     }
 
     public boolean has(Trait trait) {

@@ -1,8 +1,5 @@
 package io.minos.checker.registry;
 
-import static io.minos.checker.registry.CheckDefinition.Need.DURABLE;
-import static io.minos.checker.registry.CheckDefinition.Need.LINEARIZABLE;
-import static io.minos.checker.registry.CheckDefinition.Need.STRICT;
 import static io.minos.checker.registry.CheckDefinition.Trait.EXCUSABLE;
 import static io.minos.checker.registry.CheckDefinition.Trait.IMPLIED;
 import static io.minos.checker.registry.CheckDefinition.Trait.NEEDS_LOGS;
@@ -12,8 +9,10 @@ import static io.minos.checker.registry.CheckDefinition.Trait.PER_PERIOD;
 import static io.minos.checker.registry.CheckDefinition.Trait.SIMULATED;
 import static io.minos.checker.registry.CheckDefinition.Trait.SIMULATED_IF_NAMED;
 import static io.minos.checker.registry.CheckDefinition.Trait.VIOLATED_BY_LOSS;
-import static io.minos.checker.registry.CheckDefinition.UNBOUNDED;
 import static io.minos.checker.registry.CheckDefinition.of;
+import static io.minos.checker.workload.RequiredGuarantee.DURABLE;
+import static io.minos.checker.workload.RequiredGuarantee.LINEARIZABLE;
+import static io.minos.checker.workload.RequiredGuarantee.STRICT;
 
 import io.minos.checker.check.Check;
 import io.minos.checker.check.Guarantees.Reads;
@@ -58,11 +57,15 @@ import io.minos.checker.internal.weak.WeakReads;
 import io.minos.checker.internal.workload.WorkloadRegistry;
 import io.minos.checker.interop.Transactions;
 import io.minos.checker.model.named.Models;
+import io.minos.checker.workload.RequiredGuarantee;
 import io.minos.checker.workload.WorkloadDefinition;
+import java.time.Duration;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -71,6 +74,9 @@ import java.util.stream.Stream;
  * one workload; {@link CheckSelection} does all the choosing.
  */
 public final class CheckRegistry {
+    /** The simulator checks liveness by itself; a bound here would depend on how bad the simulated world is. */
+    private static final Duration UNBOUNDED = Duration.ofDays(1);
+
     private static final List<CheckDefinition> OF_ORDER = List.of(
             of(new AuthCheck(), VIOLATED_BY_LOSS, SIMULATED).judging(AuthCall.CHANGE).needing(LINEARIZABLE),
             of(new ApiCheck(), VIOLATED_BY_LOSS, SIMULATED).judging(ApiCall.RANGE).needing(STRICT),
@@ -137,7 +143,16 @@ public final class CheckRegistry {
     /** A lease may only seem wrong because a read or a watch was, so reports show the checks of leases later. */
     private static List<CheckDefinition> ofWorkloads(boolean withLeases) {
         return WorkloadRegistry.all().stream().filter(workload -> workload.leases().isZero() != withLeases)
-                .flatMap(workload -> workload.checks().stream()).toList();
+                .flatMap(workload -> workload.checks().stream().map(check -> defined(check, workload.traits())))
+                .toList();
+    }
+
+    private static CheckDefinition defined(WorkloadDefinition.OwnCheck check, Set<WorkloadDefinition.Trait> stated) {
+        Set<CheckDefinition.Trait> traits = EnumSet.of(VIOLATED_BY_LOSS);
+        if (!stated.contains(WorkloadDefinition.Trait.NOT_SIMULATED)) traits.add(SIMULATED);
+        if (stated.contains(WorkloadDefinition.Trait.CHECKED_PER_PERIOD)) traits.add(PER_PERIOD);
+        return of(context -> check.factory().apply(context.clockDrift()), traits.toArray(CheckDefinition.Trait[]::new))
+                .judging(check.operation()).needing(check.needs().toArray(RequiredGuarantee[]::new));
     }
 
     /** Returns the names of {@link #checks}. */

@@ -4,12 +4,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.Check;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.WorkloadAction;
-import io.minos.checker.registry.CheckDefinition;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -44,7 +44,23 @@ public interface WorkloadDefinition {
         /** Its values are large, so a hunt lowers the rate. */
         LARGE_VALUES,
         /** Deletions of single keys remove all that it leaves behind, so it can run in segments on any store. */
-        PLAIN_KEYS
+        PLAIN_KEYS,
+        /** Its checks hold of any prefix of a history, so they can judge the periods that no fault excuses. */
+        CHECKED_PER_PERIOD,
+        /** Its checks judge real runs, and no simulations. */
+        NOT_SIMULATED
+    }
+
+    /**
+     * A check that comes with the workload. If writes are not durable, a fault can excuse a violation of it.
+     *
+     * @param factory is given the greatest drift of a clock in a simulation, and nothing in a real run
+     * @param operation the plan expects the check if a workload of the run needs this operation or has this kind
+     */
+    record OwnCheck(Function<OptionalDouble, Check> factory, String operation, List<RequiredGuarantee> needs) {
+        public OwnCheck(Check check, String operation, RequiredGuarantee... needs) {
+            this(drift -> check, operation, List.of(needs));
+        }
     }
 
     /**
@@ -122,7 +138,7 @@ public interface WorkloadDefinition {
      * Returns its own checks. They do not depend on the parameters, and judge any history that
      * {@linkplain Check#concerns concerns} them.
      */
-    default List<CheckDefinition> checks() {
+    default List<OwnCheck> checks() {
         return List.of();
     }
 

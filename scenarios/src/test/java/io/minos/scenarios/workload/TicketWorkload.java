@@ -9,7 +9,6 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.WorkloadAction;
 import io.minos.checker.linear.Budget;
-import io.minos.checker.registry.CheckDefinition;
 import io.minos.checker.verdict.AnomalyKind;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.workload.OperationGenerator;
@@ -99,8 +98,7 @@ public record TicketWorkload(int share, int dispensers) implements WorkloadDefin
     }
 
     @Override
-    public List<CheckDefinition> checks() {
-        return List.of(CheckDefinition.of(new UniqueTickets(kind()), CheckDefinition.Trait.VIOLATED_BY_LOSS,
-                CheckDefinition.Trait.SIMULATED).judging(kind()));
+    public List<OwnCheck> checks() {
+        return List.of(new OwnCheck(new UniqueTickets(kind()), kind()));
     }
 }

@@ -14,7 +14,8 @@ public final class NamedChecks {
     private static final List<String> ELEMENTS = List.of("add element", "read → [element …]");
     private static final List<NamedCheck> ALL = List.of(
             new NamedCheck("bank", "accounts between which money moves", "Transfers change no total, and overdraw no account.",
-                    List.of("transfer {from, to, amount}", "read → {account balance, …}"), Bank::new),
+                    List.of("transfer {from, to, amount}", "read → {account balance, …}"),
+                    (object, terms) -> new Bank(object, terms.total(), terms.overdrafts())),
             new NamedCheck("counter", "a number that is added to; it is 0 at first", "A read lies between the sum of the additions acknowledged before it and the sum of those invoked by its end.",
                     ADD_AND_READ, (object, terms) -> new Counter(object)),
             new NamedCheck("pn-counter", "an eventually consistent counter", "The final reads see the sum of all that was added.",

@@ -1,13 +1,7 @@
 package io.minos.checker.internal.lease;
 
-import static io.minos.checker.registry.CheckDefinition.Trait.SIMULATED;
-import static io.minos.checker.registry.CheckDefinition.Trait.VIOLATED_BY_LOSS;
-
-import io.minos.checker.check.Check;
 import io.minos.checker.history.F;
 import io.minos.checker.internal.workload.WorkloadBounds;
-import io.minos.checker.registry.CheckContext;
-import io.minos.checker.registry.CheckDefinition;
 import io.minos.checker.workload.OperationGenerator;
 import io.minos.checker.workload.WorkloadDefinition;
 import java.time.Duration;
@@ -51,14 +45,11 @@ public record LeaseWorkload(int share, int held, int ttlSeconds, int keysPerLeas
                 supports.test(F.LEASE_TIME_TO_LIVE) && supports.test(F.LEASES));
     }
 
+    /** The simulator checks liveness by itself, so there the check sets no limit to the time of an expiry. */
     @Override
-    public List<CheckDefinition> checks() {
-        return List.of(CheckDefinition.of(LeaseWorkload::check, VIOLATED_BY_LOSS, SIMULATED).judging(F.LEASE_GRANT));
-    }
-
-    private static Check check(CheckContext context) {
-        return context.clockDrift().isEmpty() ? new LeaseCheck()
-                : new LeaseCheck(context.clockDrift().getAsDouble(), CheckDefinition.UNBOUNDED);
+    public List<OwnCheck> checks() {
+        return List.of(new OwnCheck(drift -> drift.isEmpty() ? new LeaseCheck()
+                : new LeaseCheck(drift.getAsDouble(), Duration.ofDays(1)), F.LEASE_GRANT, List.of()));
     }
 
     @Override

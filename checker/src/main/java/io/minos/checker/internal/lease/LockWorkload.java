@@ -1,14 +1,8 @@
 package io.minos.checker.internal.lease;
 
-import static io.minos.checker.registry.CheckDefinition.Trait.SIMULATED;
-import static io.minos.checker.registry.CheckDefinition.Trait.VIOLATED_BY_LOSS;
-
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.minos.checker.check.Check;
 import io.minos.checker.history.F;
 import io.minos.checker.internal.workload.WorkloadBounds;
-import io.minos.checker.registry.CheckContext;
-import io.minos.checker.registry.CheckDefinition;
 import io.minos.checker.workload.OperationGenerator;
 import io.minos.checker.workload.WorkloadDefinition;
 import java.time.Duration;
@@ -59,12 +53,9 @@ public record LockWorkload(int share, int locks, int contendersPerLock, int ttlS
     }
 
     @Override
-    public List<CheckDefinition> checks() {
-        return List.of(CheckDefinition.of(LockWorkload::check, VIOLATED_BY_LOSS, SIMULATED).judging(F.LOCK_TRY));
-    }
-
-    private static Check check(CheckContext context) {
-        return context.clockDrift().isEmpty() ? new LockCheck() : new LockCheck(context.clockDrift().getAsDouble());
+    public List<OwnCheck> checks() {
+        return List.of(new OwnCheck(drift -> drift.isEmpty() ? new LockCheck() : new LockCheck(drift.getAsDouble()),
+                F.LOCK_TRY, List.of()));
     }
 
     @Override

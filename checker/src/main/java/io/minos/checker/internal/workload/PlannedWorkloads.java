@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
 /** Writes and reads what the first event of a history says about the run's workloads. */
@@ -31,7 +32,8 @@ public final class PlannedWorkloads {
         run.withObjectProperty(PREFIXES).put(workload.prefix(), workload.kind());
         ObjectNode stated = run.withObjectProperty(WORKLOADS).putObject(workload.kind());
         stated.put("keys", workload.keyModel().name().toLowerCase(Locale.ROOT));
-        workload.checks().forEach(check -> stated.withArrayProperty("checks").add(check.name()));
+        workload.checks().forEach(check ->
+                stated.withArrayProperty("checks").add(check.factory().apply(OptionalDouble.empty()).name()));
     }
 
     /** Returns the model of the keys under each prefix. Older and hand-written histories state none. */

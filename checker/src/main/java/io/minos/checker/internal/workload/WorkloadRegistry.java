@@ -2,7 +2,8 @@ package io.minos.checker.internal.workload;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.HarnessFailure;
-import io.minos.checker.history.WorkloadAction;
+import io.minos.checker.history.internal.OperationCatalog;
+import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.workload.WorkloadDefinition;
 import java.lang.ref.SoftReference;
 import java.lang.reflect.Modifier;
@@ -22,12 +23,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the workloads: those that come with Minos, and those that the thread's class loader has beside them. */
-public final class WorkloadRegistry {
+public final class WorkloadRegistry implements OperationCatalog {
     /** The values are soft, because a user's workload refers to its class loader. */
     private static final Map<ClassLoader, SoftReference<Map<String, WorkloadDefinition>>> FOUND =
             Collections.synchronizedMap(new WeakHashMap<>());
-
-    private WorkloadRegistry() {}
 
     /**
      * Returns every kind of workload, with its defaults.
@@ -50,14 +49,14 @@ public final class WorkloadRegistry {
     }
 
     /** Returns the workload of this kind, with its defaults. */
-    public static Optional<WorkloadDefinition> named(String kind) {
-        return Optional.ofNullable(byKind().get(kind));
+    public static Optional<WorkloadDefinition> named(String name) {
+        return Optional.ofNullable(byKind().get(name));
     }
 
-    /** Returns the record of the operation that some workload defines under this name. */
-    public static Optional<Class<? extends WorkloadAction>> operation(String f) {
+    @Override
+    public Optional<Class<?>> operation(String f) {
         for (WorkloadDefinition workload : byKind().values()) {
-            for (Class<? extends WorkloadAction> operation : workload.operations()) {
+            for (Class<?> operation : workload.operations()) {
                 if (names(operation).contains(f)) return Optional.of(operation);
             }
         }
@@ -102,8 +101,8 @@ public final class WorkloadRegistry {
             return Optional.of("must be a record whose components are of the types int, boolean or Duration");
         }
         String prefix = workload.prefix();
-        if (workload.share() > 0 && !prefix.matches("/?[^/]+/")) {
-            return Optional.of("must have a prefix that is one word and a slash, such as \"cart/\"");
+        if (workload.share() > 0 && (!prefix.matches("/?[^/]+/") || prefix.equals(Anomaly.PROBE_PREFIX))) {
+            return Optional.of("must have a prefix that is one word and a slash, other than " + Anomaly.PROBE_PREFIX);
         }
         List<String> taken = new ArrayList<>(workload.operations().isEmpty() ? List.of() : names(Action.class));
         others.forEach(other -> other.operations().forEach(operation -> taken.addAll(names(operation))));

@@ -2,10 +2,10 @@ package io.minos.scenarios.generator;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.ObjectAction;
-import io.minos.checker.internal.workload.ObjectWorkload;
 import io.minos.checker.internal.workload.bank.BankWorkload;
 import io.minos.checker.internal.workload.counter.CounterWorkload;
 import io.minos.checker.internal.workload.listappend.ListAppendWorkload;
+import io.minos.checker.internal.workload.objects.ObjectWorkload;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
@@ -26,7 +26,7 @@ public record ReadThenWrite(Generator objects, List<Sent> sent, List<Action.Txn>
     record Sent() {}
 
     /** Builds each operation as the workload does that it belongs to. */
-    private record AnyObjects() implements io.minos.checker.internal.workload.ReadThenWrite.Encoding {
+    private record AnyObjects() implements io.minos.checker.internal.workload.objects.ReadThenWrite.Encoding {
         private static ObjectWorkload of(ObjectAction operation) {
             return Stream.of(new BankWorkload(), new CounterWorkload(), new ListAppendWorkload())
                     .map(ObjectWorkload.class::cast).filter(workload -> workload.asks().contains(operation.f()))
@@ -49,7 +49,7 @@ public record ReadThenWrite(Generator objects, List<Sent> sent, List<Action.Txn>
     }
 
     private Generator moved() {
-        return Generator.of(new io.minos.checker.internal.workload.ReadThenWrite(
+        return Generator.of(new io.minos.checker.internal.workload.objects.ReadThenWrite(
                 new AnyObjects(), new ReleasedGenerator(objects), List.of(), ready, nextTag));
     }
 

@@ -2,6 +2,7 @@ package io.minos.scenarios.scenario;
 
 import io.minos.checker.internal.workload.WorkloadRegistry;
 import io.minos.checker.workload.WorkloadDefinition;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.WeakHashMap;
 
 /** Converts between definitions and the records that earlier releases had for them. A new workload needs no entry. */
 @SuppressWarnings("deprecation")
@@ -16,6 +18,9 @@ final class ReleasedWorkloads {
     /** By kind, in the order in which these releases listed them. */
     private static final Map<String, Workload> RECORDS = new LinkedHashMap<>();
     private static final Map<Class<?>, String> KINDS = new HashMap<>();
+    /** A conversion takes reflection, and draws and plans ask each record many times. */
+    private static final Map<Workload, WorkloadDefinition> DEFINITIONS =
+            Collections.synchronizedMap(new WeakHashMap<>());
 
     static {
         for (Workload record : List.of(new Workload.Register(), new Workload.Set(), new Workload.Txn(),
@@ -38,7 +43,12 @@ final class ReleasedWorkloads {
     private ReleasedWorkloads() {}
 
     static WorkloadDefinition definitionOf(Workload record) {
-        return (WorkloadDefinition) filled(WorkloadRegistry.named(KINDS.get(record.getClass())).orElseThrow(), record);
+        return DEFINITIONS.computeIfAbsent(record, absent ->
+                (WorkloadDefinition) filled(WorkloadRegistry.named(kindOf(record)).orElseThrow(), record));
+    }
+
+    static String kindOf(Workload record) {
+        return KINDS.get(record.getClass());
     }
 
     /** Returns nothing if the kind is new, or if the definition uses a parameter that its record lacks. */

@@ -36,7 +36,7 @@ public sealed interface Workload {
     }
 
     default String kind() {
-        return definition().kind();
+        return this instanceof Defined ? definition().kind() : ReleasedWorkloads.kindOf(this);
     }
 
     default List<String> asks() {

@@ -1,14 +1,11 @@
 package io.minos.checker.internal.etcd.election;
 
-import static io.minos.checker.registry.CheckDefinition.Trait.VIOLATED_BY_LOSS;
-
 import io.minos.checker.history.ElectionAction;
 import io.minos.checker.history.F;
 import io.minos.checker.internal.etcd.EtcdWorkload;
 import io.minos.checker.internal.workload.WorkloadBounds;
-import io.minos.checker.registry.CheckDefinition;
-import io.minos.checker.registry.CheckDefinition.Need;
 import io.minos.checker.workload.OperationGenerator;
+import io.minos.checker.workload.RequiredGuarantee;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -49,14 +46,14 @@ public record ElectionWorkload(int share, int candidates, int ttlSeconds) implem
     }
 
     @Override
-    public List<CheckDefinition> checks() {
-        return List.of(CheckDefinition.of(ElectionCheck.ofElections(), VIOLATED_BY_LOSS)
-                .judging(ElectionAction.CAMPAIGN).needing(Need.LINEARIZABLE));
+    public List<OwnCheck> checks() {
+        return List.of(
+                new OwnCheck(ElectionCheck.ofElections(), ElectionAction.CAMPAIGN, RequiredGuarantee.LINEARIZABLE));
     }
 
     @Override
     public Set<Trait> traits() {
-        return Set.of(Trait.NEEDS_MANY_OPERATIONS);
+        return Set.of(Trait.NEEDS_MANY_OPERATIONS, Trait.NOT_SIMULATED);
     }
 
     @Override

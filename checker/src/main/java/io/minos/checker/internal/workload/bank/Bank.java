@@ -1,7 +1,6 @@
 package io.minos.checker.internal.workload.bank;
 
 import io.minos.checker.check.Ruling;
-import io.minos.checker.check.told.NamedCheck;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.workload.Promise;
 import io.minos.checker.internal.workload.Words;
@@ -37,11 +36,14 @@ public final class Bank implements Promise {
     /** The acknowledged transfers that moved money. */
     private final List<Long> transfers = new ArrayList<>();
     private final List<Read> reads;
-    private final NamedCheck.Terms terms;
+    private final @Nullable Long expected;
+    private final boolean overdrafts;
 
-    public Bank(Recording recording, NamedCheck.Terms terms) {
+    /** @param expected the total of all accounts; null if it is the one that most reads show */
+    public Bank(Recording recording, @Nullable Long expected, boolean overdrafts) {
         this.reads = recording.each(this::read);
-        this.terms = terms;
+        this.expected = expected;
+        this.overdrafts = overdrafts;
     }
 
     /** Returns this bank with accounts that are known to exist, however few reads have them. */
@@ -79,9 +81,9 @@ public final class Bank implements Promise {
     }
 
     private void compare(Ruling ruling) {
-        BigInteger total = terms.total() != null ? BigInteger.valueOf(terms.total()) : usual();
+        BigInteger total = expected != null ? BigInteger.valueOf(expected) : usual();
         if (total.bitLength() < Long.SIZE) ruling.fact("total", total.longValue());
-        if (terms.total() == null && total.signum() == 0 && !terms.overdrafts() && !transfers.isEmpty()) {
+        if (expected == null && total.signum() == 0 && !overdrafts && !transfers.isEmpty()) {
             Read empty = reads.stream().filter(read -> read.total().signum() == 0).findFirst().orElseThrow();
             ruling.anomaly("wrong-total", "#" + empty.operation() + " read a total of 0, although #" + transfers.get(0)
                     + " moved money and no account may be overdrawn.", null,
@@ -98,7 +100,7 @@ public final class Bank implements Promise {
                 String wrong = saw + "a total of " + read.total() + ", where the accounts hold " + total + ".";
                 ruling.anomaly("wrong-total", wrong, null, List.of(read.operation()), List.of(saw + read.balances()));
             }
-            if (terms.overdrafts()) continue;
+            if (overdrafts) continue;
             read.balances().forEach((account, balance) -> {
                 if (balance < 0) ruling.anomaly("overdrawn", saw + balance + " in account " + account + ".", account, List.of(read.operation()), List.of(saw + read.balances()));
             });

@@ -2,7 +2,6 @@ package io.minos.checker.internal.workload.bank;
 
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.Ruling;
-import io.minos.checker.check.told.NamedCheck;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.History;
 import io.minos.checker.history.ObjectAction;
@@ -11,13 +10,13 @@ import io.minos.checker.history.Quantity;
 import io.minos.checker.history.Seen;
 import io.minos.checker.history.StoredValues;
 import io.minos.checker.internal.facts.FinalValues;
-import io.minos.checker.internal.workload.WorkloadCheck;
-import io.minos.checker.internal.workload.WorkloadOperations;
-import io.minos.checker.internal.workload.WorkloadOperations.Performed;
 import io.minos.checker.internal.workload.counter.Counter;
 import io.minos.checker.internal.workload.counter.LedgerSearch;
 import io.minos.checker.internal.workload.counter.Reading;
 import io.minos.checker.internal.workload.counter.StaleCounter;
+import io.minos.checker.internal.workload.objects.WorkloadCheck;
+import io.minos.checker.internal.workload.objects.WorkloadOperations;
+import io.minos.checker.internal.workload.objects.WorkloadOperations.Performed;
 import io.minos.checker.interop.Recorded;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.linear.Budget;
@@ -158,8 +157,7 @@ public final class BankCheck extends WorkloadCheck {
                         .forEach(account -> missing(account, bank.get(0).operation(), one.operation(), ruling));
             }
         }
-        var terms = new NamedCheck.Terms(total, false);
-        if (guarantees.hasSnapshots()) new Bank(WorkloadOperations.recording(ofBank, List.of()), terms).opened(opened.keys()).judge(ruling);
+        if (guarantees.hasSnapshots()) new Bank(WorkloadOperations.recording(ofBank, List.of()), total, false).opened(opened.keys()).judge(ruling);
         for (Recording account : WorkloadOperations.recording(ofAccounts, List.of()).objects()) {
             String name = account.operations().get(0).key();
             if (!strict) {

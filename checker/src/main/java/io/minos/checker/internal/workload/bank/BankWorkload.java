@@ -1,18 +1,14 @@
 package io.minos.checker.internal.workload.bank;
 
-import static io.minos.checker.registry.CheckDefinition.Trait.SIMULATED;
-import static io.minos.checker.registry.CheckDefinition.Trait.VIOLATED_BY_LOSS;
-
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
 import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.StoredValues;
-import io.minos.checker.internal.workload.ObjectWorkload;
 import io.minos.checker.internal.workload.WorkloadBounds;
-import io.minos.checker.registry.CheckDefinition;
-import io.minos.checker.registry.CheckDefinition.Need;
+import io.minos.checker.internal.workload.objects.ObjectWorkload;
 import io.minos.checker.workload.OperationGenerator;
+import io.minos.checker.workload.RequiredGuarantee;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -75,15 +71,14 @@ public record BankWorkload(int share, int accounts, int balance, int maxTransfer
     }
 
     @Override
-    public List<CheckDefinition> checks() {
-        return List.of(CheckDefinition.of(new BankCheck(), VIOLATED_BY_LOSS, SIMULATED).judging(F.TRANSFER)
-                .needing(Need.NO_LOST_UPDATES));
+    public List<OwnCheck> checks() {
+        return List.of(new OwnCheck(new BankCheck(), F.TRANSFER, RequiredGuarantee.NO_LOST_UPDATES));
     }
 
     @Override
     public Optional<String> whyUnjudged(Guarantees guarantees, Collection<String> notJudged,
             Predicate<String> supports) {
-        return checks().get(0).unmetNeed(guarantees);
+        return RequiredGuarantee.NO_LOST_UPDATES.unmetBy(guarantees);
     }
 
     @Override

@@ -1,15 +1,11 @@
 package io.minos.checker.internal.workload.counter;
 
-import static io.minos.checker.registry.CheckDefinition.Trait.SIMULATED;
-import static io.minos.checker.registry.CheckDefinition.Trait.VIOLATED_BY_LOSS;
-
 import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
 import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.StoredValues;
-import io.minos.checker.internal.workload.ObjectWorkload;
 import io.minos.checker.internal.workload.WorkloadBounds;
-import io.minos.checker.registry.CheckDefinition;
+import io.minos.checker.internal.workload.objects.ObjectWorkload;
 import io.minos.checker.workload.OperationGenerator;
 import java.util.List;
 import java.util.function.Function;
@@ -49,8 +45,8 @@ public record CounterWorkload(int share, int operationsPerCounter) implements Ob
     }
 
     @Override
-    public List<CheckDefinition> checks() {
-        return List.of(CheckDefinition.of(new CounterCheck(), VIOLATED_BY_LOSS, SIMULATED).judging(F.COUNTER_ADD));
+    public List<OwnCheck> checks() {
+        return List.of(new OwnCheck(new CounterCheck(), F.COUNTER_ADD));
     }
 
     @Override

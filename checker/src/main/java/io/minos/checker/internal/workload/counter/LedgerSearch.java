@@ -2,7 +2,7 @@ package io.minos.checker.internal.workload.counter;
 
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.ObjectAction;
-import io.minos.checker.internal.workload.WorkloadOperations.Performed;
+import io.minos.checker.internal.workload.objects.WorkloadOperations.Performed;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.linear.Finding;
 import io.minos.checker.linear.Span;

@@ -1,15 +1,11 @@
 package io.minos.checker.internal.workload.listappend;
 
-import static io.minos.checker.registry.CheckDefinition.Trait.SIMULATED;
-import static io.minos.checker.registry.CheckDefinition.Trait.VIOLATED_BY_LOSS;
-
 import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
 import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.StoredValues;
-import io.minos.checker.internal.workload.ObjectWorkload;
 import io.minos.checker.internal.workload.WorkloadBounds;
-import io.minos.checker.registry.CheckDefinition;
+import io.minos.checker.internal.workload.objects.ObjectWorkload;
 import io.minos.checker.workload.OperationGenerator;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,8 +73,8 @@ public record ListAppendWorkload(int share, int keysPerGroup, int maxTxnLength, 
     }
 
     @Override
-    public List<CheckDefinition> checks() {
-        return List.of(CheckDefinition.of(new ListAppendCheck(), VIOLATED_BY_LOSS, SIMULATED).judging(F.LIST_TXN));
+    public List<OwnCheck> checks() {
+        return List.of(new OwnCheck(new ListAppendCheck(), F.LIST_TXN));
     }
 
     @Override

@@ -1,14 +1,10 @@
 package io.minos.checker.internal.workload.longfork;
 
-import static io.minos.checker.registry.CheckDefinition.Trait.SIMULATED;
-import static io.minos.checker.registry.CheckDefinition.Trait.VIOLATED_BY_LOSS;
-
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.F;
 import io.minos.checker.internal.workload.WorkloadBounds;
-import io.minos.checker.registry.CheckDefinition;
-import io.minos.checker.registry.CheckDefinition.Need;
 import io.minos.checker.workload.OperationGenerator;
+import io.minos.checker.workload.RequiredGuarantee;
 import io.minos.checker.workload.WorkloadDefinition;
 import java.util.Collection;
 import java.util.List;
@@ -47,15 +43,14 @@ public record LongForkWorkload(int share, int keysPerGroup) implements WorkloadD
     }
 
     @Override
-    public List<CheckDefinition> checks() {
-        return List.of(CheckDefinition.of(new LongForkCheck(), VIOLATED_BY_LOSS, SIMULATED).judging(kind())
-                .needing(Need.SNAPSHOTS));
+    public List<OwnCheck> checks() {
+        return List.of(new OwnCheck(new LongForkCheck(), kind(), RequiredGuarantee.SNAPSHOTS));
     }
 
     @Override
     public Optional<String> whyUnjudged(Guarantees guarantees, Collection<String> notJudged,
             Predicate<String> supports) {
-        return checks().get(0).unmetNeed(guarantees);
+        return RequiredGuarantee.SNAPSHOTS.unmetBy(guarantees);
     }
 
     @Override

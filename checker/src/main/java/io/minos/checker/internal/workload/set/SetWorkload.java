@@ -1,14 +1,9 @@
 package io.minos.checker.internal.workload.set;
 
-import static io.minos.checker.registry.CheckDefinition.Trait.PER_PERIOD;
-import static io.minos.checker.registry.CheckDefinition.Trait.SIMULATED;
-import static io.minos.checker.registry.CheckDefinition.Trait.VIOLATED_BY_LOSS;
-
 import io.minos.checker.history.F;
 import io.minos.checker.internal.workload.WorkloadBounds;
-import io.minos.checker.registry.CheckDefinition;
-import io.minos.checker.registry.CheckDefinition.Need;
 import io.minos.checker.workload.OperationGenerator;
+import io.minos.checker.workload.RequiredGuarantee;
 import io.minos.checker.workload.WorkloadDefinition;
 import java.util.List;
 import java.util.Set;
@@ -46,14 +41,13 @@ public record SetWorkload(int share, int elementsPerSet) implements WorkloadDefi
     }
 
     @Override
-    public List<CheckDefinition> checks() {
-        return List.of(CheckDefinition.of(new SetCheck(), VIOLATED_BY_LOSS, PER_PERIOD, SIMULATED).judging(F.ADD)
-                .needing(Need.LINEARIZABLE));
+    public List<OwnCheck> checks() {
+        return List.of(new OwnCheck(new SetCheck(), F.ADD, RequiredGuarantee.LINEARIZABLE));
     }
 
     @Override
     public Set<Trait> traits() {
-        return Set.of(Trait.PLAIN_KEYS);
+        return Set.of(Trait.PLAIN_KEYS, Trait.CHECKED_PER_PERIOD);
     }
 
     @Override

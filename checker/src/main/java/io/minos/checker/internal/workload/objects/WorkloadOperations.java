@@ -1,4 +1,4 @@
-package io.minos.checker.internal.workload;
+package io.minos.checker.internal.workload.objects;
 
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.Action;
@@ -9,6 +9,7 @@ import io.minos.checker.history.Operation;
 import io.minos.checker.history.Seen;
 import io.minos.checker.history.StoredValues;
 import io.minos.checker.internal.facts.FinalValues;
+import io.minos.checker.internal.workload.PlannedWorkloads;
 import io.minos.checker.interop.Format;
 import io.minos.checker.interop.Recorded;
 import io.minos.checker.interop.Recording;

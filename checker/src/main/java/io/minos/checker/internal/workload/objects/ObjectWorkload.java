@@ -1,4 +1,4 @@
-package io.minos.checker.internal.workload;
+package io.minos.checker.internal.workload.objects;
 
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.F;

@@ -1,4 +1,4 @@
-package io.minos.checker.internal.workload;
+package io.minos.checker.internal.workload.objects;
 
 import io.minos.checker.check.Check;
 import io.minos.checker.check.Guarantees;
@@ -7,7 +7,7 @@ import io.minos.checker.history.Action;
 import io.minos.checker.history.History;
 import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Quantity;
-import io.minos.checker.internal.workload.WorkloadOperations.Performed;
+import io.minos.checker.internal.workload.objects.WorkloadOperations.Performed;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.model.named.Datum;
 import io.minos.checker.txn.Phenomenon;
