@@ -1,5 +1,6 @@
 package io.minos.checker.interop;
 
+import io.minos.checker.internal.etcd.report.EtcdReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ public record DeclaredModel(String model, @Nullable String consistency) {
 
     /** Returns the model of an etcd robustness report, or of a history in Maelstrom's store directory. */
     public static Optional<DeclaredModel> of(Path history) {
-        if (EtcdReport.begins(HistoryFile.head(history))) return Optional.of(new DeclaredModel("etcd", null));
+        if (EtcdReport.begins(HistoryFile.head(history))) return Optional.of(new DeclaredModel(EtcdReport.MODEL, null));
         Path log = history.resolveSibling("jepsen.log");
         Matcher command = MAELSTROM_TEST.matcher(Files.isRegularFile(log) ? HistoryFile.head(log) : "");
         if (!command.find()) return byDirectory(history);

@@ -4,6 +4,7 @@ import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.SavedText;
+import io.minos.checker.internal.etcd.report.EtcdReport;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.EOFException;
@@ -109,7 +110,7 @@ public final class HistoryFile {
             BufferedReader reader = new BufferedReader(text);
             EdnHistory.read(reader, text, skipTitles(reader, pairs), pairs);
         } else if (EtcdReport.begins(head(in))) {
-            return EtcdReport.read(file);
+            return readReport(file);
         } else {
             readJson(in, pairs, (line, event) -> JepsenEvents.accept(line, event, pairs));
         }
@@ -155,5 +156,25 @@ public final class HistoryFile {
             inTitle = c != '\n' && (inTitle || c != ' ' && c != '\t');
         }
         throw pairs.wrong(titles + 1, "no event begins in the first 64 KiB");
+    }
+
+    private static Recording readReport(Path file) {
+        EtcdReport.Content report = EtcdReport.read(file, (each, objects) -> {
+            Pairs place = new Pairs(each.toString());
+            readJson(each, place, (line, object) -> {
+                place.skipEvent();
+                try {
+                    objects.accept(object, line);
+                } catch (IllegalArgumentException e) {
+                    throw place.wrong(line, String.valueOf(e.getMessage()));
+                }
+            });
+            return place.remarks();
+        });
+        Pairs all = new Pairs(report.place().toString());
+        report.remarks().forEach(all::remark);
+        report.steps().forEach(step -> all.accept(new Pairs.Line(step.line(), -1, step.process(), step.type(), step.f(),
+                null, step.value(), step.error(), step.nanos(), null, false)));
+        return all.recording(Format.JSON);
     }
 }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Events as JSON, in one array or one after the other: Jepsen's as elle-cli reads them, or the operations of an {@link EtcdReport}. */
+/** Events as JSON, in one array or one after the other: Jepsen's as elle-cli reads them, or the operations of a report of etcd's robustness tests. */
 final class JsonHistory {
     private static final JsonFactory JSON = JsonFactory.builder().streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(BoundedText.DEPTH_MAX).build()).build();
 

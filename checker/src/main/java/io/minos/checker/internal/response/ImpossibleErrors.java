@@ -34,13 +34,13 @@ final class ImpossibleErrors {
 
     static void check(History history, Ruling ruling) {
         // Only runs with etcd's client state a protocol. An adapter chooses the names of its errors itself.
-        boolean isEtcd = history.run().has("protocol");
+        boolean hasFixedErrors = history.run().has("protocol");
         for (Operation operation : history.operations()) {
             String error = operation.error();
             if (error == null || !SPECIFIC.contains(error) || isPossible(operation.action(), error)) {
                 continue;
             }
-            if (isEtcd || F.ONLY_ETCD.contains(operation.f()) || OF_REVISIONS.contains(error) && Told.isOfKeys(operation.action())) {
+            if (hasFixedErrors || F.ONLY_ETCD.contains(operation.f()) || OF_REVISIONS.contains(error) && Told.isOfKeys(operation.action())) {
                 String why = OF_REVISIONS.contains(error) ? "names no revision, and was refused with the error " + error
                         : "was refused with the error " + error + ", which such a request cannot cause";
                 ruling.anomaly("wrong-outcome", "#" + operation.index() + " (" + operation.says() + ") " + why + ".", null, operation);

@@ -2,6 +2,7 @@ package io.minos.scenarios.plan;
 
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Moment;
+import io.minos.scenarios.internal.etcd.EtcdPhrases;
 import io.minos.scenarios.scenario.KnownBugTriggers;
 import io.minos.scenarios.store.StoreKind;
 import io.minos.scenarios.store.StoreProgram;
@@ -47,9 +48,9 @@ public final class StoreOffer implements Offer {
             case CLOCKS -> "a request that shows the node's wall clock";
             case NAMES -> "a configuration that names its peers by host name";
             case LEADER -> "a request that names the leader";
-            case MEMBERS -> "etcd's membership API";
+            case MEMBERS -> EtcdPhrases.MEMBERSHIP_API;
             case FAILPOINTS -> "gofail's failpoints";
-            default -> "etcd's maintenance API";
+            default -> EtcdPhrases.MAINTENANCE_API;
         };
     }
 

@@ -5,6 +5,7 @@ import io.minos.checker.verdict.ApiCoverage;
 import io.minos.client.coverage.CoverageRows;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.reports.gate.CoverageDemand;
+import io.minos.scenarios.internal.etcd.EtcdPhrases;
 import io.minos.scenarios.scenario.Fields;
 import io.minos.scenarios.scenario.Spelling;
 import java.util.Arrays;
@@ -80,8 +81,9 @@ final class CoverageDemands {
 
     private static String row(Fields.Element element, String given) {
         return CoverageRows.names().stream().filter(given::equalsIgnoreCase).findFirst().orElseThrow(
-                () -> element.complaint("cannot be \"" + element.text() + "\": etcd's API has no such RPC, field or "
-                        + "enum value" + hint(given) + "; write a name such as Range.limit, as result.json has them"));
+                () -> element.complaint("cannot be \"" + element.text() + "\": " + EtcdPhrases.API
+                        + " has no such RPC, field or enum value" + hint(given)
+                        + "; write a name such as Range.limit, as result.json has them"));
     }
 
     /** Someone who leaves out the RPC, or puts the service before it, has written the end of a name. */

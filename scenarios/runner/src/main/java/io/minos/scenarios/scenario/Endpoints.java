@@ -2,6 +2,7 @@ package io.minos.scenarios.scenario;
 
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultSpec;
+import io.minos.scenarios.internal.etcd.EtcdPhrases;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +35,8 @@ public record Endpoints(List<URI> urls) {
      */
     public static Endpoints parse(String text) {
         if (text.contains("@")) {
-            throw new IllegalArgumentException("must be URLs without a user or a password; give those by --user and $ETCDCTL_PASSWORD");
+            throw new IllegalArgumentException("must be URLs without a user or a password; give those by --user and "
+                    + EtcdPhrases.PASSWORD_VARIABLE);
         }
         List<URI> urls = new ArrayList<>();
         for (String one : text.split(",", -1)) {

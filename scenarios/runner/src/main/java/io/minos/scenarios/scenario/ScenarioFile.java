@@ -98,7 +98,7 @@ public final class ScenarioFile {
         return fields.made(top -> new Scenario(
                 top.text("name"),
                 top.text("description", ""),
-                top.has("cluster") ? top.mapping("cluster", CLUSTER).made(ScenarioFile::cluster) : new Scenario.Cluster("reference", 3, Map.of(), DISK_BYTES),
+                top.has("cluster") ? top.mapping("cluster", CLUSTER).made(ScenarioFile::cluster) : new Scenario.Cluster(Stores.DEFAULT_TARGET, 3, Map.of(), DISK_BYTES),
                 top.list("workloads", WorkloadForm::read),
                 top.list("faults", ScenarioFile::fault),
                 top.duration("duration", Duration.ofSeconds(30)),
@@ -139,7 +139,7 @@ public final class ScenarioFile {
             refuseOthers(fields, List.of(MAELSTROM, "nodes"), "does not apply to a Maelstrom program");
             return new Scenario.Cluster(Scenario.Cluster.MAELSTROM + fields.file(), fields.integer("nodes", 3), Map.of(), DISK_BYTES);
         }
-        String target = Programs.areIn(fields) ? described(fields) : fields.text("target", "reference");
+        String target = Programs.areIn(fields) ? described(fields) : fields.text("target", Stores.DEFAULT_TARGET);
         if (!isTarget(target)) {
             throw fields.unknown("target", target, Stores.targets());
         }

@@ -49,7 +49,7 @@ public record Shard(int index, int count) {
     }
 
     private static Shard ofEngine(Map<String, String> environment) {
-        List<Shard> said = Stream.of(ofMatrix(environment), ofKubernetes(environment), ofSlurm(environment)).flatMap(Optional::stream).toList();
+        List<Shard> said = Stream.of(ofMatrix(environment), ofIndexedJob(environment), ofSlurm(environment)).flatMap(Optional::stream).toList();
         if (said.size() != 1) {
             throw new ScenarioException("--shard auto needs the variables of one engine (CI_NODE_INDEX, JOB_COMPLETION_INDEX or SLURM_ARRAY_TASK_ID), and "
                     + (said.isEmpty() ? "there are none" : "there are those of " + said.size()) + "; give --shard 3/8");
@@ -63,7 +63,7 @@ public record Shard(int index, int count) {
     }
 
     /** An Indexed Job: the index begins with 0, and the job's file has to say the number, as Kubernetes does not. */
-    private static Optional<Shard> ofKubernetes(Map<String, String> environment) {
+    private static Optional<Shard> ofIndexedJob(Map<String, String> environment) {
         return environment.containsKey("JOB_COMPLETION_INDEX")
                 ? Optional.of(made(number(environment, "JOB_COMPLETION_INDEX") + 1, number(environment, "JOB_COMPLETIONS"), "JOB_COMPLETION_INDEX")) : Optional.empty();
     }

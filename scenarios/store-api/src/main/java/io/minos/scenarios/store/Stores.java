@@ -13,6 +13,9 @@ import java.util.stream.Stream;
 
 /** The kinds of stores there are: those that come with Minos, and those that the thread's class loader finds beside them. */
 public final class Stores {
+    /** The target of a scenario that names none. */
+    public static final String DEFAULT_TARGET = "reference";
+
     /** The class of a {@link StoreKind}, with its package, and after a colon what else is said of it. */
     private static final Pattern CLASS = Pattern.compile("((?:[\\p{Alpha}_$][\\w$]*+\\.)++[\\p{Alpha}_$][\\w$]*)(?::(.*))?", Pattern.DOTALL);
 

@@ -1,4 +1,4 @@
-package io.minos.checker.interop;
+package io.minos.checker.internal.etcd.report;
 
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.model.named.Datum;
@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ObjLongConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -18,15 +19,32 @@ import java.util.stream.Stream;
  * client-N/operations.json} for each client. Each holds Porcupine operations with the times of their call and their
  * return.
  */
-final class EtcdReport {
-    static final String OPERATIONS = "operations.json";
+public final class EtcdReport {
+    /** The name of the model by which a report is judged. */
+    public static final String MODEL = "etcd";
+    public static final String OPERATIONS = "operations.json";
     private static final Pattern BEGINNING = Pattern.compile("[\\s\\[]*\\{\\s*\"(ClientI[dD]|Input)\"\\s*:");
 
     /**
      * An invocation or a completion. At the same time invocations come first, so that the operations count as
      * concurrent.
      */
-    private record Timed(long nanos, Pairs.Line line, Datum request) {}
+    public record Step(long line, String process, String type, String f, Datum value, Datum error, long nanos) {}
+
+    /** @param place the report's directory, or the one file that was read */
+    public record Content(Path place, List<Step> steps, List<String> remarks) {}
+
+    /** Reads the JSON objects of a file. */
+    public interface JsonSource {
+        /**
+         * Returns remarks about the file.
+         *
+         * @param objects takes each with its line, and throws an IllegalArgumentException if it is wrong
+         */
+        List<String> read(Path file, ObjLongConsumer<Datum> objects);
+    }
+
+    private record Timed(Step step, Datum request) {}
 
     private final List<Timed> events = new ArrayList<>();
     private final Map<String, Long> lastReturn = new HashMap<>();
@@ -35,12 +53,12 @@ final class EtcdReport {
 
     private EtcdReport() {}
 
-    static boolean begins(String head) {
+    public static boolean begins(String head) {
         return BEGINNING.matcher(head).lookingAt();
     }
 
     /** Returns the files of all clients of the report in this directory. */
-    static List<Path> files(Path report) {
+    public static List<Path> files(Path report) {
         return ofClients(report, OPERATIONS);
     }
 
@@ -61,36 +79,29 @@ final class EtcdReport {
      * Reads the whole report that the file belongs to: a client reads what the others wrote, so its file cannot be
      * judged alone.
      */
-    static Recording read(Path file) {
+    public static Content read(Path file, JsonSource source) {
         Path client = file.toAbsolutePath().normalize().getParent();
         boolean inReport = isClient(client) && file.endsWith(OPERATIONS);
         Path directory = !inReport ? file : file.getNameCount() > 2 ? file.resolve("../..").normalize()
                 : client.getParent();
         List<Path> files = inReport ? files(client.getParent()) : List.of(file);
         EtcdReport report = new EtcdReport();
-        Pairs all = new Pairs(directory.toString());
+        List<String> remarks = new ArrayList<>();
         for (Path each : files) {
-            Pairs place = new Pairs(each.toString());
-            HistoryFile.readJson(each, place, (line, operation) -> report.add(line, operation, place));
-            place.remarks().forEach(remark -> all.remark(inReport ? each + ": " + remark : remark));
+            source.read(each, report::add).forEach(remark -> remarks.add(inReport ? each + ": " + remark : remark));
         }
         List<Path> watches = inReport ? ofClients(client.getParent(), "watch.json") : List.of();
-        for (Path each : watches) {
-            Pairs place = new Pairs(each.toString());
-            HistoryFile.readJson(each, place, (line, watch) -> report.addWatch(line, watch, place));
-        }
-        report.events.sort(
-                Comparator.comparingLong(Timed::nanos).thenComparing(event -> !event.line().type().equals("invoke")));
-        report.events.forEach(event -> all.accept(report.withCandidates(event)));
+        watches.forEach(each -> source.read(each, (watch, line) -> report.addWatch(watch)));
+        report.events.sort(Comparator.comparing(Timed::step,
+                Comparator.comparingLong(Step::nanos).thenComparing(step -> !step.type().equals("invoke"))));
         if (files.size() > 1) {
-            all.remark("the operations of all " + files.size() + " clients of the report are checked together");
+            remarks.add("the operations of all " + files.size() + " clients of the report are checked together");
         }
-        if (!watches.isEmpty()) all.remark("its watches (watch.json) place indeterminate writes, and are not checked");
-        return all.recording(Format.JSON);
+        if (!watches.isEmpty()) remarks.add("its watches (watch.json) place indeterminate writes, and are not checked");
+        return new Content(directory, report.events.stream().map(report::withCandidates).toList(), remarks);
     }
 
-    private void add(long line, Datum operation, Pairs place) {
-        place.skipEvent();
+    private void add(Datum operation, long line) {
         try {
             Datum input = operation.field("Input");
             if (input.field("Type").equals(Datum.of("defragment"))) return;
@@ -111,17 +122,15 @@ final class EtcdReport {
             if (converted.type().equals("info")) indeterminate.put(client, retired + 1);
             candidates.add(converted);
             Datum request = converted.request();
-            events.add(new Timed(call, new Pairs.Line(
-                    line, -1, process, "invoke", converted.f(), null, request, Datum.NIL, call, null, false), request));
-            events.add(new Timed(returned, new Pairs.Line(line, -1, process, converted.type(), converted.f(), null,
-                    converted.response(), converted.error(), returned, null, false), request));
+            events.add(new Timed(new Step(line, process, "invoke", converted.f(), request, Datum.NIL, call), request));
+            events.add(new Timed(new Step(line, process, converted.type(), converted.f(), converted.response(),
+                    converted.error(), returned), request));
         } catch (IllegalArgumentException e) {
-            throw place.wrong(line, "this is not an operation of an etcd report: " + e.getMessage());
+            throw new IllegalArgumentException("this is not an operation of an etcd report: " + e.getMessage(), e);
         }
     }
 
-    private void addWatch(long line, Datum watch, Pairs place) {
-        place.skipEvent();
+    private void addWatch(Datum watch) {
         try {
             for (Datum response : watch.field("Responses").itemsOrNone()) {
                 for (Datum event : response.field("Events").itemsOrNone()) {
@@ -131,17 +140,16 @@ final class EtcdReport {
                 }
             }
         } catch (IllegalArgumentException e) {
-            throw place.wrong(line, "this is not a watch of an etcd report: " + e.getMessage());
+            throw new IllegalArgumentException("this is not a watch of an etcd report: " + e.getMessage(), e);
         }
     }
 
     /** The completion of an indeterminate transaction lists the revisions that it can have made. */
-    private Pairs.Line withCandidates(Timed event) {
-        Pairs.Line line = event.line();
+    private Step withCandidates(Timed event) {
+        Step line = event.step();
         if (!line.type().equals("info") || !line.f().equals("txn")) return line;
         List<Datum> revisions = candidates.of(event.request()).stream().map(each -> Datum.of("" + each)).toList();
-        return new Pairs.Line(line.line(), -1, line.process(), line.type(), line.f(), null,
-                EtcdReportOperation.map("revisions", new Datum.Items(revisions)), line.error(), line.nanos(), null,
-                        false);
+        return new Step(line.line(), line.process(), line.type(), line.f(),
+                EtcdReportOperation.map("revisions", new Datum.Items(revisions)), line.error(), line.nanos());
     }
 }

@@ -1,4 +1,4 @@
-package io.minos.checker.interop;
+package io.minos.checker.internal.etcd.report;
 
 import io.minos.checker.model.named.Datum;
 import java.util.ArrayList;
