@@ -16,12 +16,15 @@ import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Rate;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.SeedRange;
+import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.suite.Suite;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -105,11 +108,17 @@ public final class RunCommand extends Subcommand {
                     + "schedule instead; see --segment (default: from the scenario).")
     private @Nullable String timeLimit;
 
-    @Option(names = "--workload", paramLabel = "KIND", split = ",",
-            description = "Comma-separated workloads to run instead of the scenario's: register, set, txn, bank, "
-                    + "list-append, counter, long-fork, api, kubernetes, auth, maintenance, lease, lock, "
-                    + "lock-service, election, watch, readers, sessions.")
+    @Option(names = "--workload", paramLabel = "KIND", split = ",", completionCandidates = WorkloadKinds.class,
+            description = "Comma-separated workloads to run instead of the scenario's: ${COMPLETION-CANDIDATES}.")
     private List<String> workloads = List.of();
+
+    /** Lists the kinds only when the help or a completion needs them. */
+    static final class WorkloadKinds implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return ScenarioFile.workloads().stream().map(Workload::kind).iterator();
+        }
+    }
 
     @Option(names = "--avoid-known-bugs",
             description = "Skip requests that trigger a known bug in this version of the store.")
