@@ -97,6 +97,6 @@ public final class LockCheck implements Check {
 
     private static String finding(GuardedWrites.Account unfenced) {
         if (unfenced.overlaps().isEmpty()) return "";
-        return ". Finding: of " + Quantity.of(unfenced.succeeded(), "write") + " without a fence " + unfenced.overlaps().size() + " overlapped with another holder's, which etcd's locks are known to allow; this is not a violation";
+        return ". Finding: of " + Quantity.of(unfenced.succeeded(), "write") + " without a fence " + unfenced.overlaps().size() + " overlapped with another holder's, which locks with a lease are known to allow; this is not a violation";
     }
 }

@@ -13,6 +13,7 @@ import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.nemesis.process.Placeholders;
 import io.minos.reports.Caveats;
 import io.minos.reports.runs.Provenance;
+import io.minos.scenarios.internal.etcd.EtcdPhrases;
 import io.minos.scenarios.scenario.Connections;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.KnownBugTriggers;
@@ -278,7 +279,8 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         List<String> sentences = new ArrayList<>();
         if (asked.workloads(Workload.Watch.class).anyMatch(watch -> watch.perStream() > 1)
                 && scenario.workloads(Workload.Watch.class).anyMatch(watch -> watch.perStream() == 1)) {
-            sentences.add("Only whole prefixes are watched: the store does not support etcd's other watch requests.");
+            sentences.add("Only whole prefixes are watched: the store does not support "
+                    + EtcdPhrases.OTHER_WATCHES + ".");
         }
         if (!skippedChecks.isEmpty()) {
             sentences.add("Skipped checks: " + grouped(skippedChecks) + ".");
