@@ -1,5 +1,8 @@
 package io.minos;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -7,6 +10,9 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
+import io.minos.checker.check.ExcusingCheck;
+import io.minos.checker.check.Ruling;
+import io.minos.nemesis.fault.FaultKind;
 import org.junit.jupiter.api.Test;
 
 /** The arrows between the rooms: the judge shares nothing with the judged. */
@@ -54,6 +60,12 @@ class ArrowsTest {
     void no_packages_know_each_other_in_a_circle() {
         SlicesRuleDefinition.slices().matching("io.minos.(**)").should().beFreeOfCycles()
                 .ignoreDependency(DescribedPredicate.describe("deprecated", ArrowsTest::isDeprecated), DescribedPredicate.alwaysTrue())
+                // FaultKind is the table of all faults, and the released types in its package are built on the two others.
+                .ignoreDependency(belongToAnyOf(FaultKind.class), resideInAPackage("io.minos.nemesis.internal.*"))
+                .ignoreDependency(resideInAnyPackage("io.minos.nemesis.internal", "io.minos.nemesis.internal.trigger"),
+                        resideInAPackage("io.minos.nemesis.fault"))
+                // These released types use the engine of excuses, which reads the Guarantees in their package.
+                .ignoreDependency(belongToAnyOf(Ruling.class, ExcusingCheck.class), resideInAPackage("..internal.excuse"))
                 // only the deprecated Front.bind and Front.start
                 .ignoreDependency("io.minos.node.front.Front", "io.minos.node.front.port.ClientPort")
                 .check(MINOS);

@@ -1,6 +1,6 @@
 package io.minos.nemesis.clock;
 
-import io.minos.nemesis.internal.ShellScripts;
+import io.minos.nemesis.internal.shell.ShellScripts;
 import io.minos.nemesis.process.Debugging;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.HostNeed;

@@ -2,10 +2,9 @@ package io.minos.nemesis.fault;
 
 import io.minos.checker.internal.events.FaultFacts;
 import io.minos.checker.internal.events.FaultTrait;
-import io.minos.nemesis.internal.command.ByCommand;
-import io.minos.nemesis.internal.disk.DiskFull;
-import io.minos.nemesis.internal.disk.IoPointSpec;
-import io.minos.nemesis.internal.network.NamedWays;
+import io.minos.nemesis.internal.IoPointSpec;
+import io.minos.nemesis.internal.NamedWays;
+import io.minos.nemesis.internal.Parameters;
 import io.minos.nemesis.network.Way;
 import java.time.Duration;
 import java.util.Collections;
@@ -100,7 +99,7 @@ public record FaultSpec(FaultKind kind, Target target, Map<String, String> param
 
     /** Returns whether it fills the store's quota, where the store has one. */
     public boolean fillsQuota() {
-        return kind == FaultKind.DISK_FULL && DiskFull.QUOTA.in(parameters);
+        return kind == FaultKind.DISK_FULL && Parameters.QUOTA.in(parameters);
     }
 
     /** Returns whether it damages files by a pattern or leaves the damage, which only some stores promise to bear. */
@@ -111,7 +110,7 @@ public record FaultSpec(FaultKind kind, Target target, Map<String, String> param
 
     /** Returns whether it is a command that is run on the target's host, and not on this machine. */
     public boolean runsOnHost() {
-        return kind == FaultKind.COMMAND && ByCommand.WHERE.in(parameters).equals("host");
+        return kind == FaultKind.COMMAND && Parameters.WHERE.in(parameters).equals("host");
     }
 
     /** Whether the parameters alone say which nodes are meant. */

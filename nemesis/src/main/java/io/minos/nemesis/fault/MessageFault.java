@@ -3,7 +3,7 @@ package io.minos.nemesis.fault;
 import io.minos.nemesis.cluster.Messages;
 import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.Injection;
-import io.minos.nemesis.internal.network.Turns;
+import io.minos.nemesis.internal.Turns;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

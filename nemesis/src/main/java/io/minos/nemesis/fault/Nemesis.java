@@ -11,7 +11,7 @@ import io.minos.nemesis.disk.NodeDisks;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.Injection;
-import io.minos.nemesis.internal.disk.LastingKeys;
+import io.minos.nemesis.internal.LastingKeys;
 import io.minos.nemesis.internal.trigger.MomentSources;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.Network;

@@ -6,7 +6,6 @@ import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.Devices;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Parameter;
-import io.minos.nemesis.internal.network.NamedWays;
 import io.minos.nemesis.network.Way;
 import io.minos.nemesis.process.HostNeed;
 import java.util.Collections;

@@ -4,7 +4,6 @@ import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Packets;
 import io.minos.nemesis.disk.NodeDisks;
 import io.minos.nemesis.fault.FaultSpec;
-import io.minos.nemesis.internal.network.BypassCheck;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.Network;
 import io.minos.nemesis.network.PacketFilter;

@@ -16,6 +16,10 @@ public final class Parameters {
     private static final Pattern RATE = Pattern.compile("\\d(\\.\\d{1,9})?");
     private static final Pattern PERCENT = Pattern.compile("-?\\d{1,4}%");
     private static final Pattern WHOLE = Pattern.compile("\\d{1,9}");
+    /** Whether a full disk is the store's own quota. */
+    public static final Parameter<Boolean> QUOTA = flag("quota", "false");
+    /** Whether a user's command runs on this machine or on the node's host. */
+    public static final Parameter<String> WHERE = oneOf("where", "here", "here", "host");
 
     private Parameters() {}
 

@@ -1,6 +1,6 @@
 package io.minos.nemesis.network;
 
-import io.minos.nemesis.internal.ShellScripts;
+import io.minos.nemesis.internal.shell.ShellScripts;
 import io.minos.nemesis.process.Commands;
 import io.minos.nemesis.process.Host;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.minos.nemesis.network;
 
-import io.minos.nemesis.internal.ShellScripts;
+import io.minos.nemesis.internal.shell.ShellScripts;
 import io.minos.nemesis.process.InetSocket;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -44,10 +44,9 @@ public final class ByCommand implements Fault {
     private static final Parameter<String> HEAL = required("heal", "the command that undoes the fault", "kill -CONT {pid}");
     private static final Parameter<String> EVIDENCE = new Parameter<>("evidence", "", "be a command that succeeds when the fault can be seen", given -> line("evidence", given));
     private static final Parameter<Duration> TIMEOUT = Parameters.duration("timeout", "30s");
-    public static final Parameter<String> WHERE = Parameters.oneOf("where", "here", "here", "host");
     public static final FaultDefinition DEFINITION =
             FaultDefinition.breaking(Part.COMMANDS, it -> new ByCommand(it.id(), it.spec(), it.targets(), it.cluster(), it.overlapped()),
-                    INJECT, HEAL, EVIDENCE, TIMEOUT, WHERE)
+                    INJECT, HEAL, EVIDENCE, TIMEOUT, Parameters.WHERE)
             .needs(Capability.COMMANDS).traits(FaultTrait.RUNS_COMMAND)
             .notDrawn("needs commands of yours, in a scenario file")
             .says("Your own commands inject a fault and heal it.");
@@ -210,7 +209,7 @@ public final class ByCommand implements Fault {
     }
 
     private Host host(String node) {
-        return WHERE.in(parameters).equals("host") ? cluster.nodes().machine(node) : Host.HERE;
+        return Parameters.WHERE.in(parameters).equals("host") ? cluster.nodes().machine(node) : Host.HERE;
     }
 
     private Path output(String node) {

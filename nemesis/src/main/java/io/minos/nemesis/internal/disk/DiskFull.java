@@ -42,8 +42,7 @@ import java.util.function.Consumer;
 public final class DiskFull implements Fault {
     /** Bytes that it leaves free. */
     private static final Parameter<Long> LEAVE = Parameters.bytes("leave", "0");
-    public static final Parameter<Boolean> QUOTA = Parameters.flag("quota", "false");
-    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.DISK, DiskFull::fault, LEAVE, QUOTA)
+    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.DISK, DiskFull::fault, LEAVE, Parameters.QUOTA)
             .needs(Capability.DISKS)
             .traits(FaultTrait.FILLS_DISK)
             .drawn(Role.EXCLUSIVE.of(2.5, LEADER, FOLLOWER).with("quota", "true", "true", "false").withoutLargeValues())

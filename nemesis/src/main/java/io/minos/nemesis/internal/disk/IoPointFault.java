@@ -10,6 +10,7 @@ import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
+import io.minos.nemesis.internal.IoPointSpec;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;

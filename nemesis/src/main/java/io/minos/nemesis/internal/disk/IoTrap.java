@@ -17,6 +17,7 @@ import io.minos.nemesis.internal.Attempts;
 import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.Injection;
+import io.minos.nemesis.internal.IoPointSpec;
 import io.minos.nemesis.internal.process.Kill;
 import java.io.IOException;
 import java.nio.file.Path;

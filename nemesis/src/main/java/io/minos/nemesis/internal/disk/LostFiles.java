@@ -21,6 +21,7 @@ import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
+import io.minos.nemesis.internal.LastingKeys;
 import io.minos.nemesis.internal.Parameters;
 import io.minos.nemesis.internal.members.MemberChange;
 import io.minos.nemesis.internal.members.Succession;

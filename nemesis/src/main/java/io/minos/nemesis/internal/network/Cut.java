@@ -18,6 +18,7 @@ import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
+import io.minos.nemesis.internal.NamedWays;
 import io.minos.nemesis.internal.Parameters;
 import io.minos.nemesis.network.Disturbance;
 import io.minos.nemesis.network.Network;

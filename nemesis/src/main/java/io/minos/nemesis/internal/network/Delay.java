@@ -13,6 +13,7 @@ import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
+import io.minos.nemesis.internal.NamedWays;
 import io.minos.nemesis.internal.Parameters;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.Interference;

@@ -15,7 +15,7 @@ import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.Parameters;
-import io.minos.nemesis.internal.ShellScripts;
+import io.minos.nemesis.internal.shell.ShellScripts;
 import io.minos.nemesis.process.Held;
 import io.minos.nemesis.process.NodeThreads;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.cluster;
 
-import io.minos.nemesis.internal.ShellScripts;
+import io.minos.nemesis.internal.shell.ShellScripts;
 import io.minos.nemesis.process.Heartbeat;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.Signal;

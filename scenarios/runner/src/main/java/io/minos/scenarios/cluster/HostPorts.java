@@ -1,6 +1,6 @@
 package io.minos.scenarios.cluster;
 
-import io.minos.nemesis.internal.ShellScripts;
+import io.minos.nemesis.internal.shell.ShellScripts;
 import io.minos.nemesis.process.Held;
 import io.minos.nemesis.process.Host;
 import java.io.IOException;

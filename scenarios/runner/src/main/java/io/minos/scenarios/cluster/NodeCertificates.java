@@ -1,6 +1,6 @@
 package io.minos.scenarios.cluster;
 
-import io.minos.nemesis.internal.ShellScripts;
+import io.minos.nemesis.internal.shell.ShellScripts;
 import io.minos.nemesis.network.NameServer;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.NodeTls;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.scenario;
 
 import io.minos.nemesis.disk.IoTracer;
-import io.minos.nemesis.internal.ShellScripts;
+import io.minos.nemesis.internal.shell.ShellScripts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

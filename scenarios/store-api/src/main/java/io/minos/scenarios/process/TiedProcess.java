@@ -1,6 +1,6 @@
 package io.minos.scenarios.process;
 
-import io.minos.nemesis.internal.ShellScripts;
+import io.minos.nemesis.internal.shell.ShellScripts;
 import io.minos.nemesis.process.ProcFs;
 import io.minos.nemesis.process.ProcessTable;
 import java.io.IOException;

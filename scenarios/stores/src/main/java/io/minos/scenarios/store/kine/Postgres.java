@@ -1,7 +1,7 @@
 package io.minos.scenarios.store.kine;
 
 import io.minos.nemesis.disk.IoTracer;
-import io.minos.nemesis.internal.ShellScripts;
+import io.minos.nemesis.internal.shell.ShellScripts;
 import io.minos.scenarios.process.Question;
 import io.minos.scenarios.store.Executables;
 import io.minos.scenarios.store.NodePlace;

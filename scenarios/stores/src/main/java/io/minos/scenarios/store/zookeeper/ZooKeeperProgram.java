@@ -3,7 +3,7 @@ package io.minos.scenarios.store.zookeeper;
 import io.minos.checker.history.F;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.IoTracer;
-import io.minos.nemesis.internal.ShellScripts;
+import io.minos.nemesis.internal.shell.ShellScripts;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreNodes;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.internal.etcd.attach;
 
-import io.minos.nemesis.internal.ShellScripts;
+import io.minos.nemesis.internal.shell.ShellScripts;
 import io.minos.nemesis.network.HostedNode;
 import io.minos.nemesis.network.NodeAddress;
 import io.minos.nemesis.process.Host;

@@ -1,4 +1,4 @@
-package io.minos.nemesis.internal.network;
+package io.minos.nemesis.internal;
 
 import io.minos.nemesis.fault.Parameter;
 import io.minos.nemesis.network.Way;
@@ -11,7 +11,7 @@ import java.util.Set;
 
 /** Where a fault of the network is, when its parameters say it and not its target: the sides of a partition, or single links. */
 public record NamedWays(List<List<String>> groups, List<Way> links) {
-    static final Parameter<NamedWays> GROUPS = new Parameter<>("groups", "", "look like n1,n2|n3, each node once", NamedWays::of);
+    public static final Parameter<NamedWays> GROUPS = new Parameter<>("groups", "", "look like n1,n2|n3, each node once", NamedWays::of);
     public static final Parameter<NamedWays> LINKS = new Parameter<>("links", "", "look like n1-n2,n2-n3", NamedWays::of);
 
     public NamedWays {

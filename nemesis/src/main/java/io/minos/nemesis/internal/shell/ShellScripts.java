@@ -1,4 +1,4 @@
-package io.minos.nemesis.internal;
+package io.minos.nemesis.internal.shell;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,4 +1,4 @@
-package io.minos.nemesis.internal.disk;
+package io.minos.nemesis.internal;
 
 import io.minos.checker.internal.events.FaultFacts;
 import io.minos.checker.internal.events.FaultTrait;
@@ -7,7 +7,6 @@ import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.IoAction;
 import io.minos.nemesis.fault.IoActivity;
 import io.minos.nemesis.fault.Parameter;
-import io.minos.nemesis.internal.Parameters;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,7 +39,7 @@ public record IoPointSpec(List<String> calls, String file, int count, boolean af
     private static final Parameter<Duration> DOWN = new Parameter<>("down", "0s", "look like 200ms or 2s",
             given -> bounded("down", "0s", given));
 
-    static Parameter<?>[] parameters() {
+    public static Parameter<?>[] parameters() {
         return new Parameter<?>[] {CALL, FILE, COUNT, POSITION, ACTION, DELAY, DURING, KEEP, DOWN};
     }
 
@@ -122,7 +121,7 @@ public record IoPointSpec(List<String> calls, String file, int count, boolean af
     }
 
     /** Returns the kinds that this fault amounts to, with their traits. */
-    FaultFacts facts() {
+    public FaultFacts facts() {
         Set<FaultKind> kinds = new LinkedHashSet<>(switch (action) {
             case KILL -> List.of(FaultKind.KILL);
             case POWER_CUT, TORN_WRITE -> List.of(FaultKind.POWER_CUT);
@@ -141,13 +140,13 @@ public record IoPointSpec(List<String> calls, String file, int count, boolean af
     }
 
     /** @param share how much of a torn write reaches the disk */
-    IoRule rule(List<Path> directories, double share) {
+    public IoRule rule(List<Path> directories, double share) {
         return new IoRule(calls, directories, file, action == IoAction.RECORD ? 0 : count, after, delay,
                 action.effect(), share);
     }
 
     /** Returns the selected calls in words: {@code fdatasync on *.wal}. */
-    String selection() {
+    public String selection() {
         return (calls.equals(IoRule.CALLS) ? "any call" : String.join(" or ", calls)) + " on " + file;
     }
 }

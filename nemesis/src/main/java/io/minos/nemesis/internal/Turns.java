@@ -1,7 +1,6 @@
-package io.minos.nemesis.internal.network;
+package io.minos.nemesis.internal;
 
 import io.minos.nemesis.fault.Evidence;
-import io.minos.nemesis.internal.Attempts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;

@@ -1,9 +1,7 @@
-package io.minos.nemesis.internal.network;
+package io.minos.nemesis.internal;
 
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.fault.Evidence;
-import io.minos.nemesis.internal.Fault;
-import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.network.BypassWatch;
 import java.io.IOException;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package io.minos.nemesis.internal.disk;
+package io.minos.nemesis.internal;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
@@ -30,7 +30,7 @@ public final class LastingKeys {
         keys.addLast(key);
     }
 
-    synchronized List<String> newest() {
+    public synchronized List<String> newest() {
         return List.copyOf(keys);
     }
 }
