@@ -17,6 +17,7 @@
     <module>node/sim</module>
     <module>node/server</module>
     <module>node/mutants</module>
+    <module>reports/browser</module>
     <module>reports</module>
     <module>scenarios/store-api</module>
     <module>scenarios/stores</module>
@@ -61,6 +62,7 @@
       <dependency><groupId>io.minos</groupId><artifactId>node-mutants</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.minos</groupId><artifactId>nemesis</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.minos</groupId><artifactId>reports</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.minos</groupId><artifactId>reports-browser</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.minos</groupId><artifactId>store-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.minos</groupId><artifactId>scenarios-stores</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.minos</groupId><artifactId>scenarios-runner</artifactId><version>${project.version}</version></dependency>

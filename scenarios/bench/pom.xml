@@ -7,6 +7,7 @@
   <dependencies>
     <dependency><groupId>io.minos</groupId><artifactId>scenarios-stores</artifactId></dependency>
     <dependency><groupId>io.minos</groupId><artifactId>scenarios-sim</artifactId></dependency>
+    <dependency><groupId>io.minos</groupId><artifactId>reports-browser</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
   </dependencies>
 </project>
