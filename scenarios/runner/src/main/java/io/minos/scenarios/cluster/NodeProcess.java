@@ -1,8 +1,13 @@
 package io.minos.scenarios.cluster;
 
+import io.minos.checker.internal.profile.LineKind;
+import io.minos.checker.internal.profile.LogFormat;
+import io.minos.checker.internal.profile.OlderProfiles;
 import io.minos.nemesis.process.ProcessTable;
 import io.minos.scenarios.logs.LastError;
 import io.minos.scenarios.process.TiedProcess;
+import io.minos.scenarios.store.StoreProgram;
+import io.minos.scenarios.store.internal.ProgramProfile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -32,6 +37,7 @@ class NodeProcess {
     private long earlierLogBytes;
     private boolean endWanted;
     private boolean abandoned;
+    private Supplier<LogFormat> logs = () -> OlderProfiles.of("").logs();
 
     /** With the same command each time. */
     NodeProcess(String node, List<String> command, Set<String> unset, Path log, BiConsumer<Integer, Boolean> onExit) {
@@ -49,6 +55,12 @@ class NodeProcess {
         this.unset = Set.copyOf(unset);
         this.log = log;
         this.onExit = onExit;
+    }
+
+    /** Makes it read its log by this store's profile. */
+    synchronized NodeProcess loggingAs(StoreProgram program) {
+        logs = () -> ProgramProfile.of(program.profile()).judging(program.name()).logs();
+        return this;
     }
 
     /** Starts it unless it runs. */
@@ -161,7 +173,8 @@ class NodeProcess {
 
     /** Returns the line at the end of the last process's log that says best what went wrong. */
     synchronized String lastError() {
-        return LastError.of(log, Math.max(earlierLogBytes, log.toFile().length() - LAST_LOG_BYTES));
+        return LastError.of(log, Math.max(earlierLogBytes, log.toFile().length() - LAST_LOG_BYTES),
+                line -> logs.get().is(LineKind.EXIT_NOTICE, line));
     }
 
     /** Why it does not serve, as far as its end and its log tell, on one line. */

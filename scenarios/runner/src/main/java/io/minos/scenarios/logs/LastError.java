@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -47,6 +48,11 @@ public final class LastError {
 
     /** As {@link #of(Path)}, for a process that began to write when the log had this many bytes. */
     public static String of(Path log, long fromByte) {
+        return of(log, fromByte, line -> OlderProfiles.of("").logs().is(LineKind.EXIT_NOTICE, line));
+    }
+
+    /** @param isExitNotice whether a line only says that the process exits because of an earlier error */
+    public static String of(Path log, long fromByte, Predicate<String> isExitNotice) {
         Deque<String> tail = new ArrayDeque<>();
         try (Stream<String> lines = LogLines.of(log, fromByte)) {
             lines.forEach(line -> {
@@ -58,8 +64,7 @@ public final class LastError {
         } catch (UncheckedIOException e) {
             return "nothing readable (" + e.getCause() + ")";
         }
-        List<Said> said = new ArrayList<>(tail.stream().filter(line -> !FRAME.matcher(line).find()
-                        && !OlderProfiles.of("").logs().is(LineKind.EXIT_NOTICE, line))
+        List<Said> said = new ArrayList<>(tail.stream().filter(line -> !FRAME.matcher(line).find() && !isExitNotice.test(line))
                 .map(LastError::weigh).toList());
         Collections.reverse(said);
         return first(said, Weight.GRAVE, first(said.subList(0, Math.min(said.size(), COMPLAINTS_MAX)), Weight.COMPLAINS, first(said, Weight.TELLS, "nothing")));
