@@ -2,7 +2,6 @@ package io.minos.scenarios.generator;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.workload.OperationGenerator;
-import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
@@ -16,17 +15,6 @@ public interface Generator {
     record Step(Operation operation, Generator next) {
         public Step(Action action, Generator next) {
             this(Operation.of(action), next);
-        }
-    }
-
-    /** A workload that builds its requests with the client's types, and so has such a generator. */
-    interface Source extends WorkloadDefinition {
-        /** Returns the generator for a store that supports these operations. */
-        Generator clientGenerator(Predicate<String> supports);
-
-        @Override
-        default OperationGenerator generator(Predicate<String> supports) {
-            throw new IllegalStateException(kind() + " has a generator of the client's operations");
         }
     }
 

@@ -5,7 +5,6 @@ import io.minos.checker.internal.lease.LeaseWorkload;
 import io.minos.checker.internal.lease.LockWorkload;
 import io.minos.checker.internal.txn.TxnWorkload;
 import io.minos.checker.internal.watch.WatchWorkload;
-import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.internal.workload.bank.BankWorkload;
 import io.minos.checker.internal.workload.counter.CounterWorkload;
 import io.minos.checker.internal.workload.listappend.ListAppendWorkload;
@@ -16,6 +15,7 @@ import io.minos.checker.internal.workload.register.SessionsWorkload;
 import io.minos.checker.internal.workload.set.SetWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.scenarios.generator.Generator;
+import io.minos.scenarios.internal.etcd.WireWorkload;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
@@ -27,7 +27,7 @@ import java.util.function.Predicate;
 public sealed interface Workload {
     /** Returns the workload for a scenario. */
     static Workload of(WorkloadDefinition definition) {
-        return ReleasedWorkloads.recordOf(definition).orElseGet(() -> new Defined(definition));
+        return ReleasedWorkloads.recordOf(definition).orElseGet(() -> new DefinedWorkload(definition));
     }
 
     /** Returns its definition, which is a record of its parameters. */
@@ -36,7 +36,7 @@ public sealed interface Workload {
     }
 
     default String kind() {
-        return this instanceof Defined ? definition().kind() : ReleasedWorkloads.kindOf(this);
+        return this instanceof DefinedWorkload ? definition().kind() : ReleasedWorkloads.kindOf(this);
     }
 
     default List<String> asks() {
@@ -74,19 +74,12 @@ public sealed interface Workload {
 
         /** Returns the generator for a store that supports these operations. */
         default Generator generator(Predicate<String> supports) {
-            return definition() instanceof Generator.Source source ? source.clientGenerator(supports)
+            return definition() instanceof WireWorkload wire ? wire.clientGenerator(supports)
                     : Generator.of(definition().generator(supports));
         }
 
         default Duration leases() {
             return definition().leases();
-        }
-    }
-
-    /** Any workload that has no record here. */
-    record Defined(WorkloadDefinition definition) implements Operating {
-        public Defined {
-            WorkloadBounds.positive("share", definition.share());
         }
     }
 

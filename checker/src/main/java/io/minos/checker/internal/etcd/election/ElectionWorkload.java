@@ -2,18 +2,14 @@ package io.minos.checker.internal.etcd.election;
 
 import io.minos.checker.history.ElectionAction;
 import io.minos.checker.history.F;
-import io.minos.checker.internal.etcd.EtcdWorkload;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.workload.OperationGenerator;
 import io.minos.checker.workload.RequiredGuarantee;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /** One election of etcd's election service. Each candidate that waits occupies a client. */
-public record ElectionWorkload(int share, int candidates, int ttlSeconds) implements EtcdWorkload {
+public record ElectionWorkload(int share, int candidates, int ttlSeconds) implements ServiceWorkload {
     public ElectionWorkload {
         WorkloadBounds.positive("share", share);
         WorkloadBounds.positive("candidates", candidates);
@@ -41,24 +37,9 @@ public record ElectionWorkload(int share, int candidates, int ttlSeconds) implem
     }
 
     @Override
-    public Optional<String> service() {
-        return Optional.of(prefix() + kind());
-    }
-
-    @Override
     public List<OwnCheck> checks() {
         return List.of(
                 new OwnCheck(ElectionCheck.ofElections(), ElectionAction.CAMPAIGN, RequiredGuarantee.LINEARIZABLE));
-    }
-
-    @Override
-    public Set<Trait> traits() {
-        return Set.of(Trait.NEEDS_MANY_OPERATIONS, Trait.NOT_SIMULATED);
-    }
-
-    @Override
-    public Duration leases() {
-        return Duration.ofSeconds(ttlSeconds);
     }
 
     @Override

@@ -2,18 +2,14 @@ package io.minos.checker.internal.etcd.election;
 
 import io.minos.checker.history.ElectionAction;
 import io.minos.checker.history.F;
-import io.minos.checker.internal.etcd.EtcdWorkload;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.workload.OperationGenerator;
 import io.minos.checker.workload.RequiredGuarantee;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /** One lock of etcd's lock service. Each contender that waits occupies a client. */
-public record LockServiceWorkload(int share, int contenders, int ttlSeconds) implements EtcdWorkload {
+public record LockServiceWorkload(int share, int contenders, int ttlSeconds) implements ServiceWorkload {
     public LockServiceWorkload {
         WorkloadBounds.positive("share", share);
         WorkloadBounds.positive("contenders", contenders);
@@ -41,23 +37,8 @@ public record LockServiceWorkload(int share, int contenders, int ttlSeconds) imp
     }
 
     @Override
-    public Optional<String> service() {
-        return Optional.of(prefix() + kind());
-    }
-
-    @Override
     public List<OwnCheck> checks() {
         return List.of(new OwnCheck(ElectionCheck.ofLocks(), ElectionAction.LOCK, RequiredGuarantee.LINEARIZABLE));
-    }
-
-    @Override
-    public Set<Trait> traits() {
-        return Set.of(Trait.NEEDS_MANY_OPERATIONS, Trait.NOT_SIMULATED);
-    }
-
-    @Override
-    public Duration leases() {
-        return Duration.ofSeconds(ttlSeconds);
     }
 
     @Override

@@ -1,10 +1,10 @@
 package io.minos.scenarios.internal.etcd.api;
 
 import io.minos.checker.history.ApiCall;
-import io.minos.checker.internal.etcd.EtcdWorkload;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.scenarios.generator.Generator;
+import io.minos.scenarios.internal.etcd.WireWorkload;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -17,7 +17,7 @@ import java.util.function.Predicate;
  * @param putAndDelete whether a transaction may put and delete one key in a way that etcd fails to refuse
  */
 public record ApiWorkload(int share, int keys, boolean largeValues, boolean revisionsInWrites, boolean putAndDelete)
-        implements EtcdWorkload, Generator.Source {
+        implements WireWorkload {
     public ApiWorkload {
         WorkloadBounds.positive("share", share);
         WorkloadBounds.txnKeys("keys", keys, 1);

@@ -2,9 +2,9 @@ package io.minos.scenarios.internal.etcd.api;
 
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.AuthCall;
-import io.minos.checker.internal.etcd.EtcdWorkload;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.scenarios.generator.Generator;
+import io.minos.scenarios.internal.etcd.WireWorkload;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param rangesInWrites whether a transaction that writes may also have ranges at its top level
  */
 public record AuthWorkload(int share, int users, int roles, int keys, int changePercent, boolean rangesInWrites)
-        implements EtcdWorkload, Generator.Source {
+        implements WireWorkload {
     public AuthWorkload {
         WorkloadBounds.positive("share", share);
         WorkloadBounds.positive("users", users);

@@ -2,11 +2,11 @@ package io.minos.scenarios.internal.etcd.kubernetes;
 
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.F;
-import io.minos.checker.internal.etcd.EtcdWorkload;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.client.operation.KubernetesRequests;
 import io.minos.scenarios.generator.Generator;
+import io.minos.scenarios.internal.etcd.WireWorkload;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -18,7 +18,7 @@ import java.util.function.Predicate;
  * @param operationsPerCompaction of this workload, between two compactions; 0: it does not compact
  */
 public record KubernetesWorkload(int share, int objects, int informers, int operationsPerCompaction)
-        implements EtcdWorkload, Generator.Source {
+        implements WireWorkload {
     public KubernetesWorkload {
         WorkloadBounds.positive("share", share);
         WorkloadBounds.within("objects", objects, 1, 1_000);

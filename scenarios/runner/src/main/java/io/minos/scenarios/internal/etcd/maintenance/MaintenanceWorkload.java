@@ -2,10 +2,10 @@ package io.minos.scenarios.internal.etcd.maintenance;
 
 import io.minos.checker.history.F;
 import io.minos.checker.history.MaintenanceAction;
-import io.minos.checker.internal.etcd.EtcdWorkload;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.scenarios.generator.Generator;
+import io.minos.scenarios.internal.etcd.WireWorkload;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param updateLearners whether that learner's URL is changed too
  */
 public record MaintenanceWorkload(int share, boolean changeMembers, boolean updateLearners)
-        implements EtcdWorkload, Generator.Source {
+        implements WireWorkload {
     public MaintenanceWorkload {
         WorkloadBounds.positive("share", share);
     }

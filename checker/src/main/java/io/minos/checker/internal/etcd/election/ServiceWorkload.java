@@ -1,0 +1,26 @@
+package io.minos.checker.internal.etcd.election;
+
+import io.minos.checker.internal.etcd.EtcdWorkload;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+
+/** A workload whose candidates wait in line at a service of etcd, each with a lease and a client of its own. */
+interface ServiceWorkload extends EtcdWorkload {
+    int ttlSeconds();
+
+    @Override
+    default Optional<String> service() {
+        return Optional.of(prefix() + kind());
+    }
+
+    @Override
+    default Set<Trait> traits() {
+        return Set.of(Trait.NEEDS_MANY_OPERATIONS, Trait.NOT_SIMULATED);
+    }
+
+    @Override
+    default Duration leases() {
+        return Duration.ofSeconds(ttlSeconds());
+    }
+}

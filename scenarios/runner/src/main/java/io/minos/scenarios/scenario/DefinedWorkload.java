@@ -1,0 +1,11 @@
+package io.minos.scenarios.scenario;
+
+import io.minos.checker.internal.workload.WorkloadBounds;
+import io.minos.checker.workload.WorkloadDefinition;
+
+/** Any workload for which {@link Workload} has no record. */
+record DefinedWorkload(WorkloadDefinition definition) implements Workload.Operating {
+    DefinedWorkload {
+        WorkloadBounds.positive("share", definition.share());
+    }
+}
