@@ -1,6 +1,5 @@
 package io.minos.scenarios.internal.run;
 
-import io.minos.checker.verdict.Judgement;
 import io.minos.scenarios.internal.console.Interruption;
 import io.minos.scenarios.internal.console.PlainText;
 import io.minos.scenarios.scenario.YamlText;
@@ -43,7 +42,9 @@ public final class CampaignRuns {
     public static int perform(Suite suite, Shard shard, Path directory, Optional<Duration> timeLimit, Function<SuiteRun, RunSeries.Part> planned, PrintWriter terminal) {
         try (var campaign = CampaignDirectory.open(directory, suite.campaign(shard))) {
             Set<String> names = campaign.left();
-            List<Recorded> left = suite.runs().stream().filter(run -> names.contains(run.name())).map(run -> new Recorded(run.name(), planned.apply(run), campaign)).toList();
+            List<RunSeries.Renamed> left = suite.runs().stream().filter(run -> names.contains(run.name()))
+                    .map(run -> new RunSeries.Renamed(run.name(), planned.apply(run), () -> campaign.end(run.name())))
+                    .toList();
             terminal.println(campaign.campaign().sentence());
             try (var interruption = new Interruption(terminal, () -> "the same command resumes where it stopped: " + campaign.campaign().sentence())) {
                 new RunSeries(left, campaign::begin, timeLimit, terminal).perform();
@@ -58,22 +59,5 @@ public final class CampaignRuns {
         terminal.println(campaign.ending().name() + ": " + campaign.sentence());
         terminal.println("summary " + directory.resolve("summary.md"));
         return campaign.ending().exitCode();
-    }
-
-    /** A run whose end the campaign takes down, however it ends. */
-    private record Recorded(String name, RunSeries.Part run, CampaignDirectory campaign) implements RunSeries.Part {
-        @Override
-        public Duration length() {
-            return run.length();
-        }
-
-        @Override
-        public Judgement perform(Path directory, PrintWriter terminal) {
-            try {
-                return run.perform(directory, terminal);
-            } finally {
-                campaign.end(name);
-            }
-        }
     }
 }

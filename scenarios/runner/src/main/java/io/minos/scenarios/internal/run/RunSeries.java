@@ -7,6 +7,8 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.internal.console.ExitCodes;
 import io.minos.scenarios.internal.console.FailureLog;
 import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.SeedRange;
+import io.minos.scenarios.suite.Suite;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +24,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** Several runs, one after the other, with one verdict at the end. One that fails does not keep the others from running. */
@@ -35,6 +38,23 @@ public final class RunSeries {
 
         /** @param directory new, and this run's own */
         Judgement perform(Path directory, PrintWriter terminal);
+    }
+
+    /** A run under another name, after which something is done however it ends. */
+    public record Renamed(String name, Part run, Runnable afterwards) implements Part {
+        @Override
+        public Duration length() {
+            return run.length();
+        }
+
+        @Override
+        public Judgement perform(Path directory, PrintWriter terminal) {
+            try {
+                return run.perform(directory, terminal);
+            } finally {
+                afterwards.run();
+            }
+        }
     }
 
     /**
@@ -91,6 +111,14 @@ public final class RunSeries {
         }
         Path parent = out != null ? out : Path.of("runs", stamp());
         return new RunSeries(runs, name -> Destination.fresh(parent, name), budget, terminal).failFast(failFast).perform().conclude().exitCode();
+    }
+
+    /** @throws ScenarioException if they are too many for a series */
+    public static List<Long> seeds(SeedRange range) {
+        if (range.exceeds(Suite.RUNS_MAX)) {
+            throw new ScenarioException("--seeds " + range + " are more than " + Suite.RUNS_MAX + " runs");
+        }
+        return LongStream.rangeClosed(range.first(), range.last()).boxed().toList();
     }
 
     /** @param out null: a new directory in {@code runs}, called after the time and the run */

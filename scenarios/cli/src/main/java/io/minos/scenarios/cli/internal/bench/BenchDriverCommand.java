@@ -1,22 +1,18 @@
 package io.minos.scenarios.cli.internal.bench;
 
 import io.minos.scenarios.bench.grpc.DriverBench;
-import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.cli.internal.DriverCompilation;
 import io.minos.scenarios.cli.internal.Subcommand;
-import io.minos.scenarios.files.FileTrees;
-import io.minos.scenarios.internal.run.Destination;
+import io.minos.scenarios.internal.run.RunRequest;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Rate;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
-import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -74,26 +70,14 @@ final class BenchDriverCommand extends Subcommand {
         }
         Duration eachRound = Overrides.duration(round);
         Duration eachWarmUp = Overrides.duration(warmUp);
-        Scenario scenario = scenario();
+        Scenario scenario = new RunRequest(ENVIRONMENT).nodes(nodes).rate(Rate.MAX).concurrency(clients)
+                .workloads(workloads).scenario("smoke");
         PrintWriter terminal = terminal();
-        StoreProgram program = BenchCommand.binaries(List.of(store), terminal).get(store);
+        StoreProgram program = StoreBenchCommand.binaries(List.of(store), terminal).get(store);
         DriverCompilation.limit();
-        Path directory = Destination.temporary(out);
-        try {
-            new DriverBench(program, scenario, rounds, eachRound, eachWarmUp, directory, seed).run(terminal::println);
-        } finally {
-            FileTrees.delete(directory);
+        try (var scratch = new ScratchDirectory(out)) {
+            new DriverBench(program, scenario, rounds, eachRound, eachWarmUp, scratch.path, seed).run(terminal::println);
         }
         return 0;
-    }
-
-    private Scenario scenario() {
-        Scenario smoke = Catalogue.find("smoke", new Overrides(Optional.empty(), Optional.of(nodes), Optional.empty(),
-                Optional.of(Rate.MAX), Optional.of(clients)));
-        try {
-            return workloads.isEmpty() ? smoke : smoke.with(ScenarioFile.workloads("--workload", workloads));
-        } catch (IllegalArgumentException e) {
-            throw new ScenarioException("--workload: " + e.getMessage());
-        }
     }
 }

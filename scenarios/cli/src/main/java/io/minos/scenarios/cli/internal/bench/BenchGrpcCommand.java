@@ -3,9 +3,6 @@ package io.minos.scenarios.cli.internal.bench;
 import io.minos.scenarios.bench.grpc.GrpcBench;
 import io.minos.scenarios.bench.grpc.Plan;
 import io.minos.scenarios.bench.grpc.Work;
-import io.minos.scenarios.cli.internal.Subcommand;
-import io.minos.scenarios.files.FileTrees;
-import io.minos.scenarios.internal.run.Destination;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.StoreProgram;
@@ -16,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 @Command(name = "grpc",
         description = {
@@ -25,16 +21,7 @@ import picocli.CommandLine.Parameters;
                     + "to its watch event. The stores take turns in alternating rounds."
         },
         footer = {"  minos bench grpc --quick", "  minos bench grpc --nodes 3 --clients 64 --time-limit 1m", "  minos bench grpc node etcd --tls --auth"})
-final class BenchGrpcCommand extends Subcommand {
-    @Parameters(arity = "0..*", defaultValue = "node etcd", split = " ", paramLabel = "STORE",
-            description = "Stores to measure: node (the reference node), etcd (from the PATH) or etcd:PATH "
-                    + "(default: ${DEFAULT-VALUE}).")
-    private List<String> stores;
-
-    @Option(names = "--nodes", split = ",", defaultValue = "1,3", paramLabel = "N",
-            description = "Cluster sizes to measure (default: ${DEFAULT-VALUE}).")
-    private List<Integer> nodes;
-
+final class BenchGrpcCommand extends StoreBenchCommand {
     @Option(names = "--work", split = ",", defaultValue = "put,range,serial", paramLabel = "WORK",
             description = "Requests to measure: put, range (linearizable) or serial (serializable range) "
                     + "(default: ${DEFAULT-VALUE}).")
@@ -79,15 +66,6 @@ final class BenchGrpcCommand extends Subcommand {
     @Option(names = "--auth", description = "Enable authentication; the clients send a token.")
     private boolean auth;
 
-    @Option(names = "--out", defaultValue = "runs", paramLabel = "DIR",
-            description = "Directory for the nodes' temporary data; put it on the disk you want to measure "
-                    + "(default: ${DEFAULT-VALUE}).")
-    private Path out;
-
-    @Option(names = "--seed", defaultValue = "1", paramLabel = "N",
-            description = "Random seed for the keys (default: ${DEFAULT-VALUE}).")
-    private long seed;
-
     @Override
     public Integer call() throws Exception {
         if (rounds < 1 || connections < 1 || nodes.stream().anyMatch(n -> n < 1) || clients.stream().anyMatch(n -> n < 1)) {
@@ -97,13 +75,10 @@ final class BenchGrpcCommand extends Subcommand {
             throw new ScenarioException("--watch-rate must be 0 to 100000");
         }
         PrintWriter terminal = terminal();
-        Map<String, StoreProgram> binaries = BenchCommand.binaries(stores, terminal);
+        Map<String, StoreProgram> binaries = binaries(stores, terminal);
         plan(out).round(binaries.size()); // is there time enough, before anything is made
-        Path directory = Destination.temporary(out);
-        try {
-            new GrpcBench(plan(directory), binaries, terminal::println).run();
-        } finally {
-            FileTrees.delete(directory);
+        try (var scratch = new ScratchDirectory(out)) {
+            new GrpcBench(plan(scratch.path), binaries, terminal::println).run();
         }
         return 0;
     }

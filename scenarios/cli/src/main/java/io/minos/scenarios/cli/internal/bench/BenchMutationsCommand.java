@@ -7,7 +7,6 @@ import io.minos.scenarios.bench.mutation.MutationBench;
 import io.minos.scenarios.bench.mutation.TrueHistory;
 import io.minos.scenarios.bench.mutation.TrueRuns;
 import io.minos.scenarios.cli.internal.Subcommand;
-import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.internal.console.ExitCodes;
 import io.minos.scenarios.internal.console.FailureLog;
 import io.minos.scenarios.internal.console.PlainText;
@@ -90,17 +89,14 @@ final class BenchMutationsCommand extends Subcommand {
     }
 
     private void record(MutationBench bench) throws IOException {
-        Path directory = Destination.temporary(out);
-        try {
+        try (var scratch = new ScratchDirectory(out)) {
             int number = 0;
             String target = etcd.map(path -> "etcd:" + path).orElse("etcd");
-            for (var planned : TrueRuns.planned(ENVIRONMENT, target, directory).entrySet()) {
-                Path run = directory.resolve("run-" + number++);
+            for (var planned : TrueRuns.planned(ENVIRONMENT, target, scratch.path).entrySet()) {
+                Path run = scratch.path.resolve("run-" + number++);
                 problem(planned.getValue(), run).ifPresentOrElse(why -> bench.leaveOut(planned.getKey(), why),
                         () -> bench.add(TrueHistory.recorded(planned.getKey(), run)));
             }
-        } finally {
-            FileTrees.delete(directory);
         }
     }
 

@@ -3,8 +3,6 @@ package io.minos.scenarios.cli.internal.bench;
 import io.minos.reports.browser.Chromium;
 import io.minos.scenarios.bench.TimelineBench;
 import io.minos.scenarios.cli.internal.Subcommand;
-import io.minos.scenarios.files.FileTrees;
-import io.minos.scenarios.internal.run.Destination;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -40,12 +38,9 @@ final class BenchTimelineCommand extends Subcommand {
         if (Chromium.program().isEmpty()) {
             throw new ScenarioException("bench timeline needs chromium or google-chrome on the PATH: install one");
         }
-        Path directory = Destination.temporary(out);
-        try {
-            new TimelineBench(directory, terminal()::println).run(operations, rounds, seed);
+        try (var scratch = new ScratchDirectory(out)) {
+            new TimelineBench(scratch.path, terminal()::println).run(operations, rounds, seed);
             return 0;
-        } finally {
-            FileTrees.delete(directory);
         }
     }
 }

@@ -2,9 +2,7 @@ package io.minos.scenarios.cli.internal.bench;
 
 import io.minos.scenarios.bench.WitnessBench;
 import io.minos.scenarios.cli.internal.Subcommand;
-import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.internal.console.ExitCodes;
-import io.minos.scenarios.internal.run.Destination;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -38,12 +36,9 @@ final class BenchWitnessCommand extends Subcommand {
     @Override
     public Integer call() throws IOException {
         if (unknown < 0 || operations.stream().anyMatch(count -> count < 1)) throw new ScenarioException("--operations must be positive, and --unknown not negative");
-        Path directory = Destination.temporary(out);
-        try {
-            boolean right = new WitnessBench(directory, unknown, seed, terminal()::println).run(operations);
+        try (var scratch = new ScratchDirectory(out)) {
+            boolean right = new WitnessBench(scratch.path, unknown, seed, terminal()::println).run(operations);
             return right ? 0 : ExitCodes.HARNESS_FAILED;
-        } finally {
-            FileTrees.delete(directory);
         }
     }
 }

@@ -103,7 +103,7 @@ public final class CompareCommand extends Subcommand {
         if (targets.size() != RunsInTurn.SIDES.size()) {
             throw new ScenarioException("--targets takes two, such as etcd:OLD,etcd:NEW");
         }
-        List<RunsInTurn.Part> runs = new RunsInTurn(targets, names, SeedRange.parse(seeds), timeLimit).planned(ENVIRONMENT);
+        List<RunSeries.Part> runs = new RunsInTurn(targets, names, SeedRange.parse(seeds), timeLimit).planned(ENVIRONMENT);
         Path directory = RunSeries.directory("compare", out);
         List<Path> sides = RunsInTurn.SIDES.stream().map(directory::resolve).toList();
         RunSeries series = new RunSeries(runs, name -> Destination.fresh(directory.resolve(name).getParent(), Path.of(name).getFileName().toString()), Optional.empty(), terminal()).perform();

@@ -1,8 +1,7 @@
 package io.minos.scenarios.cli.internal.run;
 
-import io.minos.scenarios.cli.internal.Subcommand;
+import io.minos.scenarios.cli.internal.StoreCommand;
 import io.minos.scenarios.internal.run.CampaignRuns;
-import io.minos.scenarios.internal.run.ClassPath;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.suite.Shard;
 import io.minos.scenarios.suite.Suite;
@@ -27,7 +26,7 @@ import picocli.CommandLine.Parameters;
             "Exit codes: 0 valid, 1 invalid, 2 unknown or incomplete, 254 usage error,",
             "  255 harness error."
         })
-public final class CampaignCommand extends Subcommand {
+public final class CampaignCommand extends StoreCommand {
     @Parameters(index = "0", paramLabel = "SUITE",
             description = "YAML file that lists the scenarios, targets and seeds.")
     private Path suite;
@@ -47,17 +46,12 @@ public final class CampaignCommand extends Subcommand {
                     + "it is not started (default: no limit).")
     private @Nullable String timeLimit;
 
-    @Option(names = "--classpath", paramLabel = "JAR[:JAR...]", description = "JARs that provide custom stores.")
-    private String classpath = "";
-
     @Override
-    public Integer call() throws Exception {
-        try (var stores = new ClassPath(classpath)) {
-            Suite read = SuiteFile.read(suite);
-            Shard part = shard == null ? Shard.WHOLE : Shard.parse(shard, System.getenv());
-            return CampaignRuns.perform(read, part, CampaignRuns.directory(out, part),
-                    Optional.ofNullable(timeLimit).map(Overrides::duration),
-                    CampaignRuns.planner(ENVIRONMENT, classpath), terminal());
-        }
+    protected int perform() throws Exception {
+        Suite read = SuiteFile.read(suite);
+        Shard part = shard == null ? Shard.WHOLE : Shard.parse(shard, System.getenv());
+        return CampaignRuns.perform(read, part, CampaignRuns.directory(out, part),
+                Optional.ofNullable(timeLimit).map(Overrides::duration),
+                CampaignRuns.planner(ENVIRONMENT, classpath), terminal());
     }
 }

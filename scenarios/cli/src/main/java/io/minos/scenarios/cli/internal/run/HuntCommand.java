@@ -1,11 +1,10 @@
 package io.minos.scenarios.cli.internal.run;
 
 import io.minos.reports.RunFacts;
-import io.minos.scenarios.cli.internal.Subcommand;
+import io.minos.scenarios.cli.internal.StoreCommand;
 import io.minos.scenarios.hunt.Hunt;
 import io.minos.scenarios.hunt.HuntLimits;
 import io.minos.scenarios.internal.run.CampaignRuns;
-import io.minos.scenarios.internal.run.ClassPath;
 import io.minos.scenarios.internal.run.DrawnRuns;
 import io.minos.scenarios.internal.run.RunRequest;
 import io.minos.scenarios.internal.run.RunSeries;
@@ -36,7 +35,7 @@ import picocli.CommandLine.Parameters;
             "Exit codes: 0 no violation found, 1 violation found, 2 too few conclusive runs,",
             "  254 usage error, 255 harness error."
         })
-public final class HuntCommand extends Subcommand {
+public final class HuntCommand extends StoreCommand {
     @Parameters(arity = "0..1", paramLabel = "FILE",
             description = "Scenario file that describes the store. Generated scenarios keep its cluster, guarantees "
                     + "and limits.")
@@ -85,9 +84,6 @@ public final class HuntCommand extends Subcommand {
             description = "Where to run the nodes, as for 'minos run' (default: from FILE, otherwise this machine).")
     private @Nullable String hosts;
 
-    @Option(names = "--classpath", paramLabel = "JAR[:JAR...]", description = "JARs that provide custom stores.")
-    private String classpath = "";
-
     @Option(names = "--dry-run", description = "Print the scenario generated from the first seed, without running it.")
     private boolean dryRun;
 
@@ -95,28 +91,26 @@ public final class HuntCommand extends Subcommand {
     private @Nullable String attach;
 
     @Override
-    public Integer call() throws Exception {
+    protected int perform() throws Exception {
         if (attach != null) {
             throw new ScenarioException(DrawnRuns.NO_EXISTING_CLUSTER);
         }
         HuntLimits limits = DrawnRuns.limits(ENVIRONMENT, seed, Optional.ofNullable(timeLimit).map(Overrides::duration),
                 runs, Overrides.durationOrZero(shrink), failFast);
         Shard part = shard == null ? Shard.WHOLE : Shard.parse(shard, System.getenv());
-        try (var stores = new ClassPath(classpath)) {
-            var drawn = new DrawnRuns(ENVIRONMENT, DrawnRuns.subject(ENVIRONMENT, Optional.ofNullable(file), targets,
-                    Optional.ofNullable(hosts).map(text -> Hosts.parse("--hosts", text)), avoidKnownBugs),
-                    targets.stream().skip(1).toList(), classpath, failFast);
-            if (dryRun) {
-                Optional.ofNullable(out).ifPresent(given -> drawn.useIoPoints(CampaignRuns.directory(given, part)));
-                long first = Hunt.seeds(seed != null ? seed : RunRequest.freshSeed(), part).findFirst().orElseThrow();
-                terminal().println(drawn.draw(first).text().stripTrailing());
-                return 0;
-            }
-            Path given = out != null ? out : RunSeries.directory("hunt", null);
-            String resumption = (out != null ? "" : "with --out " + RunFacts.quoted(given.toString()) + ", ")
-                    + "the same command resumes where it stopped";
-            return drawn.hunt(CampaignRuns.directory(given, part), part,
-                    seed == null ? OptionalLong.empty() : OptionalLong.of(seed), limits, resumption, terminal());
+        var drawn = new DrawnRuns(ENVIRONMENT, DrawnRuns.subject(ENVIRONMENT, Optional.ofNullable(file), targets,
+                Optional.ofNullable(hosts).map(text -> Hosts.parse("--hosts", text)), avoidKnownBugs),
+                targets.stream().skip(1).toList(), classpath, failFast);
+        if (dryRun) {
+            Optional.ofNullable(out).ifPresent(given -> drawn.useIoPoints(CampaignRuns.directory(given, part)));
+            long first = Hunt.seeds(seed != null ? seed : RunRequest.freshSeed(), part).findFirst().orElseThrow();
+            terminal().println(drawn.draw(first).text().stripTrailing());
+            return 0;
         }
+        Path given = out != null ? out : RunSeries.directory("hunt", null);
+        String resumption = (out != null ? "" : "with --out " + RunFacts.quoted(given.toString()) + ", ")
+                + "the same command resumes where it stopped";
+        return drawn.hunt(CampaignRuns.directory(given, part), part,
+                seed == null ? OptionalLong.empty() : OptionalLong.of(seed), limits, resumption, terminal());
     }
 }

@@ -2,12 +2,11 @@ package io.minos.scenarios.cli.internal.run;
 
 import io.minos.scenarios.cli.internal.CheckTimeOption;
 import io.minos.scenarios.cli.internal.RateConverter;
-import io.minos.scenarios.cli.internal.Subcommand;
+import io.minos.scenarios.cli.internal.StoreCommand;
 import io.minos.scenarios.cli.internal.maelstrom.MaelstromCommand;
 import io.minos.scenarios.internal.console.RunLine;
 import io.minos.scenarios.internal.console.TimeLine;
 import io.minos.scenarios.internal.run.AttachedRun;
-import io.minos.scenarios.internal.run.ClassPath;
 import io.minos.scenarios.internal.run.RunPlanner;
 import io.minos.scenarios.internal.run.RunRequest;
 import io.minos.scenarios.internal.run.RunSeries;
@@ -19,7 +18,6 @@ import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.SeedRange;
 import io.minos.scenarios.scenario.Workload;
-import io.minos.scenarios.suite.Suite;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Path;
@@ -28,7 +26,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -50,7 +47,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Exit codes: 0 valid, 1 invalid, 2 unknown, 254 usage error, 255 harness error."
         })
-public final class RunCommand extends Subcommand {
+public final class RunCommand extends StoreCommand {
     @Parameters(arity = "0..*", defaultValue = "default", paramLabel = "SCENARIO",
             description = "Built-in scenarios (see 'minos scenarios') or YAML files (default: ${DEFAULT-VALUE}).")
     private List<String> scenarios;
@@ -76,9 +73,6 @@ public final class RunCommand extends Subcommand {
             description = "Store to test (default: from the scenario, otherwise reference). " + TARGETS_HELP
                     + " Use maelstrom:FILE if that file describes a Maelstrom program.")
     private @Nullable String target;
-
-    @Option(names = "--classpath", paramLabel = "JAR[:JAR...]", description = "JARs that provide custom stores.")
-    private String classpath = "";
 
     @Option(names = "--upgrade-to", paramLabel = "TARGET", split = ",",
             description = "Perform a rolling upgrade to this target during the load and its faults. Several "
@@ -162,13 +156,7 @@ public final class RunCommand extends Subcommand {
     private CheckTimeOption checkTime;
 
     @Override
-    public Integer call() throws Exception {
-        try (var stores = new ClassPath(classpath)) {
-            return run();
-        }
-    }
-
-    private int run() {
+    protected int perform() {
         if (target != null && target.startsWith(Scenario.Cluster.MAELSTROM)
                 && Workloads.names().containsAll(scenarios)) {
             return maelstrom(target.substring(Scenario.Cluster.MAELSTROM.length()));
@@ -227,18 +215,11 @@ public final class RunCommand extends Subcommand {
         }
         List<RunSeries.Part> runs = new ArrayList<>();
         for (String name : scenarios) {
-            List<Long> all = seeds != null ? range(seeds) : List.of(seed != null ? seed : request.defaultSeed(name));
+            List<Long> all = seeds != null ? RunSeries.seeds(SeedRange.parse(seeds))
+                    : List.of(seed != null ? seed : request.defaultSeed(name));
             RunPlanner.RunFactory run = request.plan(name, terminal()::println).run();
             all.forEach(used -> runs.add(run.with(used, request.command(name, used))));
         }
         return runs;
-    }
-
-    private static List<Long> range(String text) {
-        SeedRange range = SeedRange.parse(text);
-        if (range.exceeds(Suite.RUNS_MAX)) {
-            throw new ScenarioException("--seeds " + text + " are more than " + Suite.RUNS_MAX + " runs");
-        }
-        return LongStream.rangeClosed(range.first(), range.last()).boxed().toList();
     }
 }

@@ -8,11 +8,10 @@ import io.minos.checker.verdict.Violations;
 import io.minos.reports.RunFacts;
 import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.catalogue.Catalogue;
-import io.minos.scenarios.cli.internal.Subcommand;
+import io.minos.scenarios.cli.internal.StoreCommand;
 import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.internal.console.Interruption;
 import io.minos.scenarios.internal.console.PlainText;
-import io.minos.scenarios.internal.run.ClassPath;
 import io.minos.scenarios.internal.run.PlantedBugOfRun;
 import io.minos.scenarios.internal.run.RunSeries;
 import io.minos.scenarios.internal.run.ShrinkRuns;
@@ -55,7 +54,7 @@ import picocli.CommandLine.Parameters;
             "Exit codes: 1 the violation was reproduced, 2 it was not, 254 usage error,",
             "  255 harness error."
         })
-public final class ShrinkRunCommand extends Subcommand {
+public final class ShrinkRunCommand extends StoreCommand {
     @Parameters(index = "0", paramLabel = "RUN", description = "Directory of an INVALID run.")
     private Path run;
 
@@ -78,13 +77,10 @@ public final class ShrinkRunCommand extends Subcommand {
             description = "New or empty directory for the result (default: runs/<time>-shrink-<scenario>).")
     private @Nullable Path out;
 
-    @Option(names = "--classpath", paramLabel = "JAR[:JAR...]", description = "JARs that provide custom stores.")
-    private String classpath = "";
-
     @Override
-    public Integer call() throws Exception {
+    protected int perform() throws Exception {
         Judgement judgement = Shrinking.judgement(run);
-        try (var stores = new ClassPath(classpath); var bug = PlantedBugOfRun.of(judgement)) {
+        try (var bug = PlantedBugOfRun.of(judgement)) {
             return shrink(judgement);
         }
     }

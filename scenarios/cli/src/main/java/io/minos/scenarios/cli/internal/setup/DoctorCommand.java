@@ -1,21 +1,18 @@
 package io.minos.scenarios.cli.internal.setup;
 
 import io.minos.checker.verdict.Verdict;
-import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.cli.internal.RunLog;
-import io.minos.scenarios.cli.internal.Subcommand;
+import io.minos.scenarios.cli.internal.StoreCommand;
 import io.minos.scenarios.doctor.Diagnosis;
 import io.minos.scenarios.doctor.Doctor;
 import io.minos.scenarios.internal.console.FailureLog;
 import io.minos.scenarios.internal.console.Interruption;
 import io.minos.scenarios.internal.console.PlainText;
 import io.minos.scenarios.internal.console.RunLine;
-import io.minos.scenarios.internal.run.ClassPath;
 import io.minos.scenarios.internal.run.RootlessRun;
+import io.minos.scenarios.internal.run.RunRequest;
 import io.minos.scenarios.internal.run.RunSeries;
 import io.minos.scenarios.plan.Plan;
-import io.minos.scenarios.scenario.Hosts;
-import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -23,7 +20,6 @@ import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -42,7 +38,7 @@ import picocli.CommandLine.Parameters;
             "Exit codes: 0 no step failed, 2 a step failed, 254 usage error,",
             "  255 harness error."
         })
-public final class DoctorCommand extends Subcommand {
+public final class DoctorCommand extends StoreCommand {
     @Parameters(paramLabel = "FILE", description = "Scenario file that describes the store.")
     private String file = "";
 
@@ -50,38 +46,32 @@ public final class DoctorCommand extends Subcommand {
             description = "Where to run the nodes, as for 'minos run' (default: from the scenario).")
     private @Nullable String hosts;
 
-    @Option(names = "--classpath", paramLabel = "JAR[:JAR...]", description = "JARs that provide custom stores.")
-    private String classpath = "";
-
     @Option(names = "--out", paramLabel = "DIR",
             description = "New or empty directory for the logs (default: runs/<time>-doctor-<scenario>).")
     private @Nullable Path out;
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
-        try (var stores = new ClassPath(classpath)) {
-            Scenario scenario = Catalogue.find(file,
-                    Overrides.none().on(Optional.ofNullable(hosts).map(text -> Hosts.parse("--hosts", text))));
-            if (scenario.cluster().isMaelstrom()) {
-                throw new ScenarioException(file + " describes a Maelstrom program, which has no adapter, ports or"
-                        + " proxies to try; test it with 'minos run'");
-            }
-            StoreProgram program = ENVIRONMENT.program(scenario.cluster().target());
-            Plan.of(scenario, program, true); // refuses what a run would refuse
-            scenario = program.isSingleNode() ? scenario.onFirstNode() : scenario;
-            Path directory = RunSeries.directory("doctor-" + scenario.name(), out);
-            if (RootlessRun.isNeededFor(scenario.cluster())) {
-                RunLine line = new RunLine("doctor", file).with("--hosts", hosts)
-                        .with("--classpath", classpath.isEmpty() ? null : classpath);
-                return RootlessRun.repeat(line.toString(), "", directory, terminal());
-            }
-            boolean healthy = examine(new Doctor(scenario, program, this::print), directory);
-            terminal().println();
-            terminal().println((healthy ? "Everything that was tried works." : "Something does not work.")
-                    + " The logs are in " + directory + ".");
-            // 1 means INVALID, and the doctor judges nothing. A store that fails here gets no verdict.
-            return healthy ? 0 : Verdict.UNKNOWN.exitCode();
+    protected int perform() throws IOException, InterruptedException {
+        Scenario scenario = new RunRequest(ENVIRONMENT).hosts(hosts).scenario(file);
+        if (scenario.cluster().isMaelstrom()) {
+            throw new ScenarioException(file + " describes a Maelstrom program, which has no adapter, ports or"
+                    + " proxies to try; test it with 'minos run'");
         }
+        StoreProgram program = ENVIRONMENT.program(scenario.cluster().target());
+        Plan.of(scenario, program, true); // refuses what a run would refuse
+        scenario = program.isSingleNode() ? scenario.onFirstNode() : scenario;
+        Path directory = RunSeries.directory("doctor-" + scenario.name(), out);
+        if (RootlessRun.isNeededFor(scenario.cluster())) {
+            RunLine line = new RunLine("doctor", file).with("--hosts", hosts)
+                    .with("--classpath", classpath.isEmpty() ? null : classpath);
+            return RootlessRun.repeat(line.toString(), "", directory, terminal());
+        }
+        boolean healthy = examine(new Doctor(scenario, program, this::print), directory);
+        terminal().println();
+        terminal().println((healthy ? "Everything that was tried works." : "Something does not work.")
+                + " The logs are in " + directory + ".");
+        // 1 means INVALID, and the doctor judges nothing. A store that fails here gets no verdict.
+        return healthy ? 0 : Verdict.UNKNOWN.exitCode();
     }
 
     private boolean examine(Doctor doctor, Path directory) {

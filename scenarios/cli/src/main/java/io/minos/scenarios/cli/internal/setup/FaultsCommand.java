@@ -2,15 +2,14 @@ package io.minos.scenarios.cli.internal.setup;
 
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Parameter;
-import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.cli.internal.Subcommand;
 import io.minos.scenarios.internal.run.ClassPath;
 import io.minos.scenarios.internal.run.IoPointLearning;
+import io.minos.scenarios.internal.run.RunRequest;
 import io.minos.scenarios.internal.run.RunSeries;
 import io.minos.scenarios.plan.Lack;
 import io.minos.scenarios.plan.MachineOffer;
 import io.minos.scenarios.plan.Place;
-import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioText;
@@ -78,8 +77,7 @@ public final class FaultsCommand extends Subcommand {
 
     private String learned() throws IOException {
         try (var stores = new ClassPath(classpath)) {
-            Scenario subject = Catalogue.find(file == null ? "smoke" : file, new Overrides(Optional.ofNullable(target),
-                    Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()));
+            Scenario subject = new RunRequest(ENVIRONMENT).target(target).scenario(file == null ? "smoke" : file);
             Path directory = RunSeries.directory("io-points", out);
             terminal().println("Recording the calls of one node, which takes about 15 s.");
             terminal().flush();

@@ -1,7 +1,7 @@
 package io.minos.scenarios.cli.internal.setup;
 
 import io.minos.nemesis.fault.FaultKind;
-import io.minos.scenarios.internal.run.ClassPath;
+import io.minos.scenarios.cli.internal.StoreCommand;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.Workload;
@@ -11,7 +11,6 @@ import io.minos.scenarios.store.Stores;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -20,29 +19,19 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Help.Column;
 import picocli.CommandLine.Help.TextTable;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 @Command(name = "targets",
-        mixinStandardHelpOptions = true,
         description = {
             "Lists the stores that --target accepts.",
             "For each store it shows whether it is installed, how to install it if not, and which workloads it "
                     + "supports."
         },
-        footerHeading = "%nExamples:%n",
         footer = {"  minos targets", "  minos targets --matrix", "  minos targets --classpath my-store.jar"})
-public final class TargetsCommand implements Callable<Integer> {
+public final class TargetsCommand extends StoreCommand {
     private static final int NAME_WIDTH = 19;
     private static final int WIDTH = 100;
     private static final Pattern LINE = Pattern.compile("\\S.{0," + (WIDTH - NAME_WIDTH - 3) + "}(?= |$)|\\S+");
-
-    @Spec
-    private CommandSpec spec;
-
-    @Option(names = "--classpath", paramLabel = "JAR[:JAR...]", description = "JARs that provide custom stores.")
-    private String classpath = "";
 
     @Option(names = "--matrix",
             description = "Print which faults are supported for each store and kind of host, and why the others are "
@@ -50,19 +39,17 @@ public final class TargetsCommand implements Callable<Integer> {
     private boolean matrix;
 
     @Override
-    public Integer call() throws IOException {
-        try (var stores = new ClassPath(classpath)) {
-            if (matrix) {
-                return printMatrix(spec.commandLine().getOut());
-            }
-            TextTable table = TextTable.forColumns(Help.defaultColorScheme(Help.Ansi.OFF),
-                    new Column(NAME_WIDTH, 0, Column.Overflow.WRAP), new Column(WIDTH - NAME_WIDTH, 0, Column.Overflow.WRAP));
-            Stores.all().forEach(kind -> add(table, kind));
-            table.addRowValues(Scenario.Cluster.MAELSTROM + "FILE", "the Maelstrom program that a scenario file names (see also minos maelstrom --help)");
-            spec.commandLine().getOut().print(table);
-            spec.commandLine().getOut().flush();
-            return 0;
+    protected int perform() throws IOException {
+        if (matrix) {
+            return printMatrix(terminal());
         }
+        TextTable table = TextTable.forColumns(Help.defaultColorScheme(Help.Ansi.OFF),
+                new Column(NAME_WIDTH, 0, Column.Overflow.WRAP), new Column(WIDTH - NAME_WIDTH, 0, Column.Overflow.WRAP));
+        Stores.all().forEach(kind -> add(table, kind));
+        table.addRowValues(Scenario.Cluster.MAELSTROM + "FILE", "the Maelstrom program that a scenario file names (see also minos maelstrom --help)");
+        terminal().print(table);
+        terminal().flush();
+        return 0;
     }
 
     private static int printMatrix(PrintWriter out) {

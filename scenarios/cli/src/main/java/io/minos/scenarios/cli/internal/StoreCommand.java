@@ -1,0 +1,20 @@
+package io.minos.scenarios.cli.internal;
+
+import io.minos.scenarios.internal.run.ClassPath;
+import picocli.CommandLine.Option;
+
+/** A command that finds stores in the user's jars too. */
+public abstract class StoreCommand extends Subcommand {
+    @Option(names = "--classpath", paramLabel = "JAR[:JAR...]", description = "JARs that provide custom stores.")
+    protected String classpath = "";
+
+    @Override
+    public final Integer call() throws Exception {
+        try (var stores = new ClassPath(classpath)) {
+            return perform();
+        }
+    }
+
+    /** Does the command's work while these jars are loaded, and returns its exit code. */
+    protected abstract int perform() throws Exception;
+}

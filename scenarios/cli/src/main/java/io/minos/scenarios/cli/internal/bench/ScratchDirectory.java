@@ -1,0 +1,21 @@
+package io.minos.scenarios.cli.internal.bench;
+
+import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.internal.run.Destination;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** A new directory for a benchmark's files, which is deleted when it is closed. */
+final class ScratchDirectory implements Closeable {
+    final Path path;
+
+    ScratchDirectory(Path parent) {
+        path = Destination.temporary(parent);
+    }
+
+    @Override
+    public void close() throws IOException {
+        FileTrees.delete(path);
+    }
+}
