@@ -42,7 +42,8 @@ final class AnomalyKinds {
     /** By the name and the number of parameters of a method or constructor, the position of its kind. */
     private final Map<String, Integer> positions = new HashMap<>(Map.of("Anomaly/5", 0, "Anomaly/7", 0));
     private final Map<String, String> constants = new HashMap<>();
-    private final Set<String> kinds = new TreeSet<>(Set.of("crash"));
+    /** It begins with the kinds of crashes, which profiles name and the source does not. */
+    private final Set<String> kinds = new TreeSet<>(Set.of("crash", "panic", "fatal", "race", "stack-trace"));
 
     private AnomalyKinds() {}
 
