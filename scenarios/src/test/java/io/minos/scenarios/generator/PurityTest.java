@@ -8,15 +8,21 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.minos.checker.workload.OperationGenerator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Generators, and what decides who does what and when, do so by their state and by the time and the random numbers they are given. */
 class PurityTest {
+    private static final String[] PACKAGES = {"io.minos.scenarios.generator", "io.minos.scenarios.internal.etcd.api",
+        "io.minos.scenarios.internal.etcd.kubernetes", "io.minos.scenarios.internal.etcd.maintenance"};
     private static final JavaClasses GENERATORS = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages("io.minos.scenarios.generator", "io.minos.scenarios.internal.etcd")
+            .importPackages(PACKAGES)
             .that(DescribedPredicate.describe("are no forwarders", type -> !isForwarder(type)));
     private static final JavaClasses DECISIONS = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages("io.minos.scenarios.generator", "io.minos.scenarios.internal.etcd", "io.minos.scenarios.load");
+            .importPackages(Stream.concat(Stream.of(PACKAGES), Stream.of("io.minos.scenarios.load", "io.minos.checker.internal")).toList())
+            .that(DescribedPredicate.describe("are the runner's, or generators of workloads",
+                    type -> type.getName().startsWith("io.minos.scenarios.") || type.isAssignableTo(OperationGenerator.class)));
 
     private static boolean isForwarder(JavaClass type) {
         return type.isAnnotatedWith(Deprecated.class) || type.getEnclosingClass().filter(PurityTest::isForwarder).isPresent();

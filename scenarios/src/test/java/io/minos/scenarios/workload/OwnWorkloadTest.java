@@ -45,8 +45,8 @@ class OwnWorkloadTest {
 
     private void register(String... classes) throws IOException {
         Path jar = Files.createTempDirectory(directory, "jar");
-        Files.write(Files.createDirectories(jar.resolve("META-INF/services")).resolve(WorkloadDefinition.class.getName()),
-                List.of(classes));
+        Path services = Files.createDirectories(jar.resolve("META-INF/services"));
+        Files.write(services.resolve(WorkloadDefinition.class.getName()), List.of(classes));
         Thread.currentThread().setContextClassLoader(new URLClassLoader(new URL[] {jar.toUri().toURL()}, before));
     }
 
@@ -109,7 +109,7 @@ class OwnWorkloadTest {
     }
 
     private static List<List<WorkloadDefinition>> drawn() {
-        ScenarioDraw draw = ScenarioDraw.of(ScenarioFile.parse("test", "name: any\nworkloads: [{kind: set}]"), List.of());
+        var draw = ScenarioDraw.of(ScenarioFile.parse("test", "name: any\nworkloads: [{kind: set}]"), List.of());
         return LongStream.rangeClosed(1, 32).mapToObj(seed -> draw.draw(seed).scenario().definitions()).toList();
     }
 

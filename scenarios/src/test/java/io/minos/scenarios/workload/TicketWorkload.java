@@ -71,7 +71,8 @@ public record TicketWorkload(int share, int dispensers) implements WorkloadDefin
                 if (!operation.didChange()) continue;
                 Operation other = first.putIfAbsent(take.dispenser() + " " + take.ticket(), operation);
                 if (other == null) continue;
-                ruling.anomaly(TWICE, "Ticket " + take.ticket() + " was given twice.", take.dispenser(), other, operation);
+                ruling.anomaly(TWICE, "Ticket " + take.ticket() + " was given twice.", take.dispenser(), other,
+                        operation);
             }
             return ruling.result(first.size() + " tickets, each with one holder");
         }

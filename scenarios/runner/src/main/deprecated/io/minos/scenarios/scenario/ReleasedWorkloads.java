@@ -1,6 +1,6 @@
 package io.minos.scenarios.scenario;
 
-import io.minos.checker.internal.workload.WorkloadRegistry;
+import io.minos.checker.internal.discovery.WorkloadRegistry;
 import io.minos.checker.workload.WorkloadDefinition;
 import java.util.Collections;
 import java.util.Comparator;

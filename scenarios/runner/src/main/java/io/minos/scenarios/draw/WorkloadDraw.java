@@ -1,7 +1,7 @@
 package io.minos.scenarios.draw;
 
+import io.minos.checker.internal.discovery.WorkloadRegistry;
 import io.minos.checker.internal.watch.WatchWorkload;
-import io.minos.checker.internal.workload.WorkloadRegistry;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.scenarios.scenario.Workload;
 import java.util.ArrayList;

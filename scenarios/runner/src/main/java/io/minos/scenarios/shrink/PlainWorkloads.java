@@ -1,6 +1,6 @@
 package io.minos.scenarios.shrink;
 
-import io.minos.checker.internal.workload.WorkloadRegistry;
+import io.minos.checker.internal.discovery.WorkloadRegistry;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.scenarios.scenario.Components;
 import io.minos.scenarios.scenario.Workload;

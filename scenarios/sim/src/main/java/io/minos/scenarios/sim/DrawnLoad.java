@@ -1,8 +1,8 @@
 package io.minos.scenarios.sim;
 
+import io.minos.checker.internal.discovery.WorkloadRegistry;
 import io.minos.checker.internal.etcd.EtcdWorkload;
 import io.minos.checker.internal.watch.WatchWorkload;
-import io.minos.checker.internal.workload.WorkloadRegistry;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.node.sim.Randomness;
 import io.minos.scenarios.draw.Dice;

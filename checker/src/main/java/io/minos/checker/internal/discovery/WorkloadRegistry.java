@@ -1,4 +1,4 @@
-package io.minos.checker.internal.workload;
+package io.minos.checker.internal.discovery;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.HarnessFailure;
