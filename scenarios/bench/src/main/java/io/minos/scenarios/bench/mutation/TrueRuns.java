@@ -87,11 +87,14 @@ public final class TrueRuns {
                 .collect(Collectors.joining("\n  ", "cluster:\n  ", "\n"));
         for (boolean timeouts : new boolean[] {false, true}) {
             String suffix = timeouts ? ", paused" : "";
-            recipes.add(run(environment, "etcd" + suffix, file("", timeouts ? "follower" : "", directory), etcd, null));
-            recipes.add(run(environment, "zookeeper" + suffix, file("", timeouts ? "leader" : "", directory), "zookeeper", null));
+            String follower = file("", timeouts ? "follower" : "", directory);
+            recipes.add(run(environment, "etcd" + suffix, follower, etcd, null));
+            String leader = file("", timeouts ? "leader" : "", directory);
+            recipes.add(run(environment, "zookeeper" + suffix, leader, "zookeeper", null));
             // Redis may lose writes when it fails over, so it has no replica to fail over to.
             recipes.add(run(environment, "redis" + suffix, file("", timeouts ? "n1" : "", directory), "redis", 1));
-            recipes.add(run(environment, "adapter" + suffix, file(adapter, timeouts ? "n2" : "", directory), null, null));
+            String described = file(adapter, timeouts ? "n2" : "", directory);
+            recipes.add(run(environment, "adapter" + suffix, described, null, null));
         }
         for (String workload : Workloads.names()) {
             recipes.add(maelstrom(environment, workload, false));
@@ -119,10 +122,11 @@ public final class TrueRuns {
                 "-cp", System.getProperty("java.class.path"), SerialNode.class.getName(), workload).map(RunFacts::quoted).collect(Collectors.joining(" "));
         List<String> arguments = new ArrayList<>(List.of("maelstrom", workload, program, "--nodes", "2", "--time-limit", "3s", "--rate", "100", "--recovery-time", "1s"));
         if (partitions) arguments.addAll(List.of("--partitions", "700ms", "--timeout", "400ms"));
-        var front = new MaelstromFront(new MaelstromProgram(program, Template.words(program), Path.of("").toAbsolutePath(),
-                        MaelstromProgram.numbered(0, 2), Weather.FAIR, Duration.ofSeconds(1),
-                        MaelstromFront.test(workload, WorkloadOptions.DEFAULT, List.of(), 0)),
-                4, 100, Duration.ofSeconds(3), Duration.ofMillis(partitions ? 400 : 5_000),
+        var nodes = new MaelstromProgram(program, Template.words(program), Path.of("").toAbsolutePath(),
+                MaelstromProgram.numbered(0, 2), Weather.FAIR, Duration.ofSeconds(1),
+                MaelstromFront.test(workload, WorkloadOptions.DEFAULT, List.of(), 0));
+        var front = new MaelstromFront(nodes, 4, 100, Duration.ofSeconds(3),
+                Duration.ofMillis(partitions ? 400 : 5_000),
                 Optional.of(new RandomPartitions(Duration.ofMillis(700), false)).filter(any -> partitions),
                 MaelstromSession.Logging.NONE);
         String again = Launcher.command("") + arguments.stream().map(RunFacts::quoted).collect(Collectors.joining(" "));

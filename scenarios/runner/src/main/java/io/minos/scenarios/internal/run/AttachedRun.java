@@ -21,8 +21,8 @@ import java.time.Duration;
  * @param again the command line that does it again
  * @param written the scenario as its file has it
  */
-public record AttachedRun(RunEnvironment environment, Plan plan, Endpoints endpoints, long seed, String again, Access access,
-        boolean failFast, Duration checkTime, Scenario written) implements RunSeries.Part {
+public record AttachedRun(RunEnvironment environment, Plan plan, Endpoints endpoints, long seed, String again,
+        Access access, boolean failFast, Duration checkTime, Scenario written) implements RunSeries.Part {
     private Scenario scenario() {
         return plan.scenario();
     }

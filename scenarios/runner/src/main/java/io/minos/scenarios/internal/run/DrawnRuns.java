@@ -233,8 +233,8 @@ public final class DrawnRuns implements HuntRunner {
      *
      * @param resumption tells a person who interrupts the hunt how to resume it
      */
-    public int hunt(Path directory, Shard shard, OptionalLong seed, HuntLimits limits, String resumption, PrintWriter terminal)
-            throws IOException, InterruptedException {
+    public int hunt(Path directory, Shard shard, OptionalLong seed, HuntLimits limits, String resumption,
+            PrintWriter terminal) throws IOException, InterruptedException {
         Optional<HuntResult> result;
         try (var hunt = Hunt.open(directory, described(), shard, seed, RunRequest::freshSeed, this, limits,
                         line -> print(line, terminal));

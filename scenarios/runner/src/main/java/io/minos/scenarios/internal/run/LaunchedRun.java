@@ -13,8 +13,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Performs a run with the launcher. A JVM that Minos shares cannot enter a user namespace, which is how an ordinary user
- * gets network namespaces; {@code minos run} can.
+ * Performs a run with the launcher. A JVM that Minos shares cannot enter a user namespace, which is how an ordinary
+ * user gets network namespaces; {@code minos run} can.
  */
 public final class LaunchedRun {
     private static final String COMPLAINT = "minos: ";

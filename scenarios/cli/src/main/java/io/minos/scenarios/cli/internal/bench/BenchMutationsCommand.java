@@ -103,7 +103,8 @@ final class BenchMutationsCommand extends Subcommand {
     /** Performs a run, and returns why it has no verdict. */
     private Optional<String> problem(LongFunction<RunSeries.Part> planned, Path run) {
         try {
-            Judgement judgement = planned.apply(seed).perform(Destination.empty(run), new PrintWriter(Writer.nullWriter()));
+            Judgement judgement = planned.apply(seed)
+                    .perform(Destination.empty(run), new PrintWriter(Writer.nullWriter()));
             return judgement.failed() ? Optional.of("the harness failed") : Optional.empty();
         } catch (RuntimeException e) {
             return Optional.of(PlainText.line(Passwords.masked(FailureLog.complaint(e))));

@@ -131,8 +131,8 @@ public final class MaelstromCommand extends Subcommand {
     }
 
     /** Returns this command with the options that {@code minos run} shares with it. Null stands for the default. */
-    public static MaelstromCommand of(CommandLine.Model.CommandSpec run, @Nullable Integer nodes, @Nullable String timeLimit,
-            @Nullable Double rate, @Nullable Integer concurrency, @Nullable Path out) {
+    public static MaelstromCommand of(CommandLine.Model.CommandSpec run, @Nullable Integer nodes,
+            @Nullable String timeLimit, @Nullable Double rate, @Nullable Integer concurrency, @Nullable Path out) {
         var command = new MaelstromCommand();
         command.spec = run;
         command.nodes = Objects.requireNonNullElse(nodes, command.nodes);
