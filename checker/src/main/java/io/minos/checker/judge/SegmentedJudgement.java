@@ -8,6 +8,7 @@ import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.SegmentEnd;
+import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.verdict.ApiCoverage;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Distribution;
@@ -74,6 +75,7 @@ public final class SegmentedJudgement {
     public SegmentedJudgement(JsonNode first) {
         run = new ObjectMapper().convertValue(first, new TypeReference<LinkedHashMap<String, Object>>() {});
         run.remove(SegmentEnd.SEGMENT);
+        run.remove(StoreProfile.FIELD);
         planned = first.path(SegmentEnd.SEGMENTS).asInt();
         segmentMillis = first.path(DURATION).asLong();
     }

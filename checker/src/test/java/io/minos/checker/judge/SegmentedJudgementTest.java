@@ -17,6 +17,7 @@ import io.minos.checker.history.Seen;
 import io.minos.checker.history.SegmentEnd;
 import io.minos.checker.internal.durability.LongLivedKeys;
 import io.minos.checker.internal.linear.LinearizableRegister;
+import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.internal.revision.RevisionMonotonic;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
@@ -79,6 +80,14 @@ class SegmentedJudgementTest {
         var whole = new SegmentedJudgement(all.get(0).run());
         all.forEach(history -> whole.add(history, JUDGE.judge(history, List.of(new LinearizableRegister(), new LongLivedKeys()))));
         return whole.judgement();
+    }
+
+    @Test
+    void the_stores_profile_is_no_fact_of_the_result() {
+        ObjectNode first = segment(1, 3, "1").run().deepCopy();
+        first.putObject(StoreProfile.FIELD);
+
+        assertThat(new SegmentedJudgement(first).judgement().run()).doesNotContainKey(StoreProfile.FIELD);
     }
 
     @Test

@@ -1,9 +1,9 @@
 package io.minos.scenarios.shrink;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
+import io.minos.checker.history.HistoryReader;
 import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Call;
@@ -18,9 +18,6 @@ import io.minos.reports.Reports;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.shrink.Observation.Injection;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -72,11 +69,8 @@ record FailingRun(Path directory, Scenario scenario, Judgement judgement, Sympto
 
     /** Returns the store's profile, from the first line of the history. */
     StoreProfile profile() {
-        try (Stream<String> lines = Files.lines(directory.resolve(Reports.HISTORY))) {
-            return StoreProfile.ofRun(new JsonMapper().readTree(lines.findFirst().orElse("")).path("value"));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Path history = directory.resolve(Reports.HISTORY);
+        return StoreProfile.ofRun(HistoryReader.run(history).orElseGet(() -> HistoryReader.read(history).run()));
     }
 
     /** Returns a fact of the run, or an empty text. */
