@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /**
  * The mutations of Minos's own history format. A field without a rule of its own is changed by its type, unconditionally, so a
- * new field shows up as a survivor until a check judges it or it is listed as {@linkplain UnguaranteedField not guaranteed}.
+ * new field shows up as a survivor until a check judges it or the tests list it as not guaranteed.
  */
 final class KeyValueRules implements MutationRules {
     /** Appended to a text, it makes one that no request contains. */
