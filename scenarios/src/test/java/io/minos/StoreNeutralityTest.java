@@ -37,7 +37,8 @@ class StoreNeutralityTest {
             + "|postgres|sqlite|bbolt|rafthttp|zxid|misconf\\b)|\"reference\""
             + "|(?<![a-zA-Z])(redis|nats|kine|REDIS|NATS|KINE)(?![a-zA-Z])|(Redis|Nats|Kine)(?![a-z])");
     /** A class of a package named etcd is registered or called by its name. */
-    private static final Pattern ETCD_IMPORT = Pattern.compile("(?m)^import (?:static )?[\\w.]+\\.etcd\\.[\\w.]*?(\\w+);");
+    private static final Pattern ETCD_IMPORT =
+            Pattern.compile("(?m)^import (?:static )?[\\w.]+\\.etcd\\.[\\w.]*?(\\w+);");
 
     @Test
     void no_code_or_string_of_the_core_has_a_stores_name_message_or_version() throws IOException {

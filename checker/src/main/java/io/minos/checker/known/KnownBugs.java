@@ -162,8 +162,8 @@ public final class KnownBugs {
         boolean quotesPanic = check.equals(RECOVERY) && row.words().isPresent()
                 && row.symptoms().stream().anyMatch(symptom -> symptom.startsWith(NODE_LOGS));
         return !row.corrupts() && (quotesPanic || isAmong(row.symptoms(), check, anomaly))
-                && row.words().stream()
-                        .allMatch(words -> words.isSurelyIn(anomaly.summary() + "\n" + String.join("\n", anomaly.steps())))
+                && row.words().stream().allMatch(words ->
+                        words.isSurelyIn(anomaly.summary() + "\n" + String.join("\n", anomaly.steps())))
                 && row.after().stream().allMatch(after -> run != null && (row.atSameMember()
                         ? run.precedesAtSameMember(after, anomaly) : run.mayPrecede(after, anomaly)));
     }

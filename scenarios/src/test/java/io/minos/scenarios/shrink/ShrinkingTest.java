@@ -253,9 +253,9 @@ class ShrinkingTest {
 
     @Test
     void an_error_has_the_message_of_its_own_store() {
-        assertThat(StoreTerms.of(OlderProfiles.of("etcd").terms("etcd"), "").error("compacted"))
+        assertThat(OlderProfiles.of("etcd").terms("etcd").error("compacted"))
                 .isEqualTo("etcdserver: mvcc: required revision has been compacted");
-        assertThat(StoreTerms.of(OlderProfiles.of("redis").terms("redis"), "").error("key-not-found")).isEqualTo("key-not-found");
+        assertThat(OlderProfiles.of("redis").terms("redis").error("key-not-found")).isEqualTo("key-not-found");
     }
 
     @Test

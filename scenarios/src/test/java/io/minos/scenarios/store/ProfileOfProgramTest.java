@@ -8,12 +8,10 @@ import io.minos.scenarios.scenario.KnownBugTriggers;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.store.internal.ProgramProfile;
 import java.io.IOException;
-import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,8 +27,8 @@ class ProfileOfProgramTest {
 
     @Test
     void store_program_has_stopped_growing() {
-        assertThat(Stream.of(StoreProgram.class.getMethods()).filter(method -> !Modifier.isStatic(method.getModifiers())))
-                .as("state a new fact about stores as a field of the profile").hasSizeLessThanOrEqualTo(48);
+        assertThat(StoreProgram.class.getMethods()).as("state a new fact about stores as a field of the profile")
+                .hasSizeLessThanOrEqualTo(48);
     }
 
     @Test

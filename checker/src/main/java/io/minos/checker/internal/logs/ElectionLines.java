@@ -76,7 +76,8 @@ final class ElectionLines {
 
     /** Returns the term that a line names, unless a user's pattern has caught something else than a number. */
     static Optional<Long> term(Matcher found) {
-        return Optional.of(LogPattern.group(found, "term")).filter(term -> term.matches("\\d{1,18}")).map(Long::valueOf);
+        String term = LogPattern.group(found, "term");
+        return term.matches("\\d{1,18}") ? Optional.of(Long.valueOf(term)) : Optional.empty();
     }
 
     private void read(String node, String line, LogFormat format, LogClock clock) {

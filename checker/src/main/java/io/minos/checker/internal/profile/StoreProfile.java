@@ -31,7 +31,7 @@ public final class StoreProfile {
     private final String store;
     private final LogFormat logs;
     private final List<BugDescription> knownBugs;
-    private final DraftTerms terms;
+    private final StoreTerms terms;
 
     private StoreProfile(ProfileNode top) {
         this.top = top.withOnly("store", "guarantees", "wal", "time", "settings", "logs", "circumstances", "knownBugs",
@@ -40,7 +40,7 @@ public final class StoreProfile {
         logs = LogFormat.read(GENERAL_LOGS, top.at("logs"));
         Map<String, CircumstanceRule> circumstances = CircumstanceRule.readAll(top.at("circumstances"));
         knownBugs = top.at("knownBugs").list(bug -> BugDescription.read(bug, circumstances));
-        terms = DraftTerms.read(top.at("terms"));
+        terms = StoreTerms.read(top.at("terms"));
     }
 
     /** @throws ProfileException if the file cannot be read, or is no profile */
@@ -119,7 +119,7 @@ public final class StoreProfile {
     }
 
     /** Returns the store's terms. A store that shares the profile of another has the general ones. */
-    public DraftTerms terms(String name) {
+    public StoreTerms terms(String name) {
         return describes(name) ? terms : EMPTY.terms;
     }
 

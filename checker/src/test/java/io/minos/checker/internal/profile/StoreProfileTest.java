@@ -100,14 +100,16 @@ class StoreProfileTest {
                 """, "");
         assertThat(LogClock.of(history, "n1").nanos("<01.01.2026 00-00-02.500> up")).hasValue(2_500_000_000L);
         Supplier<Stream<String>> leads = () -> Stream.of("I lead epoch none", "I lead epoch 3");
-        assertThat(judged(history, new RaftLog(Map.of("n1", leads, "n2", leads))).reason()).contains("In term 3 n1 and n2");
+        assertThat(judged(history, new RaftLog(Map.of("n1", leads, "n2", leads))).reason())
+                .contains("In term 3 n1 and n2");
     }
 
     @Test
     void a_pattern_that_backtracks_without_end_makes_its_check_unknown() throws IOException {
         String slow = "'(.*a){20}(?<term>\\d)'";
         String line = "a".repeat(80);
-        History history = history("logs: {crashes: [{kind: fatal, message: " + slow + "}], elected: [" + slow + "]}", "");
+        History history =
+                history("logs: {crashes: [{kind: fatal, message: " + slow + "}], elected: [" + slow + "]}", "");
         for (Check check : List.of(new NodeLogs(log(line)), new RaftLog(log(line)))) {
             Judgement judgement = judged(history, check, line);
             assertThat(judgement.verdict()).isEqualTo(Verdict.UNKNOWN);
@@ -152,7 +154,7 @@ class StoreProfileTest {
             circumstances: {a: {faults: [kill]}}     # line 2: circumstances.a.faults[0] cannot be "kill"; allowed are
             circumstances: {a: {}}                   # line 2: circumstances.a must be a mapping with logged
             knownBugs: [{versions: [2 until 1]}]     # line 2: knownBugs[0].versions[0] must be "1.2 until 1.2.7"
-            knownBugs: [{after: x}]                  # line 2: knownBugs[0].after cannot be "x"; allowed are future-watch
+            knownBugs: [{after: x}]                  # line 2: knownBugs[0].after cannot be "x"; allowed are
             knownBugs: [{corrupts: true}]            # line 2: knownBugs[0] needs after
             """)
     void a_mistake_is_one_line_with_the_file_the_place_and_the_remedy(String second, String message) {

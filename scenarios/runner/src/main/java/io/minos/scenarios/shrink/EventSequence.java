@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.profile.StoreTerms;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.Impossible;
@@ -40,7 +41,7 @@ final class EventSequence {
 
     EventSequence(FailingRun run) {
         this.run = run;
-        this.terms = StoreTerms.of(run);
+        this.terms = run.terms();
         this.words = new FaultWords(run.events().index());
         this.seenNanos = run.seenNanos(run.example()).orElse(run.events().lastNanos());
         addCalls();

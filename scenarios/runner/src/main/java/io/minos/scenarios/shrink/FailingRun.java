@@ -5,6 +5,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.internal.profile.StoreProfile;
+import io.minos.checker.internal.profile.StoreTerms;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.CheckResult;
@@ -15,6 +16,7 @@ import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.reports.Reports;
+import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.shrink.Observation.Injection;
@@ -44,6 +46,9 @@ record FailingRun(Path directory, Scenario scenario, Judgement judgement, Sympto
         Anomaly example, RunEvents events) implements ShrinkSearch.Failure {
     /** The history ends before the nodes are stopped and the run is judged. */
     private static final Duration JUDGING = Duration.ofSeconds(3);
+    private static final String ADAPTER_NOTATION = "Requests reach the store through an adapter. One that covers a"
+            + " prefix, such as `range r/*`, is not atomic: it may stand for a separate read of each key that was"
+            + " written.";
     private static final Pattern WORD = Pattern.compile("[\\w.]+");
 
     /** Returns nothing if the judgement has no violation with this symptom. */
@@ -71,6 +76,11 @@ record FailingRun(Path directory, Scenario scenario, Judgement judgement, Sympto
     StoreProfile profile() {
         Path history = directory.resolve(Reports.HISTORY);
         return StoreProfile.ofRun(HistoryReader.run(history).orElseGet(() -> HistoryReader.read(history).run()));
+    }
+
+    StoreTerms terms() {
+        boolean hasAdapter = scenario.cluster().target().startsWith(Programs.TARGET);
+        return profile().terms(fact("target")).orNotation(hasAdapter ? ADAPTER_NOTATION : "");
     }
 
     /** Returns a fact of the run, or an empty text. */

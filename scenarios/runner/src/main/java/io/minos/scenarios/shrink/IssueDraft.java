@@ -3,6 +3,7 @@ package io.minos.scenarios.shrink;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.profile.StoreTerms;
 import io.minos.checker.logs.LogClock;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Judgement.FaultRecord;
@@ -51,7 +52,7 @@ final class IssueDraft {
     private IssueDraft(FailingRun run, ShrinkResult result) {
         this.run = run;
         this.result = result;
-        this.terms = StoreTerms.of(run);
+        this.terms = run.terms();
         this.sequence = new EventSequence(run);
     }
 

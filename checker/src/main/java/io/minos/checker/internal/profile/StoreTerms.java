@@ -10,13 +10,23 @@ import java.util.Map;
  * @param notation how to read the requests and responses
  * @param caveat what the store documents that the strongest guarantees, by which a run is judged, do not allow
  */
-public record DraftTerms(String leader, String revision, Map<String, String> requests, Map<String, String> errors,
+public record StoreTerms(String leader, String revision, Map<String, String> requests, Map<String, String> errors,
         String notation, String caveat) {
-    static DraftTerms read(ProfileNode terms) {
+    static StoreTerms read(ProfileNode terms) {
         terms.withOnly("from", "leader", "revision", "requests", "errors", "notation", "caveat");
-        return new DraftTerms(terms.at("leader").optional(ProfileNode::text).orElse("leader"),
+        return new StoreTerms(terms.at("leader").optional(ProfileNode::text).orElse("leader"),
                 terms.at("revision").optional(ProfileNode::text).orElse("revision"),
                 terms.at("requests").map(ProfileNode::text), terms.at("errors").map(ProfileNode::text),
                 terms.at("notation").text(), terms.at("caveat").text());
+    }
+
+    /** Returns the store's own message for an error that a history knows by name, or else that name. */
+    public String error(String name) {
+        return errors.getOrDefault(name, name);
+    }
+
+    /** Returns these terms with this notation, unless they have their own. */
+    public StoreTerms orNotation(String other) {
+        return notation.isEmpty() ? new StoreTerms(leader, revision, requests, errors, other, caveat) : this;
     }
 }
