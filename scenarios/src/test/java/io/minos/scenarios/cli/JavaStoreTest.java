@@ -3,6 +3,8 @@ package io.minos.scenarios.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.checker.history.HistoryReader;
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.process.Question;
@@ -66,9 +68,13 @@ class JavaStoreTest {
                 faults: [{kind: kill, target: n2, at: 1s, for: 1s}]
                 """);
 
+        Files.writeString(directory.resolve("com/example/profile.yaml"), "logs: {noise: [reconnecting]}");
+
         int exit = execute("run", scenario.toString(), "--classpath", directory.toString(), "--target", "com.example.MyStore:" + STORE, "--out", directory.resolve("run").toString());
 
         assertThat(exit).as(out.toString()).isEqualTo(Verdict.VALID.exitCode());
+        JsonNode header = HistoryReader.run(directory.resolve("run/history.jsonl")).orElseThrow();
+        assertThat(header.at("/profile/logs/noise/0").asText()).as("the profile's copy").isEqualTo("reconnecting");
     }
 
     @Test
