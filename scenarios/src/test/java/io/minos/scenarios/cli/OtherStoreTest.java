@@ -2,13 +2,13 @@ package io.minos.scenarios.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.example.toy.ToyKind;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.store.StoreKind;
-import com.example.toy.ToyKind;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;

@@ -8,7 +8,6 @@ import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
-import io.minos.scenarios.generator.Generator;
 import io.minos.scenarios.generator.api.ApiGenerator;
 import io.minos.scenarios.generator.api.AuthGenerator;
 import io.minos.scenarios.generator.kubernetes.KubernetesGenerator;
