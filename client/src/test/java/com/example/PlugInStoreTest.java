@@ -21,9 +21,15 @@ class PlugInStoreTest {
     private static final Action READ = new Action.Read("k");
 
     @Test
+    @SuppressWarnings("deprecation")
+    void a_program_that_makes_a_request_itself_still_gets_the_record_of_earlier_releases() {
+        assertThat(Operation.of(new Action.Read("k"))).isEqualTo(new Operation.Read("k"));
+    }
+
+    @Test
     void a_request_is_its_action_and_no_deprecated_record() {
-        assertThat(Operation.of(READ)).isInstanceOf(Operation.Asked.class);
-        assertThat(Operation.of(READ).asked()).isSameAs(READ);
+        assertThat(Operation.request(READ)).isInstanceOf(Operation.Asked.class);
+        assertThat(Operation.request(READ).asked()).isSameAs(READ);
     }
 
     @Test
@@ -34,13 +40,13 @@ class PlugInStoreTest {
             return new CompletableFuture<>();
         });
 
-        store.perform(Operation.of(READ));
-        store.perform(Operation.of(new LeaseAction.Revoke(7)));
+        store.perform(Operation.request(READ));
+        store.perform(Operation.request(new LeaseAction.Revoke(7)));
         store.perform(new Operation.Add("s/1", "v"));
 
         assertThat(received).containsExactly(new Operation.Read("k"), new LeaseOperation.Revoke(7),
                 new Operation.Add("s/1", "v"));
-        assertThat(PlugInStore.adapt(Operation.of(READ), this)).isEqualTo(new Operation.Read("k"));
+        assertThat(PlugInStore.adapt(Operation.request(READ), this)).isEqualTo(new Operation.Read("k"));
     }
 
     @Test

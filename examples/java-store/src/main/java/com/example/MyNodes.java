@@ -26,18 +26,18 @@ record MyNodes(HttpClient http, Map<String, InetSocketAddress> listening) implem
 
     @Override
     public boolean serves(String node) {
-        return ask(node, Operation.of(new Action.Read("ready")), Duration.ofSeconds(1)) instanceof Outcome.Ok;
+        return ask(node, Operation.request(new Action.Read("ready")), Duration.ofSeconds(1)) instanceof Outcome.Ok;
     }
 
     /** An error is an answer too. */
     @Override
     public boolean answers(String node, Duration within) {
-        return ask(node, Operation.of(new Action.Read("ready")), within).problem().filter(error -> !error.name().equals(MyClient.SERVER_ERROR)).isEmpty();
+        return ask(node, Operation.request(new Action.Read("ready")), within).problem().filter(error -> !error.name().equals(MyClient.SERVER_ERROR)).isEmpty();
     }
 
     @Override
     public Optional<String> put(String node, String key, byte[] value) {
-        return ask(node, Operation.of(new Action.Write(key, "x".repeat(value.length))), Duration.ofSeconds(3)).problem().map(CallError::toString);
+        return ask(node, Operation.request(new Action.Write(key, "x".repeat(value.length))), Duration.ofSeconds(3)).problem().map(CallError::toString);
     }
 
     private Outcome<Answer> ask(String node, Operation operation, Duration within) {

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** A store that does not come with Minos, and so gets its requests as {@link ReleasedOperations}. */
+/** A store that does not come with Minos, and so gets its requests as the deprecated records. */
 public record PlugInStore(Store store) implements Store {
     /** Returns a built-in store as it is, and wraps any other. */
     public static Store adapt(Store store) {
@@ -21,7 +21,12 @@ public record PlugInStore(Store store) implements Store {
 
     /** Returns a request in the form in which a store, or a part of one, expects it. */
     public static Operation adapt(Operation request, Object receiver) {
-        return isBuiltIn(receiver) ? request : ReleasedOperations.of(request);
+        return isBuiltIn(receiver) ? request : released(request);
+    }
+
+    /** Returns the record that earlier releases had for a request. */
+    public static Operation released(Operation request) {
+        return request instanceof Operation.Asked ? Operation.of(request.asked()) : request;
     }
 
     private static boolean isBuiltIn(Object part) {
@@ -30,7 +35,7 @@ public record PlugInStore(Store store) implements Store {
 
     @Override
     public CompletableFuture<Outcome<Answer>> perform(Operation operation) {
-        return store.perform(ReleasedOperations.of(operation));
+        return store.perform(released(operation));
     }
 
     @Override

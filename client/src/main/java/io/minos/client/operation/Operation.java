@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A request of a client: an {@link Action} without its response, under the name that the history gives it. The action
- * is the only definition of an operation. Create requests with {@link #of}, and inspect them through {@link #asked}.
+ * is the only definition of an operation. Create requests with {@link #request}, and inspect them through {@link #asked}.
  * Only what an action cannot express has a record here: the second names {@code add}, {@code members} and
  * {@code final-read}, and the URL of a new member, which the history does not keep. The deprecated records only
  * forward to their actions. A run still sends them to stores that do not come with Minos, which may test for them.
@@ -19,8 +19,13 @@ public sealed interface Operation
         permits Operation.Asked, Operation.Read, Operation.Write, Operation.Delete, Operation.Cas, Operation.Txn, Operation.Range, Operation.Add, Operation.Members, Operation.FinalRead, Operation.Compact, Operation.ReadAt, Operation.Administration,
                 LeaseOperation, LockOperation {
     /** Returns the request for this action, whose response fields must be empty. */
-    static Operation of(Action action) {
+    static Operation request(Action action) {
         return new Asked(action);
+    }
+
+    /** Returns the same request as one of the deprecated records, for a store that tests for these. */
+    static Operation of(Action action) {
+        return ReleasedOperations.of(action);
     }
 
     /** As the history tells it while it has no answer. */
@@ -39,7 +44,7 @@ public sealed interface Operation
     /** Any action: one that is new needs no record here. */
     record Asked(Action asked) implements Operation {}
 
-    /** @deprecated use {@link Operation#of} with an {@link Action.Read} */
+    /** @deprecated use {@link Operation#request} with an {@link Action.Read} */
     @Deprecated
     record Read(String key, boolean serializable) implements Operation {
         public Read(String key) {
@@ -52,7 +57,7 @@ public sealed interface Operation
         }
     }
 
-    /** @deprecated use {@link Operation#of} with an {@link Action.Write} */
+    /** @deprecated use {@link Operation#request} with an {@link Action.Write} */
     @Deprecated
     record Write(String key, String value) implements Operation {
         @Override
@@ -61,7 +66,7 @@ public sealed interface Operation
         }
     }
 
-    /** @deprecated use {@link Operation#of} with an {@link Action.Delete} */
+    /** @deprecated use {@link Operation#request} with an {@link Action.Delete} */
     @Deprecated
     record Delete(String key) implements Operation {
         @Override
@@ -70,7 +75,7 @@ public sealed interface Operation
         }
     }
 
-    /** @deprecated use {@link Operation#of} with an {@link Action.Cas} */
+    /** @deprecated use {@link Operation#request} with an {@link Action.Cas} */
     @Deprecated
     record Cas(String key, @Nullable String expect, String value) implements Operation {
         @Override
@@ -79,7 +84,7 @@ public sealed interface Operation
         }
     }
 
-    /** @deprecated use {@link Operation#of} with an {@link Action.Txn} */
+    /** @deprecated use {@link Operation#request} with an {@link Action.Txn} */
     @Deprecated
     record Txn(List<MicroOp> ops) implements Operation {
         public Txn {
@@ -98,7 +103,7 @@ public sealed interface Operation
         }
     }
 
-    /** @deprecated use {@link Operation#of} with an {@link Action.Micro} */
+    /** @deprecated use {@link Operation#request} with an {@link Action.Micro} */
     @Deprecated
     sealed interface MicroOp {
         String key();
@@ -127,7 +132,7 @@ public sealed interface Operation
         }
     }
 
-    /** @deprecated use {@link Operation#of} with an {@link Action.Range} */
+    /** @deprecated use {@link Operation#request} with an {@link Action.Range} */
     @Deprecated
     record Range(String prefix) implements Operation {
         @Override
@@ -173,7 +178,7 @@ public sealed interface Operation
         }
     }
 
-    /** @deprecated use {@link Operation#of} with an {@link Action.Compact} */
+    /** @deprecated use {@link Operation#request} with an {@link Action.Compact} */
     @Deprecated
     record Compact(long revision) implements Operation {
         public Compact {
@@ -188,7 +193,7 @@ public sealed interface Operation
         }
     }
 
-    /** @deprecated use {@link Operation#of} with an {@link Action.ReadAt} */
+    /** @deprecated use {@link Operation#request} with an {@link Action.ReadAt} */
     @Deprecated
     record ReadAt(String key, long revision, boolean serializable) implements Operation {
         public ReadAt {
@@ -205,7 +210,7 @@ public sealed interface Operation
 
     /** What operators ask of the cluster, apart from its keys. */
     sealed interface Administration extends Operation {
-        /** @deprecated use {@link Operation#of} with an {@link Action.Administration.MemberList} */
+        /** @deprecated use {@link Operation#request} with an {@link Action.Administration.MemberList} */
         @Deprecated
         record MemberList() implements Administration {
             @Override
@@ -222,7 +227,7 @@ public sealed interface Operation
             }
         }
 
-        /** @deprecated use {@link Operation#of} with an {@link Action.Administration.MemberRemove} */
+        /** @deprecated use {@link Operation#request} with an {@link Action.Administration.MemberRemove} */
         @Deprecated
         record MemberRemove(String id) implements Administration {
             @Override
@@ -231,7 +236,7 @@ public sealed interface Operation
             }
         }
 
-        /** @deprecated use {@link Operation#of} with an {@link Action.Administration.MemberPromote} */
+        /** @deprecated use {@link Operation#request} with an {@link Action.Administration.MemberPromote} */
         @Deprecated
         record MemberPromote(String id) implements Administration {
             @Override
@@ -240,7 +245,7 @@ public sealed interface Operation
             }
         }
 
-        /** @deprecated use {@link Operation#of} with an {@link Action.Administration.Alarms} */
+        /** @deprecated use {@link Operation#request} with an {@link Action.Administration.Alarms} */
         @Deprecated
         record Alarms() implements Administration {
             @Override
@@ -249,7 +254,7 @@ public sealed interface Operation
             }
         }
 
-        /** @deprecated use {@link Operation#of} with an {@link Action.Administration.Disarm} */
+        /** @deprecated use {@link Operation#request} with an {@link Action.Administration.Disarm} */
         @Deprecated
         record Disarm(Action.Alarm alarm) implements Administration {
             @Override
@@ -258,7 +263,7 @@ public sealed interface Operation
             }
         }
 
-        /** @deprecated use {@link Operation#of} with an {@link Action.Administration.Defragment} */
+        /** @deprecated use {@link Operation#request} with an {@link Action.Administration.Defragment} */
         @Deprecated
         record Defragment() implements Administration {
             @Override
@@ -267,7 +272,7 @@ public sealed interface Operation
             }
         }
 
-        /** @deprecated use {@link Operation#of} with an {@link Action.Administration.Leases} */
+        /** @deprecated use {@link Operation#request} with an {@link Action.Administration.Leases} */
         @Deprecated
         record Leases() implements Administration {
             @Override

@@ -79,7 +79,7 @@ public final class RecordedStore {
         } else if (responses.size() == REQUESTS_MAX) {
             throw new IllegalStateException(operation.f() + " has not ended after " + REQUESTS_MAX + " requests");
         }
-        return perform(process, Operation.of(next)).thenCompose(outcome -> {
+        return perform(process, Operation.request(next)).thenCompose(outcome -> {
             if (outcome instanceof Outcome.Ok<Answer> ok) {
                 return proceed(process, operation, Stream.concat(responses.stream(), Stream.of(ok.value().told())).toList());
             }

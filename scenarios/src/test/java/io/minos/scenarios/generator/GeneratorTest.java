@@ -94,7 +94,7 @@ class GeneratorTest {
     void an_unknown_outcome_teaches_nothing() {
         Generator generator = new Workload.Register(1, 2, 100).generator();
 
-        assertThat(generator.observe(Operation.of(new Action.Write("r/0", "x")), Outcome.of(new CallError("timeout", false, "")))).isEqualTo(generator);
+        assertThat(generator.observe(Operation.request(new Action.Write("r/0", "x")), Outcome.of(new CallError("timeout", false, "")))).isEqualTo(generator);
     }
 
     @Test
@@ -129,8 +129,8 @@ class GeneratorTest {
 
     @Test
     void a_mix_tells_the_part_whose_operation_it_was() {
-        Generator told = mix().observe(Operation.of(new Action.Write("r/0", "v0")),
-                Outcome.ok(new Answer(Operation.of(new Action.Write("r/0", "v0")).asked(), new Event.Facts(2, 1, "a"))));
+        Generator told = mix().observe(Operation.request(new Action.Write("r/0", "v0")),
+                Outcome.ok(new Answer(Operation.request(new Action.Write("r/0", "v0")).asked(), new Event.Facts(2, 1, "a"))));
 
         assertThat(((Mix) told).parts().get(0).generator().toString()).contains("key=r/0, used=0, known=v0");
         assertThat(((Mix) told).parts().subList(1, 3)).isEqualTo(((Mix) mix()).parts().subList(1, 3));

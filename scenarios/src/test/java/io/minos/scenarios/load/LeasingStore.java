@@ -9,7 +9,7 @@ import io.minos.checker.history.Seen;
 import io.minos.checker.history.WatchStream.WatchEvent;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
-import io.minos.client.internal.ReleasedOperations;
+import io.minos.client.internal.PlugInStore;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.LeaseOperation;
 import io.minos.client.operation.LockOperation;
@@ -77,7 +77,7 @@ final class LeasingStore {
     }
 
     Outcome<Answer> perform(Operation request) {
-        Operation operation = ReleasedOperations.of(request);
+        Operation operation = PlugInStore.released(request);
         Object answer = operation instanceof LeaseOperation lease ? ofLease(lease) : operation instanceof LockOperation lock ? ofLock(lock) : ofKeys(operation);
         return answer instanceof Action told ? Outcome.ok(new Answer(told, new Event.Facts(revision, 2, "n1"))) : Outcome.of(new CallError((String) answer, true, ""));
     }

@@ -143,17 +143,17 @@ class LoadPlanTest {
     }
 
     private static void deleted(LoadPlan<String> plan, long revision, long keys) {
-        plan.ended("b", Operation.of(new Action.Delete("r/1")), Outcome.ok(new Answer(new Action.Delete("r/1", keys, null), new Event.Facts(revision, 1, null))), 0);
+        plan.ended("b", Operation.request(new Action.Delete("r/1")), Outcome.ok(new Answer(new Action.Delete("r/1", keys, null), new Event.Facts(revision, 1, null))), 0);
     }
 
     @Test
     void readers_read_what_was_changed_last_and_nothing_before_anything_was() {
         LoadPlan<String> plan = plan(List.of(), List.of("r1", "r2"), Duration.ZERO, REGISTERS, new Workload.Readers(10));
         assertThat(plan.next(SECOND)).isEmpty();
-        plan.ended("elsewhere", Operation.of(new Action.Write("r/9", "v")), ok(Operation.of(new Action.Write("r/9", "v")), 5), SECOND);
+        plan.ended("elsewhere", Operation.request(new Action.Write("r/9", "v")), ok(Operation.request(new Action.Write("r/9", "v")), 5), SECOND);
         assertThat(List.of(plan.next(SECOND).orElseThrow(), plan.next(SECOND).orElseThrow()))
-                .containsExactly(new LoadPlan.Order<>("r1", Operation.of(new Action.Read("r/9"))), new LoadPlan.Order<>("r2", Operation.of(new Action.Read("r/9"))));
-        Operation read = Operation.of(new Action.Read("r/9"));
+                .containsExactly(new LoadPlan.Order<>("r1", Operation.request(new Action.Read("r/9"))), new LoadPlan.Order<>("r2", Operation.request(new Action.Read("r/9"))));
+        Operation read = Operation.request(new Action.Read("r/9"));
         plan.ended("r1", read, Outcome.ok(new Answer(read.asked(), new Event.Facts(5, 1, null))), SECOND);
         assertThat(plan.next(SECOND).orElseThrow().client()).isEqualTo("elsewhere"); // it is idle, and comes first
         assertThat(plan.nextDueNanos()).isEqualTo(SECOND + 100 * MILLI);

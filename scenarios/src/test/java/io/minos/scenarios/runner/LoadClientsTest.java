@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** How the clients of a load use threads and connections. */
 @Timeout(60)
 class LoadClientsTest {
-    private static final Operation READ = Operation.of(new Action.Read("k"));
+    private static final Operation READ = Operation.request(new Action.Read("k"));
 
     @TempDir
     Path directory;

@@ -10,7 +10,7 @@ import io.minos.checker.history.WatchStream;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.WatchEnd;
-import io.minos.client.internal.ReleasedOperations;
+import io.minos.client.internal.PlugInStore;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Operation.Administration;
@@ -172,7 +172,7 @@ class MemoryCluster implements SystemUnderTest {
 
         @Override
         public CompletableFuture<Outcome<Answer>> perform(Operation request) {
-            Operation operation = ReleasedOperations.of(request);
+            Operation operation = PlugInStore.released(request);
             Outcome<Answer> intercepted = intercept(node, operation);
             if (intercepted != null) {
                 return CompletableFuture.completedFuture(intercepted);

@@ -34,28 +34,28 @@ record OwnClient(Callers callers, List<String> nodes, Predicate<String> runs, At
 
     @Override
     public void put(String key, String value) {
-        told(key, Operation.of(new Action.Write(key, value)));
+        told(key, Operation.request(new Action.Write(key, value)));
     }
 
     @Override
     public Optional<String> get(String key) {
-        return Optional.ofNullable(Objects.requireNonNull(((Action.Read) told(key, Operation.of(new Action.Read(key)))).seen()).value());
+        return Optional.ofNullable(Objects.requireNonNull(((Action.Read) told(key, Operation.request(new Action.Read(key)))).seen()).value());
     }
 
     @Override
     public boolean delete(String key) {
-        Long deleted = ((Action.Delete) told(key, Operation.of(new Action.Delete(key)))).deleted();
+        Long deleted = ((Action.Delete) told(key, Operation.request(new Action.Delete(key)))).deleted();
         return deleted != null && deleted > 0;
     }
 
     @Override
     public boolean compareAndSet(String key, String expected, String value) {
-        return succeeded(key, Operation.of(new Action.Cas(key, expected, value)));
+        return succeeded(key, Operation.request(new Action.Cas(key, expected, value)));
     }
 
     @Override
     public boolean create(String key, String value) {
-        return succeeded(key, Operation.of(new Action.Cas(key, null, value)));
+        return succeeded(key, Operation.request(new Action.Cas(key, null, value)));
     }
 
     private boolean succeeded(String key, Operation cas) {

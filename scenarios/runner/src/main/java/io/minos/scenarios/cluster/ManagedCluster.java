@@ -218,7 +218,7 @@ public class ManagedCluster implements SystemUnderTest {
 
     /** Some nodes dial each other only for a request. A read changes nothing, so the history can do without it. */
     private void readAtEveryNode() {
-        var read = Operation.of(new Action.Read(OWN_PREFIX + "setup"));
+        var read = Operation.request(new Action.Read(OWN_PREFIX + "setup"));
         if (answers(read)) {
             nodes().stream().map(node -> connect(node, FIRST_READ_WITHIN))
                     .map(client -> client.perform(read).whenComplete((outcome, failure) -> client.disconnect())).toList()

@@ -37,7 +37,7 @@ final class StoreWriteProbe implements WriteProbe {
     @Override
     public boolean takesWrites(String node) {
         Store client = connection.apply(node);
-        return journal.perform(node, client, Operation.of(write("taken-by-" + node)))
+        return journal.perform(node, client, Operation.request(write("taken-by-" + node)))
                 .whenComplete((outcome, failure) -> client.disconnect()).join().success().isPresent();
     }
 
@@ -66,11 +66,11 @@ final class StoreWriteProbe implements WriteProbe {
         Store client = connection.apply(node);
         Action.Write write = write("full-" + node);
         CompletableFuture<?> listed = spec.program().answers(F.ALARMS)
-                ? journal.perform(node, client, Operation.of(new Action.Administration.Alarms()))
+                ? journal.perform(node, client, Operation.request(new Action.Administration.Alarms()))
                 : CompletableFuture.completedFuture(node);
-        return listed.thenCompose(alarms -> journal.perform(node, client, Operation.of(new Action.Read(write.key()))))
-                .thenCompose(read -> journal.perform(node, client, Operation.of(write)))
-                .thenCompose(refused -> journal.perform(node, client, Operation.of(new Action.Delete(write.key()))))
+        return listed.thenCompose(alarms -> journal.perform(node, client, Operation.request(new Action.Read(write.key()))))
+                .thenCompose(read -> journal.perform(node, client, Operation.request(write)))
+                .thenCompose(refused -> journal.perform(node, client, Operation.request(new Action.Delete(write.key()))))
                 .whenComplete((outcome, failure) -> client.disconnect());
     }
 

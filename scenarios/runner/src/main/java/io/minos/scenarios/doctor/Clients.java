@@ -72,7 +72,7 @@ final class Clients {
 
     /** Returns why the node has accepted no write within this time; empty once it has accepted one. */
     Optional<String> awaitWrite(String node, Duration limit) throws InterruptedException {
-        return retry(limit, () -> send(node, Operation.of(write(node))), outcome -> outcome.success().isPresent())
+        return retry(limit, () -> send(node, Operation.request(write(node))), outcome -> outcome.success().isPresent())
                 .problem().map(error -> "a write at " + node + " still fails with " + error + " after "
                         + limit.toSeconds() + " s");
     }

@@ -96,11 +96,11 @@ final class FaultTrials {
 
     private Optional<String> crossing(String from, String to) {
         Action.Write write = clients.write("cut-" + from);
-        Optional<String> writer = answeredBy(clients.send(from, Operation.of(write)), from);
+        Optional<String> writer = answeredBy(clients.send(from, Operation.request(write)), from);
         if (writer.isEmpty()) {
             return Optional.empty();
         }
-        Outcome<Answer> read = clients.send(to, Operation.of(new Action.Read(write.key())));
+        Outcome<Answer> read = clients.send(to, Operation.request(new Action.Read(write.key())));
         return answeredBy(read, to).filter(reader -> reader.equals(victim) != writer.get().equals(victim))
                 .filter(reader -> Clients.saw(read, write.value()))
                 .map(reader -> reader + " returned a value that was written at " + writer.get() + " during the cut");

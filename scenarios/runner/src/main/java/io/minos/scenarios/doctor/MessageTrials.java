@@ -54,13 +54,13 @@ final class MessageTrials {
     }
 
     Diagnosis read() throws InterruptedException {
-        Outcome<Answer> missing = clients.send(first, Operation.of(new Action.Read(Clients.key("never-written"))));
+        Outcome<Answer> missing = clients.send(first, Operation.request(new Action.Read(Clients.key("never-written"))));
         if (!Clients.saw(missing, null)) {
             return Diagnosis.failed("read", "a read of a key that was never written " + Clients.describe(missing),
                     "Answer error 20 for a missing key.");
         }
         Action.Write write = clients.write("read");
-        clients.send(first, Operation.of(write));
+        clients.send(first, Operation.request(write));
         for (String node : cluster.nodes()) {
             Outcome<Answer> read = awaitValue(node, write.key(), write.value());
             if (!Clients.saw(read, write.value())) {
@@ -74,25 +74,25 @@ final class MessageTrials {
     }
 
     private Outcome<Answer> awaitValue(String node, String key, String value) throws InterruptedException {
-        return Clients.retry(VISIBLE_WITHIN, () -> clients.send(node, Operation.of(new Action.Read(key))),
+        return Clients.retry(VISIBLE_WITHIN, () -> clients.send(node, Operation.request(new Action.Read(key))),
                 outcome -> Clients.saw(outcome, value));
     }
 
     Diagnosis cas() throws InterruptedException {
         Action.Write write = clients.write("cas");
         var right = new Action.Cas(write.key(), write.value(), clients.nextValue());
-        if (!cluster.answers(Operation.of(right))) {
+        if (!cluster.answers(Operation.request(right))) {
             return Diagnosis.skipped("cas", "the store does not support it, so registers are only read and written");
         }
-        clients.send(first, Operation.of(write));
+        clients.send(first, Operation.request(write));
         awaitValue(first, write.key(), write.value());
         Outcome<Answer> wrong = clients.send(first,
-                Operation.of(new Action.Cas(write.key(), clients.nextValue(), clients.nextValue())));
+                Operation.request(new Action.Cas(write.key(), clients.nextValue(), clients.nextValue())));
         if (!hasCompared(wrong, false)) {
             return Diagnosis.failed("cas", "a compare with another value " + Clients.describe(wrong),
                     "Answer error 22 and write nothing if the key does not hold \"from\", or error 10 to every cas.");
         }
-        Outcome<Answer> swapped = clients.send(first, Operation.of(right));
+        Outcome<Answer> swapped = clients.send(first, Operation.request(right));
         if (!hasCompared(swapped, true)) {
             return Diagnosis.failed("cas", "a compare with the key's value " + Clients.describe(swapped),
                     "Compare values of one type: \"from\" is a number, and the store may return a string.");
@@ -151,7 +151,7 @@ final class MessageTrials {
         var spec = new WatchSpec(Clients.key("watched"), 0, false);
         WatchedStream stream = clients.at(first).watch(clients.nextProcess(), "w1", spec, sink);
         try (stream) {
-            Clients.retry(VISIBLE_WITHIN, () -> clients.send(first, Operation.of(clients.write("watched"))), any -> heard.isDone());
+            Clients.retry(VISIBLE_WITHIN, () -> clients.send(first, Operation.request(clients.write("watched"))), any -> heard.isDone());
             return heard.completeOnTimeout(Diagnosis.failed(F.WATCH, "no write arrived as an event", SEE_LOGS),
                     1, TimeUnit.SECONDS).join();
         }

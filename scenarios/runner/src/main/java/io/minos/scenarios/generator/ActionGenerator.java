@@ -26,7 +26,7 @@ record ActionGenerator(OperationGenerator actions) implements Generator {
         if (f.equals(F.ADD) && request instanceof Action.Write add) {
             return new Operation.Add(add.key(), add.value());
         }
-        return f.equals(F.MEMBERS) ? new Operation.Members(request.firstKey()) : Operation.of(request);
+        return f.equals(F.MEMBERS) ? new Operation.Members(request.firstKey()) : Operation.request(request);
     }
 
     @Override

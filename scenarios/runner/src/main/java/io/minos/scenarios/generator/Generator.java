@@ -14,7 +14,7 @@ public interface Generator {
     /** An operation, and what remains to be done after it. */
     record Step(Operation operation, Generator next) {
         public Step(Action action, Generator next) {
-            this(Operation.of(action), next);
+            this(Operation.request(action), next);
         }
     }
 

@@ -16,7 +16,7 @@ public final class FinalReads {
 
     /** Returns a linearizable read of all keys of a key space, which a node answers from its own state. */
     public static Operation ofKeySpace(String space) {
-        return Operation.of(ApiJson.call(space, space.endsWith("/") ? RequestDraw.everything(space)
+        return Operation.request(ApiJson.call(space, space.endsWith("/") ? RequestDraw.everything(space)
                 : RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(space)).build()));
     }
 

@@ -93,10 +93,10 @@ public final class LoadPlan<C> {
         this.generator = mix(scenario, supports);
         this.idle = new ArrayDeque<>(clients.working());
         this.readers = new Readers<>(clients.reading(), Duration.ofSeconds(1).toNanos() / Math.max(1, readsPerSecond(scenario)), nowNanos,
-                answers.test(Operation.of(new Action.Read("", true))));
+                answers.test(Operation.request(new Action.Read("", true))));
         this.sessions = new Sessions<>(clients.roaming(), sessions(scenario), nowNanos);
         this.dueNanos = nowNanos;
-        boolean compacts = answers.test(Operation.of(new Action.Compact(1)));
+        boolean compacts = answers.test(Operation.request(new Action.Compact(1)));
         this.compactions = new CompactionSchedule(compacts ? scenario.compactEvery() : Duration.ZERO, nowNanos);
     }
 
@@ -131,7 +131,7 @@ public final class LoadPlan<C> {
     private Operation operation(long nowNanos) {
         Optional<Action.Compact> compaction = compactions.next(nowNanos, revision, random);
         if (compaction.isPresent()) {
-            return Operation.of(compaction.get());
+            return Operation.request(compaction.get());
         }
         Generator.Step step = generator.next(random, nowNanos);
         while (!(step.operation().asked() instanceof WorkloadAction) && !answers.test(step.operation())) {

@@ -65,7 +65,7 @@ final class Readers<C> {
             if (!reader.busy && reader.dueNanos <= nowNanos && !recent.isEmpty()) {
                 reader.busy = true;
                 reader.dueNanos = nowNanos + intervalNanos;
-                return Optional.of(new LoadPlan.Order<>(reader.client, Operation.of(new Action.Read(recent.get(random.nextInt(recent.size())), serializable && ++reader.reads % SERIALIZABLE_ONE_IN == 0))));
+                return Optional.of(new LoadPlan.Order<>(reader.client, Operation.request(new Action.Read(recent.get(random.nextInt(recent.size())), serializable && ++reader.reads % SERIALIZABLE_ONE_IN == 0))));
             }
         }
         return Optional.empty();

@@ -29,13 +29,13 @@ final class SessionCourse {
         long step = steps++;
         String key = prefix + step / 4 / ROUNDS_PER_KEY;
         if (step % 4 == 0) {
-            return random.nextInt(DELETED_ONE_IN) == 0 ? Operation.of(new Action.Delete(key)) : Operation.of(new Action.Write(key, "v" + step));
+            return random.nextInt(DELETED_ONE_IN) == 0 ? Operation.request(new Action.Delete(key)) : Operation.request(new Action.Write(key, "v" + step));
         } else if (step % 4 == 1 || told == 0) {
-            return Operation.of(new Action.Read(key));
+            return Operation.request(new Action.Read(key));
         } else if (step % 4 == 2) {
-            return Operation.of(new Action.ReadAt(key, told, true));
+            return Operation.request(new Action.ReadAt(key, told, true));
         }
-        return Operation.of(new Action.ReadAt(key, old(compacted, random), random.nextBoolean()));
+        return Operation.request(new Action.ReadAt(key, old(compacted, random), random.nextBoolean()));
     }
 
     /** Most of what can go wrong goes wrong at a compaction's own revision, or next to it. */

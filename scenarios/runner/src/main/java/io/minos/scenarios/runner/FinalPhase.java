@@ -142,8 +142,8 @@ final class FinalPhase implements LoadDriver {
     /** Sends a write and a read together, so that the history shows for how long each of them has failed. */
     private CompletableFuture<Boolean> serves(String node) {
         String key = SystemUnderTest.OWN_PREFIX + node;
-        return send(node, system::connect, timeout, Operation.of(new Action.Write(key, "recovered-" + written++)))
-                .thenCombine(send(node, system::connect, timeout, Operation.of(new Action.Read(key))),
+        return send(node, system::connect, timeout, Operation.request(new Action.Write(key, "recovered-" + written++)))
+                .thenCombine(send(node, system::connect, timeout, Operation.request(new Action.Read(key))),
                         (write, read) -> write.success().isPresent() && read.success().isPresent());
     }
 
@@ -168,7 +168,7 @@ final class FinalPhase implements LoadDriver {
     }
 
     private void readBack(String node) {
-        attempt(node, system::connect, timeout, Operation.of(new Action.Read(SystemUnderTest.OWN_PREFIX + node)));
+        attempt(node, system::connect, timeout, Operation.request(new Action.Read(SystemUnderTest.OWN_PREFIX + node)));
     }
 
     /** Returns whether all nodes that are still down, or a majority of the cluster, are in a crash loop. */
@@ -204,7 +204,7 @@ final class FinalPhase implements LoadDriver {
         long deadline = System.nanoTime() + timeToLive.plus(LEASES_END_WITHIN).toNanos();
         List<String> nodes = system.nodes();
         for (int look = 0; !hasLostQuorum() && System.nanoTime() < deadline; look++) {
-            Optional<Answer> answer = attempt(nodes.get(look % nodes.size()), system::connect, timeout, Operation.of(new Action.Range(prefix)));
+            Optional<Answer> answer = attempt(nodes.get(look % nodes.size()), system::connect, timeout, Operation.request(new Action.Range(prefix)));
             if (answer.isPresent() && answer.get().told() instanceof Action.Range range && range.kvs() != null && range.kvs().stream().allMatch(kv -> kv.lease() == 0)) {
                 return;
             }
@@ -293,7 +293,7 @@ final class FinalPhase implements LoadDriver {
      */
     void list() throws InterruptedException {
         long deadline = System.nanoTime() + ALIKE_WITHIN.toNanos();
-        for (Operation list : List.of(Operation.of(new Action.Administration.MemberList()), Operation.of(new Action.Administration.Alarms()), Operation.of(new Action.Administration.Leases()))) {
+        for (Operation list : List.of(Operation.request(new Action.Administration.MemberList()), Operation.request(new Action.Administration.Alarms()), Operation.request(new Action.Administration.Leases()))) {
             while (system.answers(list.f()) && listed(list).size() > 1 && System.nanoTime() < deadline) {
                 Thread.sleep(REST_MILLIS);
             }
@@ -320,16 +320,16 @@ final class FinalPhase implements LoadDriver {
         List<String> nodes = system.nodes();
         long deadline = System.nanoTime() + HEALTHY_WITHIN.toNanos();
         for (int turn = 0; turn < 2; turn++) {
-            listed(Operation.of(new Action.Administration.MemberList()));
+            listed(Operation.request(new Action.Administration.MemberList()));
             Optional<Answer> added = addLearner(nodes.get(turn % nodes.size()));
             while (added.isEmpty() && System.nanoTime() < deadline) {
                 Thread.sleep(REST_MILLIS);
                 added = addLearner(nodes.get(turn % nodes.size()));
             }
-            listed(Operation.of(new Action.Administration.MemberList()));
+            listed(Operation.request(new Action.Administration.MemberList()));
             String remover = nodes.get((turn + 1) % nodes.size());
             added.map(answer -> ((Action.Administration.MemberAdd) answer.told()).id())
-                    .ifPresent(id -> attempt(remover, system::connectDirectly, READ_TIMEOUT, Operation.of(new Action.Administration.MemberRemove(id))));
+                    .ifPresent(id -> attempt(remover, system::connectDirectly, READ_TIMEOUT, Operation.request(new Action.Administration.MemberRemove(id))));
         }
     }
 
@@ -337,7 +337,7 @@ final class FinalPhase implements LoadDriver {
     void endMaintenance() {
         for (String node : system.nodes()) {
             Function<Action, Optional<Action>> ask = request ->
-                    attempt(node, system::connectDirectly, READ_TIMEOUT, Operation.of(request)).map(Answer::told);
+                    attempt(node, system::connectDirectly, READ_TIMEOUT, Operation.request(request)).map(Answer::told);
             ask.apply(new MaintenanceAction.Status());
             ask.apply(new MaintenanceAction.HashKv(0));
             ask.apply(new Action.Administration.MemberList()).map(list -> ((Action.Administration.MemberList) list).attributes())
@@ -349,7 +349,7 @@ final class FinalPhase implements LoadDriver {
     /** Reads who is first in a lock or an election until nobody is, or for longer than its leases may last. */
     void awaitNoLeader(String name, Duration timeToLive) throws InterruptedException {
         long deadline = System.nanoTime() + timeToLive.plus(LEASES_END_WITHIN).toNanos();
-        Operation read = Operation.of(new ElectionAction.Leader(name, null));
+        Operation read = Operation.request(new ElectionAction.Leader(name, null));
         for (String node : system.nodes()) {
             while (attempt(node, system::connect, timeout, read).isPresent() && System.nanoTime() < deadline) {
                 Thread.sleep(LOOK_MILLIS);

@@ -106,8 +106,8 @@ public final class Handover {
             RangeRequest all = RequestDraw.everything(space);
             return ApiJson.call(space, DeleteRangeRequest.newBuilder().setKey(all.getKey()).setRangeEnd(all.getRangeEnd()).build());
         });
-        leases(node).orElse(List.of()).forEach(id -> send(node, Operation.of(new LeaseAction.Revoke(Long.parseUnsignedLong(id, 16)))));
-        return deletions.allMatch(deletion -> send(node, Operation.of(deletion)).success().isPresent());
+        leases(node).orElse(List.of()).forEach(id -> send(node, Operation.request(new LeaseAction.Revoke(Long.parseUnsignedLong(id, 16)))));
+        return deletions.allMatch(deletion -> send(node, Operation.request(deletion)).success().isPresent());
     }
 
     /** A client sends one request at a time, so several share the keys. */
@@ -117,7 +117,7 @@ public final class Handover {
             for (int first = 0; first < keys.size(); first += clients.size()) {
                 List<Kv> some = keys.subList(first, Math.min(keys.size(), first + clients.size()));
                 List<CompletableFuture<Outcome<Answer>>> sent = IntStream.range(0, some.size())
-                        .mapToObj(i -> clients.get(i).perform(Operation.of(new Action.Delete(some.get(i).key(), null, null)))).toList();
+                        .mapToObj(i -> clients.get(i).perform(Operation.request(new Action.Delete(some.get(i).key(), null, null)))).toList();
                 if (sent.stream().map(CompletableFuture::join).toList().stream().anyMatch(outcome -> outcome.success().isEmpty())) {
                     return false;
                 }
@@ -145,7 +145,7 @@ public final class Handover {
         String value = "segment-" + segment;
         // After two writes, a key's version and create revision depend on a revision that is soon compacted.
         for (String written : List.of("replaced", value)) {
-            if (until(deadline, () -> send(node, Operation.of(new Action.Write(key, written))).success()).isEmpty()) {
+            if (until(deadline, () -> send(node, Operation.request(new Action.Write(key, written))).success()).isEmpty()) {
                 return false;
             }
         }
@@ -170,7 +170,7 @@ public final class Handover {
     }
 
     private Optional<Answer> note(String node, Action action) {
-        Operation operation = Operation.of(action);
+        Operation operation = Operation.request(action);
         Outcome<Answer> outcome = send(node, operation);
         opening.add(new Sent(node, operation, outcome));
         return outcome.success();
@@ -181,7 +181,7 @@ public final class Handover {
     }
 
     private Optional<List<String>> leases(String node) {
-        return send(node, Operation.of(new Action.Administration.Leases())).success()
+        return send(node, Operation.request(new Action.Administration.Leases())).success()
                 .map(answer -> ((Action.Administration.Leases) answer.told()).ids());
     }
 

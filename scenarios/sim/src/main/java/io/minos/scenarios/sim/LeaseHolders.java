@@ -52,14 +52,14 @@ final class LeaseHolders {
     }
 
     private void grant() {
-        perform(Operation.of(new LeaseAction.Grant(0, 1 + random.nextInt(TTL_SECONDS_MAX))), told -> {
+        perform(Operation.request(new LeaseAction.Grant(0, 1 + random.nextInt(TTL_SECONDS_MAX))), told -> {
             if (told.isEmpty()) {
                 soon(this::grant);
                 return;
             }
             LeaseAction.Grant granted = (LeaseAction.Grant) told.get();
             for (int i = random.nextInt(KEYS_MAX + 1); i > 0; i--) {
-                perform(Operation.of(new LeaseAction.Put(granted.lease(), PREFIX + keys++, "v")), put -> { });
+                perform(Operation.request(new LeaseAction.Put(granted.lease(), PREFIX + keys++, "v")), put -> { });
             }
             keepAlive(granted.lease(), granted.granted(), system.agenda().now() + random.nextLong(HELD_NANOS_MAX));
         });
@@ -73,19 +73,19 @@ final class LeaseHolders {
             letGo(lease);
             return;
         }
-        perform(Operation.of(new LeaseAction.KeepAlive(lease)), told -> {
+        perform(Operation.request(new LeaseAction.KeepAlive(lease)), told -> {
             boolean isGone = told.filter(answer -> Long.valueOf(0).equals(((LeaseAction.KeepAlive) answer).ttl())).isPresent();
             long rest = REST_NANOS / 2 + random.nextLong(Duration.ofSeconds(ttlSeconds).toNanos() / 2);
             system.agenda().after(rest, () -> keepAlive(lease, ttlSeconds, isGone ? 0 : untilNanos));
         });
         if (random.nextInt(LOOKS_ONE_IN) == 0) {
-            perform(Operation.of(new Action.Range(PREFIX)), told -> { });
+            perform(Operation.request(new Action.Range(PREFIX)), told -> { });
         }
     }
 
     private void letGo(long lease) {
         if (random.nextInt(REVOKED_ONE_IN) == 0) {
-            perform(Operation.of(new LeaseAction.Revoke(lease)), told -> { });
+            perform(Operation.request(new LeaseAction.Revoke(lease)), told -> { });
         }
         soon(this::grant);
     }

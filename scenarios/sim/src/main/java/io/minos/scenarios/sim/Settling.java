@@ -80,7 +80,7 @@ final class Settling {
         Set<String> undone = new TreeSet<>();
         for (long member : survivors()) {
             undone.add(SimulatedSystem.name(member));
-            change(member, Operation.of(new Action.Write(prefix + SimulatedSystem.name(member), "recovered-" + written++)), undone);
+            change(member, Operation.request(new Action.Write(prefix + SimulatedSystem.name(member), "recovered-" + written++)), undone);
         }
         await("commit", () -> survivors().stream().map(SimulatedSystem::name).noneMatch(undone::contains),
                 () -> "no change was acknowledged through " + undone);
@@ -107,7 +107,7 @@ final class Settling {
         system.perform(member, TIMEOUT, operation, outcome -> {
             if (outcome.success().isPresent()) {
                 undone.remove(SimulatedSystem.name(member));
-                system.perform(member, TIMEOUT, Operation.of(new Action.Read(operation.asked().firstKey())), seen -> { });
+                system.perform(member, TIMEOUT, Operation.request(new Action.Read(operation.asked().firstKey())), seen -> { });
             } else {
                 system.agenda().after(REST_NANOS, () -> change(member, again(operation, outcome), undone));
             }
@@ -118,7 +118,7 @@ final class Settling {
     private Operation again(Operation operation, Outcome<Answer> outcome) {
         if (operation.asked() instanceof Action.Write write) {
             boolean isFull = outcome.problem().map(CallError::name).filter(NO_SPACE::equals).isPresent();
-            return isFull ? Operation.of(new Action.Delete(write.key())) : Operation.of(new Action.Write(write.key(), "recovered-" + written++));
+            return isFull ? Operation.request(new Action.Delete(write.key())) : Operation.request(new Action.Write(write.key(), "recovered-" + written++));
         }
         return operation;
     }
@@ -255,14 +255,14 @@ final class Settling {
     void hash() {
         Set<Long> waiting = survivors();
         for (long member : survivors()) {
-            system.perform(member, TIMEOUT, Operation.of(new MaintenanceAction.HashKv(0)), outcome -> waiting.remove(member));
+            system.perform(member, TIMEOUT, Operation.request(new MaintenanceAction.HashKv(0)), outcome -> waiting.remove(member));
         }
         await("read", waiting::isEmpty, () -> "no answer to a request for a hash from " + waiting);
     }
 
     /** All list the same members, alarms and leases; asked again and again until they do. */
     void agree() {
-        for (Operation list : List.of(Operation.of(new Action.Administration.MemberList()), Operation.of(new Action.Administration.Alarms()), Operation.of(new Action.Administration.Leases()))) {
+        for (Operation list : List.of(Operation.request(new Action.Administration.MemberList()), Operation.request(new Action.Administration.Alarms()), Operation.request(new Action.Administration.Leases()))) {
             Map<Long, Optional<Set<?>>> answers = new TreeMap<>();
             ask(list, answers);
             await("agree", () -> areAlike(answers), () -> "by " + list.f() + " they say " + answers);

@@ -29,7 +29,7 @@ final class SimulatedAuthSetup {
 
     private void attempt() {
         List<Long> members = system.members();
-        system.perform(members.get(attempts++ % members.size()), timeout, Operation.of(steps.getFirst()), outcome -> {
+        system.perform(members.get(attempts++ % members.size()), timeout, Operation.request(steps.getFirst()), outcome -> {
             if (outcome.problem().filter(error -> !error.name().endsWith("-exists")).isEmpty()) {
                 steps.removeFirst();
             }

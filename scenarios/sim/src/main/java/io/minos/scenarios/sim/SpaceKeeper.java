@@ -38,7 +38,7 @@ final class SpaceKeeper {
     /** All is recorded like any client's: a watch that a compaction cancels, and a write that is refused, must find their reasons in the history. */
     private void ask(SimulatedMember leader) {
         working = true;
-        system.perform(leader.id(), TIMEOUT, Operation.of(new Action.Administration.Alarms()), outcome -> {
+        system.perform(leader.id(), TIMEOUT, Operation.request(new Action.Administration.Alarms()), outcome -> {
             List<Action.Alarm> alarms = outcome.success().map(answer -> ((Action.Administration.Alarms) answer.told()).alarms()).orElse(List.of());
             if (alarms.isEmpty()) {
                 working = false;
@@ -53,14 +53,14 @@ final class SpaceKeeper {
             working = false;
             return;
         }
-        system.perform(leader.id(), TIMEOUT, Operation.of(new Action.Compact(leader.published().revision())), outcome -> {
-            system.cluster().up().forEach(member -> system.perform(member.id(), TIMEOUT, Operation.of(new Action.Administration.Defragment()), defragmented -> { }));
+        system.perform(leader.id(), TIMEOUT, Operation.request(new Action.Compact(leader.published().revision())), outcome -> {
+            system.cluster().up().forEach(member -> system.perform(member.id(), TIMEOUT, Operation.request(new Action.Administration.Defragment()), defragmented -> { }));
             system.agenda().after(PERIOD.toNanos() / 2, () -> disarm(leader, alarms));
         });
     }
 
     private void disarm(SimulatedMember leader, List<Action.Alarm> alarms) {
-        alarms.forEach(alarm -> system.perform(leader.id(), TIMEOUT, Operation.of(new Action.Administration.Disarm(alarm)), disarmed -> { }));
+        alarms.forEach(alarm -> system.perform(leader.id(), TIMEOUT, Operation.request(new Action.Administration.Disarm(alarm)), disarmed -> { }));
         working = false;
     }
 }

@@ -87,8 +87,8 @@ class ApiProbeTest {
                 F.LEASE_REVOKE, ApiCall.DELETE_RANGE, ApiCall.LEASE_REVOKE, ApiSupport.SERIALIZABLE_READS);
         assertThat(support.accepted()).contains(F.READ, F.WATCH, F.COMPACT, ApiCall.TXN);
         assertThat(support.omittedFields()).containsExactly(OmittedFields.VERSION, OmittedFields.EVENT_DETAILS);
-        assertThat(support.supports(Operation.of(new Action.Read("k", false)))).isTrue();
-        assertThat(support.supports(Operation.of(new Action.Read("k", true)))).isFalse();
+        assertThat(support.supports(Operation.request(new Action.Read("k", false)))).isTrue();
+        assertThat(support.supports(Operation.request(new Action.Read("k", true)))).isFalse();
         assertThat(support.supports("what-the-probe-never-sent")).isFalse();
     }
 

@@ -54,7 +54,7 @@ class AdapterSessionTest {
     }
 
     private static Operation read(String key) {
-        return Operation.of(new Action.Read(key, false, null));
+        return Operation.request(new Action.Read(key, false, null));
     }
 
     private static Object pid(AdapterStore client) {

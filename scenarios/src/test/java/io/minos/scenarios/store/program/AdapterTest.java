@@ -190,7 +190,7 @@ class AdapterTest {
     void a_counter_that_is_no_number_ends_the_run_with_one_line() throws Exception {
         start("read) body='\"type\":\"read_ok\",\"value\":\"many\"' ;;");
 
-        assertThatThrownBy(() -> told(Operation.of(new ObjectAction.CounterRead("n/0")), "lin-kv", "counter"))
+        assertThatThrownBy(() -> told(Operation.request(new ObjectAction.CounterRead("n/0")), "lin-kv", "counter"))
                 .isInstanceOf(HarnessFailure.class).hasMessageContaining("\"many\" as the counter n/0, which must be a whole number");
     }
 }

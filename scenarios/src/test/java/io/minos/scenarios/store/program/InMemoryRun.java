@@ -166,11 +166,11 @@ public final class InMemoryRun implements Recorder {
                 return Outcome.ok(new Answer(requests.told(operation)));
             }
             List<Action.Micro> reads =
-                    ((Action.Txn) requests.told(Operation.of(new Action.Txn(txn.branch(false))))).micros();
+                    ((Action.Txn) requests.told(Operation.request(new Action.Txn(txn.branch(false))))).micros();
             boolean hold = bug == Bug.IGNORES_GUARDS
                     || txn.guards().stream().allMatch(guard -> reads.stream().anyMatch(read ->
                     read.key().equals(guard.key()) && guard.holds(((Action.Micro.Read) read).seen())));
-            Action performed = requests.told(Operation.of(new Action.Txn(txn.branch(hold))));
+            Action performed = requests.told(Operation.request(new Action.Txn(txn.branch(hold))));
             return Outcome.ok(new Answer(txn.response(hold, ((Action.Txn) performed).micros())));
         } catch (Unanswered e) {
             return Outcome.of(e.error());

@@ -203,8 +203,8 @@ final class ProgramNodes implements StoreNodes {
         String key = SystemUnderTest.OWN_PREFIX + "first-" + node;
         String value = "w" + tried.incrementAndGet();
         Store store = connect(node, place(node).client(), TRY_WITHIN);
-        for (Operation operation : List.of(Operation.of(new Action.Write(key, value)), Operation.of(new Action.Read(key)),
-                Operation.of(new Action.Cas(key, value, "w" + tried.incrementAndGet())))) {
+        for (Operation operation : List.of(Operation.request(new Action.Write(key, value)), Operation.request(new Action.Read(key)),
+                Operation.request(new Action.Cas(key, value, "w" + tried.incrementAndGet())))) {
             Optional<CallError> error = isAsked(operation) ? journal.perform(node, store, operation).join().problem() : Optional.empty();
             if (error.filter(ErrorCode.NOT_SUPPORTED::is).isPresent() && operation.f().equals(F.CAS)) {
                 unsupported.add(F.CAS);
@@ -236,7 +236,7 @@ final class ProgramNodes implements StoreNodes {
         if (!commands.listens(place(node).client())) {
             return false;
         }
-        Outcome<?> outcome = connect(node, place(node).client(), within).perform(Operation.of(new Action.Read(SystemUnderTest.OWN_PREFIX + "first-" + node))).join();
+        Outcome<?> outcome = connect(node, place(node).client(), within).perform(Operation.request(new Action.Read(SystemUnderTest.OWN_PREFIX + "first-" + node))).join();
         return outcome.problem().filter(AdapterStore::isSilence).isEmpty();
     }
 
@@ -256,7 +256,7 @@ final class ProgramNodes implements StoreNodes {
         if (value.length > PUT_BYTES_MAX) {
             return Optional.of("the store has no quota that could be filled");
         }
-        return connect(node, place(node).client(), PUT_WITHIN).perform(Operation.of(new Action.Write(key, "x".repeat(value.length)))).join().problem().map(CallError::toString);
+        return connect(node, place(node).client(), PUT_WITHIN).perform(Operation.request(new Action.Write(key, "x".repeat(value.length)))).join().problem().map(CallError::toString);
     }
 
     @Override

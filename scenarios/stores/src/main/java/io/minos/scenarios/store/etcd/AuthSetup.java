@@ -29,7 +29,7 @@ final class AuthSetup {
         Member first = running.get(0);
         for (AuthCall call : AuthCalls.enabling()) {
             setup.repeat(call.rpc(), () -> {
-                Outcome<?> outcome = journal.perform(first.name(), nodes.counted(first.operator()), Operation.of(call)).join();
+                Outcome<?> outcome = journal.perform(first.name(), nodes.counted(first.operator()), Operation.request(call)).join();
                 if (outcome instanceof Outcome.Info) {
                     nodes.login(first.name()).attempt(first.operator()); // Authentication may be on already.
                 }

@@ -56,7 +56,7 @@ final class EtcdOperators implements Operators, CompactionProof.Members {
         if (revision < 2) {
             throw new IOException("there are no more than " + keep + " revisions yet, and all of them are kept");
         }
-        ok("compact", operator.ask(node, Operation.of(new Action.Compact(revision))));
+        ok("compact", operator.ask(node, Operation.request(new Action.Compact(revision))));
         new CompactionProof(this).require(node, revision, latest);
         return "compacted at revision " + revision;
     }
@@ -73,14 +73,14 @@ final class EtcdOperators implements Operators, CompactionProof.Members {
 
     @Override
     public Outcome<Answer> readAt(String node, long revision) {
-        return operator.ask(node, Operation.of(new Action.ReadAt(READ, revision, false)));
+        return operator.ask(node, Operation.request(new Action.ReadAt(READ, revision, false)));
     }
 
     @Override
     public String defragment(String node) throws IOException {
         StatusResponse before = status(node);
         long startNanos = System.nanoTime();
-        ok("defragment", operator.ask(node, Operation.of(new Action.Administration.Defragment())));
+        ok("defragment", operator.ask(node, Operation.request(new Action.Administration.Defragment())));
         long millis = (System.nanoTime() - startNanos) / 1_000_000;
         long after = status(node).getDbSize();
         long free = before.getDbSizeInUse() == 0 ? 0 : before.getDbSize() - before.getDbSizeInUse();

@@ -38,13 +38,13 @@ final class MemberChanges implements Membership {
 
     @Override
     public Set<String> list() throws IOException {
-        return reach("", members -> true, Operation.of(new Action.Administration.MemberList())).stream().map(Action.Member::toString).collect(Collectors.toCollection(TreeSet::new));
+        return reach("", members -> true, Operation.request(new Action.Administration.MemberList())).stream().map(Action.Member::toString).collect(Collectors.toCollection(TreeSet::new));
     }
 
     @Override
     public void remove(String node) throws IOException {
         String id = id(node);
-        reach(node, members -> members.stream().noneMatch(member -> member.id().equals(id)), Operation.of(new Action.Administration.MemberRemove(id)));
+        reach(node, members -> members.stream().noneMatch(member -> member.id().equals(id)), Operation.request(new Action.Administration.MemberRemove(id)));
     }
 
     /** The new member is the one that no node has been yet. */
@@ -56,7 +56,7 @@ final class MemberChanges implements Membership {
     @Override
     public void promote(String node) throws IOException {
         String id = id(node);
-        reach(node, members -> members.contains(new Action.Member(id, false)), Operation.of(new Action.Administration.MemberPromote(id)));
+        reach(node, members -> members.contains(new Action.Member(id, false)), Operation.request(new Action.Administration.MemberPromote(id)));
     }
 
     private String id(String node) throws IOException {
@@ -75,7 +75,7 @@ final class MemberChanges implements Membership {
             Optional<Member> asked = recipient(node, retry);
             if (asked.isPresent()) {
                 timeout.memberServed();
-                Outcome<Answer> list = ask(asked.get(), Operation.of(new Action.Administration.MemberList()));
+                Outcome<Answer> list = ask(asked.get(), Operation.request(new Action.Administration.MemberList()));
                 Optional<List<Action.Member>> members = list.success().map(answer -> ((Action.Administration.MemberList) answer.told()).members());
                 if (members.filter(goal).isPresent()) {
                     return members.get();

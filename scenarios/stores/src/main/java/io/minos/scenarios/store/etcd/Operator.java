@@ -41,7 +41,7 @@ final class Operator {
 
     /** As the first node that answers says; alarms are the cluster's, not a node's. Empty: no node answers. */
     private Optional<List<Action.Alarm>> alarms() {
-        return nodes.running().flatMap(member -> ask(member, member.status(), Operation.of(new Action.Administration.Alarms())).success().stream()).findFirst()
+        return nodes.running().flatMap(member -> ask(member, member.status(), Operation.request(new Action.Administration.Alarms())).success().stream()).findFirst()
                 .map(answer -> ((Action.Administration.Alarms) answer.told()).alarms());
     }
 
@@ -90,14 +90,14 @@ final class Operator {
     }
 
     private Optional<String> compact(Member member, long revision) {
-        return ask(member, member.operator(), Operation.of(new Action.Compact(revision, true))).problem()
+        return ask(member, member.operator(), Operation.request(new Action.Compact(revision, true))).problem()
                 .filter(error -> !error.name().equals("compacted"))
                 .map(error -> "compact: " + error);
     }
 
     private Optional<String> defragment() {
         return nodes.running()
-                .flatMap(member -> ask(member, member.operator(), Operation.of(new Action.Administration.Defragment()))
+                .flatMap(member -> ask(member, member.operator(), Operation.request(new Action.Administration.Defragment()))
                         .problem().map(error -> "defragment " + member.name() + ": " + error).stream())
                 .findFirst();
     }
@@ -108,7 +108,7 @@ final class Operator {
             return Optional.of("no node lists its alarms");
         }
         return alarms.get().stream()
-                .flatMap(alarm -> ask(member, member.operator(), Operation.of(new Action.Administration.Disarm(alarm))).problem().map(error -> "disarm: " + error).stream())
+                .flatMap(alarm -> ask(member, member.operator(), Operation.request(new Action.Administration.Disarm(alarm))).problem().map(error -> "disarm: " + error).stream())
                 .findFirst();
     }
 

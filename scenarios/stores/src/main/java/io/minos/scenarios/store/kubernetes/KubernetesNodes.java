@@ -78,7 +78,7 @@ final class KubernetesNodes implements StoreNodes {
         if (Backends.includes(node)) {
             return backends.serves(node);
         }
-        Optional<CallError> problem = connect(node, addresses, SERVES_WITHIN).perform(Operation.of(new Action.Range("ready/"))).join().problem();
+        Optional<CallError> problem = connect(node, addresses, SERVES_WITHIN).perform(Operation.request(new Action.Range("ready/"))).join().problem();
         reasons.put(node, problem.map(CallError::toString).orElse(""));
         return problem.isEmpty();
     }

@@ -66,7 +66,7 @@ final class ApiProbe {
         for (Operation sample : samples) {
             probe.note(sample.f(), probe.errorOf(sample));
         }
-        probe.note(ApiSupport.SERIALIZABLE_READS, probe.errorOf(Operation.of(new Action.Read(PREFIX + "a", true))));
+        probe.note(ApiSupport.SERIALIZABLE_READS, probe.errorOf(Operation.request(new Action.Read(PREFIX + "a", true))));
         try (ProbeWatch watch = new ProbeWatch(probe.store, WATCHED)) {
             probe.note(F.WATCH, watch.errorOfCreation());
             return probe.refused.isEmpty() ? ApiSupport.FULL
@@ -80,10 +80,10 @@ final class ApiProbe {
         List<Action.Micro> micros = List.of(new Action.Micro.Read(a, null), new Action.Micro.Read(b, null),
                 new Action.Micro.Write(a, "4"), new Action.Micro.Delete(b));
         List<Action.Guard> guards = List.of(new Action.Guard(a, null, 0), new Action.Guard(b, null, 0));
-        return List.of(Operation.of(new Action.Write(a, "1")), Operation.of(new Action.Read(a)),
-                Operation.of(new Action.Cas(a, "1", "2")), Operation.of(new Action.Txn(micros)),
-                Operation.of(new Action.Txn(micros, guards, "", null)), Operation.of(new Action.Range(PREFIX)),
-                Operation.of(new Action.ReadAt(a, 1, false, null)), Operation.of(new Action.Delete(a, null, null)),
+        return List.of(Operation.request(new Action.Write(a, "1")), Operation.request(new Action.Read(a)),
+                Operation.request(new Action.Cas(a, "1", "2")), Operation.request(new Action.Txn(micros)),
+                Operation.request(new Action.Txn(micros, guards, "", null)), Operation.request(new Action.Range(PREFIX)),
+                Operation.request(new Action.ReadAt(a, 1, false, null)), Operation.request(new Action.Delete(a, null, null)),
                 new Operation.Add(b, "5"), new Operation.Members(PREFIX), new Operation.FinalRead(PREFIX, false));
     }
 
@@ -93,7 +93,7 @@ final class ApiProbe {
                 new LeaseAction.Put(LEASE, PREFIX + "leased", "1"), new LockAction.Try(PREFIX + "lock/", holder, LEASE),
                 new LockAction.GuardedRead(PREFIX + "guarded", holder),
                 new LockAction.GuardedWrite(PREFIX + "guarded", "1", holder, 1, true), new LockAction.Release(holder),
-                new LeaseAction.Revoke(LEASE)).map(Operation::of).toList();
+                new LeaseAction.Revoke(LEASE)).map(Operation::request).toList();
     }
 
     /** Transactions of any shape are {@code txn}; for {@code api-txn} those of Kubernetes suffice. */
@@ -112,11 +112,11 @@ final class ApiProbe {
                         new Action.Administration.MemberRemove(NO_MEMBER), new Action.Administration.Alarms(),
                         new Action.Administration.Disarm("NOSPACE", NO_MEMBER, null),
                         new Action.Administration.Leases(),
-                        new Action.Administration.Defragment(), new Action.Compact(1)).map(Operation::of)).toList();
+                        new Action.Administration.Defragment(), new Action.Compact(1)).map(Operation::request)).toList();
     }
 
     private static Operation call(Message request) {
-        return Operation.of(ApiJson.call(PREFIX, request));
+        return Operation.request(ApiJson.call(PREFIX, request));
     }
 
     private void note(String name, Optional<CallError> error) throws IOException {

@@ -66,7 +66,7 @@ final class RedisNodes implements StoreNodes {
         Map<String, String> known = sentinel(node);
         String others = Integer.toString(places.size() - 1);
         return others.equals(known.get("num-slaves")) && others.equals(known.get("num-other-sentinels"))
-                && connect(node, servers, SOON).perform(Operation.of(new Action.Read("ready"))).join() instanceof Outcome.Ok;
+                && connect(node, servers, SOON).perform(Operation.request(new Action.Read("ready"))).join() instanceof Outcome.Ok;
     }
 
     @Override
@@ -121,18 +121,18 @@ final class RedisNodes implements StoreNodes {
 
     @Override
     public Optional<String> put(String node, String key, byte[] value) {
-        return connect(node, servers, WRITTEN_WITHIN).perform(Operation.of(new Action.Write(key, "x".repeat(value.length)))).join().problem().map(Object::toString);
+        return connect(node, servers, WRITTEN_WITHIN).perform(Operation.request(new Action.Write(key, "x".repeat(value.length)))).join().problem().map(Object::toString);
     }
 
     @Override
     public void makeRoom(String prefix) throws IOException {
         Store store = places.keySet().stream().filter(runs).findFirst().map(node -> connect(node, servers, WRITTEN_WITHIN)).orElseThrow(() -> new IOException("no node runs"));
-        var found = store.perform(Operation.of(new Action.Range(prefix))).join();
+        var found = store.perform(Operation.request(new Action.Range(prefix))).join();
         if (found.problem().isPresent()) {
             throw new IOException("the space of Redis could not be freed: " + found.problem().get());
         }
         Stream<String> keys = ((Action.Range) found.orElseThrow().told()).kvs().stream().map(kv -> kv.key());
-        keys.forEach(key -> store.perform(Operation.of(new Action.Delete(key))).join());
+        keys.forEach(key -> store.perform(Operation.request(new Action.Delete(key))).join());
     }
 
     @Override

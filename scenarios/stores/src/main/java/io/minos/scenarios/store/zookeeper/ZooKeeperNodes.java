@@ -63,7 +63,7 @@ final class ZooKeeperNodes implements StoreNodes {
     /** Whether a linearizable read works. */
     @Override
     public boolean serves(String node) {
-        return connect(node, servers, SOON).perform(Operation.of(new Action.Read("any/key"))).join() instanceof Outcome.Ok;
+        return connect(node, servers, SOON).perform(Operation.request(new Action.Read("any/key"))).join() instanceof Outcome.Ok;
     }
 
     @Override

@@ -70,7 +70,7 @@ final class AuthAudit implements Audit {
     }
 
     private void add(Action request) {
-        Optional.of(Operation.of(request)).filter(supported).ifPresent(requests::add);
+        Optional.of(Operation.request(request)).filter(supported).ifPresent(requests::add);
     }
 
     @Override

@@ -188,11 +188,11 @@ public class ExistingCluster implements SystemUnderTest {
     @Override
     public void start(Recorder recorder, ProcessIds ids) throws IOException {
         for (String node : nodes()) {
-            serve(node, Operation.of(new Action.Read(OWN_PREFIX + node)));
+            serve(node, Operation.request(new Action.Read(OWN_PREFIX + node)));
             var value = JsonNodeFactory.instance.objectNode().put("node", node).put("state", "ready").put("detail", endpoints.url(node).toString());
             recorder.record(Event.RUNNER, null, Event.Type.INFO, F.NODE_STATE, value, null, null);
         }
-        serve("n1", Operation.of(new LeaseAction.Grant(0, kept.toSeconds())));
+        serve("n1", Operation.request(new LeaseAction.Grant(0, kept.toSeconds())));
         entered = true;
     }
 

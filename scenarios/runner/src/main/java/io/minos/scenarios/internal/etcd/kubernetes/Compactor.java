@@ -19,7 +19,7 @@ record Compactor(long version, long revision) {
     static final Compactor NEW = new Compactor(0, 0);
 
     Operation claim() {
-        return Operation.of(ApiJson.call(KubernetesRequests.COMPACT_REV_KEY,
+        return Operation.request(ApiJson.call(KubernetesRequests.COMPACT_REV_KEY,
                 KubernetesRequests.claimCompaction(version, revision)));
     }
 
@@ -35,7 +35,7 @@ record Compactor(long version, long revision) {
 
     /** Returns the compaction that follows the response to its claim. The first round has none. */
     Optional<Operation> compaction(Answer answer) {
-        return won(answer) && revision > 0 ? Optional.of(Operation.of(new Action.Compact(revision))) : Optional.empty();
+        return won(answer) && revision > 0 ? Optional.of(Operation.request(new Action.Compact(revision))) : Optional.empty();
     }
 
     private static boolean won(Answer answer) {

@@ -50,7 +50,7 @@ final class Registry {
     }
 
     static Operation call(Message request) {
-        return Operation.of(ApiJson.call(PREFIX, request));
+        return Operation.request(ApiJson.call(PREFIX, request));
     }
 
     /** Returns the revision of the list that a page belongs to. The header of a later page has a newer one. */

@@ -91,13 +91,13 @@ public record MaintenanceGenerator(String key, boolean changeMembers, boolean up
         int kind = random.nextInt(4);
         if (learner.isEmpty() && kind == 0) {
             MemberAttributes member = membership.listed().get(random.nextInt(membership.listed().size()));
-            return Operation.of(new MaintenanceAction.MemberUpdate(member.id(), member.peerUrls()));
+            return Operation.request(new MaintenanceAction.MemberUpdate(member.id(), member.peerUrls()));
         } else if (learner.isEmpty()) {
             return new Operation.Administration.MemberAdd(url, true);
         } else if (kind == 0 && updateLearners) {
-            return Operation.of(new MaintenanceAction.MemberUpdate(learner.get(), url));
+            return Operation.request(new MaintenanceAction.MemberUpdate(learner.get(), url));
         }
-        return Operation.of(kind == 1 ? new Administration.MemberPromote(learner.get())
+        return Operation.request(kind == 1 ? new Administration.MemberPromote(learner.get())
                 : new Administration.MemberRemove(learner.get()));
     }
 

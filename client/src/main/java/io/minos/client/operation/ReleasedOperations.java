@@ -1,27 +1,19 @@
-package io.minos.client.internal;
+package io.minos.client.operation;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Action.Administration;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
-import io.minos.client.operation.LeaseOperation;
-import io.minos.client.operation.LockOperation;
-import io.minos.client.operation.Operation;
 
 /**
  * Wraps an action in the deprecated record that earlier releases had for it, because stores that were written against
  * those releases may test for these records. A new action needs no entry here.
  */
 @SuppressWarnings("deprecation")
-public final class ReleasedOperations {
+final class ReleasedOperations {
     private ReleasedOperations() {}
 
-    /** Returns the deprecated record for a request, or the request itself if there is none. */
-    public static Operation of(Operation request) {
-        return request instanceof Operation.Asked ? of(request.asked()) : request;
-    }
-
-    private static Operation of(Action action) {
+    static Operation of(Action action) {
         if (action instanceof Action.Read read) return new Operation.Read(read.key(), read.serializable());
         if (action instanceof Action.Write write) return new Operation.Write(write.key(), write.value());
         if (action instanceof Action.Delete delete) return new Operation.Delete(delete.key());
