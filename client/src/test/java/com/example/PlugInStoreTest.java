@@ -21,7 +21,6 @@ class PlugInStoreTest {
     private static final Action READ = new Action.Read("k");
 
     @Test
-    @SuppressWarnings("deprecation")
     void a_program_that_makes_a_request_itself_still_gets_the_record_of_earlier_releases() {
         assertThat(Operation.of(new Action.Read("k"))).isEqualTo(new Operation.Read("k"));
     }

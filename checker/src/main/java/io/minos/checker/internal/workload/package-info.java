@@ -1,4 +1,4 @@
-/** The registry of workloads, and what several of them share. Each folder below holds one workload. */
+/** What several workloads share. Each folder below holds one workload. */
 @NullMarked
 package io.minos.checker.internal.workload;
 
