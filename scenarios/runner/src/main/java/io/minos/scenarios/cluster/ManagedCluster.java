@@ -35,6 +35,7 @@ import io.minos.reports.Caveats;
 import io.minos.scenarios.cluster.SystemUnderTest.Leadership;
 import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.logs.RunLogs;
+import io.minos.scenarios.process.internal.ShutdownHook;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.store.Backends;
 import io.minos.scenarios.store.Journal;
@@ -80,7 +81,7 @@ public class ManagedCluster implements SystemUnderTest {
     private final StoreNodes store;
     private final NodeLifecycle processes;
     private final Capabilities capabilities;
-    private final Thread atShutdown = new Thread(this::abandon, "cluster-shutdown");
+    private final ShutdownHook atShutdown;
     private volatile @Nullable Journal journal;
     private boolean checksForBypass;
     private boolean mayStartAgain;
@@ -108,7 +109,7 @@ public class ManagedCluster implements SystemUnderTest {
         store.announceDirectAccess(placement::directAccess);
         processes = new NodeLifecycle(roster, store, placement);
         capabilities = withStore(placement.stackOn(withProcesses()));
-        Runtime.getRuntime().addShutdownHook(atShutdown);
+        atShutdown = new ShutdownHook("cluster-shutdown", this::abandon);
     }
 
     private List<NodePlace> places() throws IOException {
@@ -417,11 +418,7 @@ public class ManagedCluster implements SystemUnderTest {
         roster.all().parallelStream().forEach(member -> member.process().abandon());
         store.close();
         placement.close();
-        try {
-            Runtime.getRuntime().removeShutdownHook(atShutdown);
-        } catch (IllegalStateException e) {
-            // the JVM is going down already, and the hook with it
-        }
+        atShutdown.cancel();
     }
 
     /** The JVM goes down, perhaps by Ctrl-C: no process may outlive it, and no disk stay mounted. */

@@ -7,6 +7,7 @@ import io.minos.scenarios.internal.etcd.GatewayProbe;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.process.Pause;
 import io.minos.scenarios.process.Tether;
+import io.minos.scenarios.process.internal.ShutdownHook;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.Closeable;
@@ -31,11 +32,11 @@ public final class PlainCluster implements Closeable {
     private final Path directory;
     private final List<NodeProcess> processes = new ArrayList<>();
     private final List<String> endpoints = new ArrayList<>();
-    private final Thread atShutdown = new Thread(() -> processes.forEach(NodeProcess::abandon), "plain-cluster-shutdown");
+    private final ShutdownHook atShutdown;
 
     private PlainCluster(Path directory) {
         this.directory = directory;
-        Runtime.getRuntime().addShutdownHook(atShutdown);
+        atShutdown = new ShutdownHook("plain-cluster-shutdown", () -> processes.forEach(NodeProcess::abandon));
     }
 
     /** Returns when every node has taken a write. The directory is made, and removed by {@link #close}. */
@@ -111,11 +112,7 @@ public final class PlainCluster implements Closeable {
             }
         }
         FileTrees.delete(directory);
-        try {
-            Runtime.getRuntime().removeShutdownHook(atShutdown);
-        } catch (IllegalStateException e) {
-            // the JVM is going down already, and the hook with it
-        }
+        atShutdown.cancel();
     }
 
     /** @deprecated Use the overload that takes a {@link StoreProgram}. */

@@ -1,6 +1,7 @@
 package io.minos.scenarios.hunt;
 
 import io.minos.reports.plot.Units;
+import io.minos.scenarios.process.internal.Daemons;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -24,9 +25,7 @@ final class DeadlineThread<T> {
 
     DeadlineThread(String name, Callable<T> step) {
         task = new FutureTask<>(step);
-        thread = new Thread(task, name);
-        thread.setDaemon(true);
-        thread.start();
+        thread = Daemons.start(name, task);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.minos.scenarios.maelstrom;
 
 import io.minos.scenarios.process.Tether;
 import io.minos.scenarios.process.TiedProcess;
+import io.minos.scenarios.process.internal.Daemons;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
@@ -36,12 +37,11 @@ public final class TalkingProgram implements Closeable {
     private final BlockingQueue<String> lines = new ArrayBlockingQueue<>(UNREAD_MAX);
     /** One for each character that may wait in {@code lines}. */
     private final Semaphore room = new Semaphore(LINE_BYTES_MAX);
-    private final Thread reader = new Thread(this::read, "maelstrom-reader");
+    private final Thread reader;
 
     private TalkingProgram(TiedProcess process) {
         this.process = process;
-        reader.setDaemon(true);
-        reader.start();
+        reader = Daemons.start("maelstrom-reader", this::read);
     }
 
     /** @param log gets what it prints on its standard error, after what is there */

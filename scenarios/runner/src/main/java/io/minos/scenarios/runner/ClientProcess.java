@@ -7,6 +7,7 @@ import io.minos.client.operation.Operation;
 import io.minos.client.operation.RecordedStore;
 import io.minos.client.operation.Store;
 import io.minos.scenarios.cluster.ProcessIds;
+import io.minos.scenarios.process.internal.Daemons;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -49,11 +50,7 @@ final class ClientProcess implements AutoCloseable {
         this.process = ids.next();
         this.stores = connected();
         String name = "client-" + process;
-        this.thread = Executors.newSingleThreadExecutor(work -> {
-            var daemon = new Thread(work, name);
-            daemon.setDaemon(true);
-            return daemon;
-        });
+        this.thread = Executors.newSingleThreadExecutor(Daemons.named(name));
     }
 
     private List<RecordedStore> connected() {

@@ -8,6 +8,7 @@ import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.CheckResult;
+import io.minos.scenarios.process.internal.Daemons;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.nio.file.Path;
@@ -28,7 +29,7 @@ final class FailFast implements AutoCloseable {
     private static final long WORDS_MAX = 4L << 20;
 
     private final Path history;
-    private final Thread thread = new Thread(this::judgeUntilClosed, "fail-fast");
+    private final Thread thread;
     private final Judge judge = new Judge(FailFast::runUnlessClosed, TIME_PER_CHECK, WORDS_MAX).growing();
     private volatile @Nullable CheckResult violation;
     private volatile @Nullable String failure;
@@ -36,8 +37,7 @@ final class FailFast implements AutoCloseable {
     /** Begins to judge the file, which another thread appends to. */
     FailFast(Path history) {
         this.history = history;
-        thread.setDaemon(true);
-        thread.start();
+        thread = Daemons.start("fail-fast", this::judgeUntilClosed);
     }
 
     private static void runUnlessClosed(Runnable check) {

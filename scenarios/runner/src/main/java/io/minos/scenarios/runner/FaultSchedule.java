@@ -4,6 +4,7 @@ import io.minos.nemesis.fault.ClusterState;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.fault.MomentSensor;
+import io.minos.scenarios.process.internal.Daemons;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,7 +68,7 @@ final class FaultSchedule {
     private final Lane timed;
     private final List<Lane> lanes = new ArrayList<>();
     private final List<Thread> eventThreads = new ArrayList<>();
-    private final Thread thread = new Thread(this::work, "nemesis");
+    private final Thread thread;
     private volatile boolean ended;
     private volatile @Nullable Throwable failure;
     private long observedNanos;
@@ -90,8 +91,7 @@ final class FaultSchedule {
         timed = new Lane(others, faults, state, load);
         lanes.add(timed);
         eventThreads.forEach(Thread::start);
-        thread.setDaemon(true);
-        thread.start();
+        thread = Daemons.start("nemesis", this::work);
     }
 
     private void addLane(FaultSpec spec, MomentSensor sensor, Faults faults, Duration load) {
@@ -101,12 +101,11 @@ final class FaultSchedule {
                 return sensor.await(POLL);
             }
         }, load);
-        Thread own = new Thread(() -> {
+        Thread own = Daemons.named("nemesis-" + spec.kind().text()).newThread(() -> {
             try (sensor) {
                 lane.work(POLL_WITH_SENSOR, () -> {});
             }
-        }, "nemesis-" + spec.kind().text());
-        own.setDaemon(true);
+        });
         lanes.add(lane);
         eventThreads.add(own);
     }

@@ -1,5 +1,7 @@
 package io.minos.scenarios.runner;
 
+import io.minos.scenarios.process.internal.Daemons;
+import io.minos.scenarios.process.internal.ShutdownHook;
 import java.io.PrintWriter;
 import java.util.function.Supplier;
 
@@ -15,7 +17,7 @@ public final class ProgressPrinter implements AutoCloseable {
     private final boolean last;
     private final Thread thread;
     /** What is said when somebody interrupts Minos shall be the last word. */
-    private final Thread atShutdown;
+    private final ShutdownHook atShutdown;
 
     /** @param line what is going on, without its end; asked from a thread of the printer's own */
     public ProgressPrinter(Supplier<String> line, PrintWriter out, boolean terminal) {
@@ -28,11 +30,8 @@ public final class ProgressPrinter implements AutoCloseable {
         this.out = out;
         this.terminal = terminal;
         this.last = last;
-        this.thread = new Thread(this::print, "progress");
-        thread.setDaemon(true);
-        thread.start();
-        atShutdown = new Thread(thread::interrupt, "progress-shutdown");
-        Runtime.getRuntime().addShutdownHook(atShutdown);
+        this.thread = Daemons.start("progress", this::print);
+        atShutdown = new ShutdownHook("progress-shutdown", thread::interrupt);
     }
 
     private void print() {
@@ -57,9 +56,7 @@ public final class ProgressPrinter implements AutoCloseable {
 
     @Override
     public void close() {
-        try {
-            Runtime.getRuntime().removeShutdownHook(atShutdown);
-        } catch (IllegalStateException e) {
+        if (!atShutdown.cancel()) {
             return; // the JVM is going down
         }
         thread.interrupt();

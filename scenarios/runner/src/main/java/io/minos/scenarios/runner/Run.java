@@ -253,7 +253,8 @@ public final class Run {
             injected.keepTo(scenario.experiment().nodesMax());
         }
         load.connect(random.split());
-        try (var states = new ClosingStates(isExperiment(), injected, runner.notices())) {
+        // Nothing is printed of a run whose faults all end with it.
+        try (var states = isExperiment() ? new ClosingStates(injected, runner.notices()) : null) {
             return loadWithFaults(runner, load, injected);
         }
     }

@@ -5,6 +5,7 @@ import io.minos.client.operation.RecordedStore;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.internal.etcd.kubernetes.Informers;
+import io.minos.scenarios.process.internal.Daemons;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -27,11 +28,8 @@ final class RunningInformers implements Informers.Driver, AutoCloseable {
     private final Recorder recorder;
     private final ProcessIds ids;
     private final Map<String, RecordedStore> connections = new HashMap<>();
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread daemon = new Thread(task, "informers");
-        daemon.setDaemon(true);
-        return daemon;
-    });
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(Daemons.named("informers"));
     private final Informers informers;
     private volatile @Nullable RuntimeException failure;
 

@@ -6,6 +6,7 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
 import io.minos.scenarios.cluster.ClusterLifecycle;
 import io.minos.scenarios.cluster.SystemUnderTest;
+import io.minos.scenarios.process.internal.Daemons;
 import java.util.Optional;
 
 /** Asks five times a second who leads, past the faults, and records every change. */
@@ -15,7 +16,7 @@ final class StatusProbe implements AutoCloseable {
     private final ClusterLifecycle system;
     private final Recorder recorder;
     private final Progress progress;
-    private final Thread thread = new Thread(this::work, "status-probe");
+    private final Thread thread;
     private volatile boolean closed;
     private Optional<SystemUnderTest.Leadership> last = Optional.empty();
 
@@ -23,8 +24,7 @@ final class StatusProbe implements AutoCloseable {
         this.system = system;
         this.recorder = recorder;
         this.progress = progress;
-        thread.setDaemon(true);
-        thread.start();
+        thread = Daemons.start("status-probe", this::work);
     }
 
     private void work() {

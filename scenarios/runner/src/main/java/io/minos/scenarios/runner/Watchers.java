@@ -13,6 +13,7 @@ import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.load.WatchCourse;
 import io.minos.scenarios.load.WatchGroups;
+import io.minos.scenarios.process.internal.Daemons;
 import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -59,11 +60,7 @@ final class Watchers implements AutoCloseable {
         this.recorder = recorder;
         this.groups = new WatchGroups(workload.orElseGet(Workload.Watch::new), prefixes, keySpaces, ids::next, random);
         this.random = random;
-        this.thread = Executors.newSingleThreadScheduledExecutor(task -> {
-            var t = new Thread(task, "watchers");
-            t.setDaemon(true);
-            return t;
-        });
+        this.thread = Executors.newSingleThreadScheduledExecutor(Daemons.named("watchers"));
         workload.ifPresent(this::add);
     }
 

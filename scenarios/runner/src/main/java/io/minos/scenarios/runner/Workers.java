@@ -1,6 +1,7 @@
 package io.minos.scenarios.runner;
 
 import io.minos.checker.linear.Crew;
+import io.minos.scenarios.process.internal.Daemons;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -18,11 +19,7 @@ public final class Workers implements Crew, AutoCloseable {
     /** @param size how many there are; positive */
     public Workers(int size) {
         this.size = size;
-        this.threads = Executors.newFixedThreadPool(size, task -> {
-            var thread = new Thread(task, "judge");
-            thread.setDaemon(true);
-            return thread;
-        });
+        this.threads = Executors.newFixedThreadPool(size, Daemons.named("judge"));
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.Reports;
 import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.process.internal.ShutdownHook;
 import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -46,7 +47,7 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
     private final Consumer<String> progress;
     private final ArrayNode attempts = JSON.createArrayNode();
     private final List<Path> failingRuns = new ArrayList<>();
-    private final Thread atShutdown = new Thread(this::stop, "shrink-shutdown");
+    private final ShutdownHook atShutdown;
     private State<FailingRun> state;
     private Optional<String> failure = Optional.empty();
     /** What the last run showed instead, if it had the fingerprint but not the message. */
@@ -66,7 +67,7 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
         this.startNanos = nanos.getAsLong();
         this.progress = progress;
         this.state = new State<>(original.scenario(), original, RepeatRate.NONE, false, false);
-        Runtime.getRuntime().addShutdownHook(atShutdown);
+        atShutdown = new ShutdownHook("shrink-shutdown", this::stop);
     }
 
     /** The nodes are killed now, so the run under way must not count; and the files must be of one result. */
@@ -233,10 +234,6 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
 
     @Override
     public void close() {
-        try {
-            Runtime.getRuntime().removeShutdownHook(atShutdown);
-        } catch (IllegalStateException e) {
-            // The hook is running.
-        }
+        atShutdown.cancel();
     }
 }

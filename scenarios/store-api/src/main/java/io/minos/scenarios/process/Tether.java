@@ -1,6 +1,7 @@
 package io.minos.scenarios.process;
 
 import io.minos.nemesis.process.DefaultSignals;
+import io.minos.scenarios.process.internal.Daemons;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,11 +22,7 @@ public final class Tether {
      * prctl(2), PR_SET_PDEATHSIG: the parent that must not die is the <em>thread</em> that started the process. This one lives
      * as long as the JVM; the nemesis thread, which starts nodes again, does not.
      */
-    private static final ExecutorService STARTER = Executors.newSingleThreadExecutor(task -> {
-        var thread = new Thread(task, "starter");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private static final ExecutorService STARTER = Executors.newSingleThreadExecutor(Daemons.named("starter"));
 
     private static final class Tried {
         private static final List<String> SESSION = works(OWN_SESSION) ? OWN_SESSION : List.of();

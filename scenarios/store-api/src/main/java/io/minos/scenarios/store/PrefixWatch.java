@@ -7,6 +7,7 @@ import io.minos.client.CallFailedException;
 import io.minos.client.WatchEnd;
 import io.minos.client.operation.WatchSink;
 import io.minos.client.operation.WatchedStream;
+import io.minos.scenarios.process.internal.Daemons;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -47,9 +48,7 @@ public final class PrefixWatch implements WatchedStream {
 
     /** Runs a task that may block on a daemon thread of its own. */
     public static void inBackground(Runnable task) {
-        var thread = new Thread(task, "store-client");
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.start("store-client", task);
     }
 
     /** Releases something in the background when the watch has ended, which may be now. */

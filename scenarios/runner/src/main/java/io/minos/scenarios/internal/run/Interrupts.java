@@ -1,5 +1,6 @@
 package io.minos.scenarios.internal.run;
 
+import io.minos.scenarios.process.internal.Daemons;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.concurrent.Callable;
@@ -19,9 +20,7 @@ public final class Interrupts {
      */
     static <T> T heeding(Callable<T> work, Closeable end) throws Exception {
         var task = new FutureTask<>(work);
-        var thread = new Thread(task, "minos-run");
-        thread.setDaemon(true);
-        thread.start();
+        var thread = Daemons.start("minos-run", task);
         try {
             return task.get();
         } catch (ExecutionException e) {

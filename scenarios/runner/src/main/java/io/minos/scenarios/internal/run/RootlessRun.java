@@ -9,6 +9,7 @@ import io.minos.scenarios.cluster.ClusterSpec;
 import io.minos.scenarios.installation.Launcher;
 import io.minos.scenarios.internal.console.ExitCodes;
 import io.minos.scenarios.internal.console.LauncherProcess;
+import io.minos.scenarios.process.internal.ShutdownHook;
 import io.minos.scenarios.runner.Options;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Scenario;
@@ -78,8 +79,7 @@ public final class RootlessRun {
         Files.deleteIfExists(directory.resolve(Destination.LOG)); // the child claims the directory anew
         Process child = new ProcessBuilder(NamespacePrivileges.granting(command(line, bypass, directory)))
                 .redirectInput(ProcessBuilder.Redirect.INHERIT).start();
-        Thread atShutdown = new Thread(() -> stop(child), "rootless-shutdown");
-        Runtime.getRuntime().addShutdownHook(atShutdown);
+        var atShutdown = new ShutdownHook("rootless-shutdown", () -> stop(child));
         try {
             var errors = new FutureTask<>(() -> child.errorReader(StandardCharsets.UTF_8).lines().toList());
             new Thread(errors, "rootless-errors").start();
@@ -89,11 +89,7 @@ public final class RootlessRun {
             throw new IOException(e.getCause());
         } finally {
             stop(child);
-            try {
-                Runtime.getRuntime().removeShutdownHook(atShutdown);
-            } catch (IllegalStateException e) {
-                // The hook is running.
-            }
+            atShutdown.cancel();
         }
     }
 

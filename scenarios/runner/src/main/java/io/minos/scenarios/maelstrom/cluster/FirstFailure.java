@@ -1,6 +1,7 @@
 package io.minos.scenarios.maelstrom.cluster;
 
 import io.minos.checker.history.HarnessFailure;
+import io.minos.scenarios.process.internal.Daemons;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -73,7 +74,7 @@ final class FirstFailure {
     }
 
     private Thread thread(String node, Task task) {
-        Thread thread = new Thread(() -> {
+        return Daemons.named("client-of-" + node).newThread(() -> {
             try {
                 task.run();
             } catch (InterruptedException e) {
@@ -83,8 +84,6 @@ final class FirstFailure {
             } catch (RuntimeException e) {
                 fail(new HarnessFailure("the client of node " + node + " failed: " + e, e));
             }
-        }, "client-of-" + node);
-        thread.setDaemon(true);
-        return thread;
+        });
     }
 }

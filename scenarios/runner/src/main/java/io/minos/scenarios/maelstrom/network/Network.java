@@ -3,6 +3,7 @@ package io.minos.scenarios.maelstrom.network;
 import io.minos.nemesis.cluster.Messages;
 import io.minos.nemesis.network.Way;
 import io.minos.scenarios.maelstrom.Message;
+import io.minos.scenarios.process.internal.Daemons;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.Collection;
@@ -29,11 +30,8 @@ public final class Network implements Closeable {
     private final SplittableRandom random;
     private final Traffic traffic;
     private final Map<String, Party> parties = new ConcurrentHashMap<>();
-    private final ScheduledExecutorService later = new ScheduledThreadPoolExecutor(1, task -> {
-        Thread thread = new Thread(task, "maelstrom-network");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService later =
+            new ScheduledThreadPoolExecutor(1, Daemons.named("maelstrom-network"));
     private final LongAdder betweenNodes = new LongAdder();
     private final LongAdder toOtherNodes = new LongAdder();
     private final AtomicLong ids = new AtomicLong();

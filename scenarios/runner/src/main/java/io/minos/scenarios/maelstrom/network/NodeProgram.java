@@ -5,6 +5,7 @@ import io.minos.checker.interop.HeapLimit;
 import io.minos.scenarios.logs.LastError;
 import io.minos.scenarios.maelstrom.Message;
 import io.minos.scenarios.maelstrom.TalkingProgram;
+import io.minos.scenarios.process.internal.Daemons;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -52,11 +53,7 @@ public final class NodeProgram implements Party, Closeable {
         this.network = network;
         this.onFailure = onFailure;
         this.program = program;
-        threads = List.of(new Thread(this::speak, name + "-output"), new Thread(this::hear, name + "-input"));
-        threads.forEach(thread -> {
-            thread.setDaemon(true);
-            thread.start();
-        });
+        threads = List.of(Daemons.start(name + "-output", this::speak), Daemons.start(name + "-input", this::hear));
         network.join(name, this);
     }
 

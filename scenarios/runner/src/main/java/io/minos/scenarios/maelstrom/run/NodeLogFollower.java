@@ -1,5 +1,6 @@
 package io.minos.scenarios.maelstrom.run;
 
+import io.minos.scenarios.process.internal.Daemons;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -23,14 +24,13 @@ public final class NodeLogFollower implements AutoCloseable {
     /** For each node, how many bytes of its log were given on. */
     private final Map<String, Long> positions = new LinkedHashMap<>();
     private final CountDownLatch closed = new CountDownLatch(1);
-    private final Thread thread = new Thread(this::follow, "node-logs");
+    private final Thread thread;
 
     public NodeLogFollower(Path directory, List<String> nodes, Consumer<String> lines) {
         this.directory = directory;
         this.lines = lines;
         nodes.forEach(node -> positions.put(node, 0L));
-        thread.setDaemon(true);
-        thread.start();
+        thread = Daemons.start("node-logs", this::follow);
     }
 
     private void follow() {

@@ -10,6 +10,7 @@ import io.minos.client.operation.Store;
 import io.minos.client.operation.WatchSink;
 import io.minos.client.operation.WatchSpec;
 import io.minos.client.operation.WatchedStream;
+import io.minos.scenarios.process.internal.Daemons;
 import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.store.NodePlace;
 import java.io.IOException;
@@ -61,9 +62,7 @@ final class AdapterStore implements Store {
     @Override
     public WatchedStream watch(String name, WatchSpec spec, WatchSink sink) {
         var watch = new AdapterWatch(name, written, sink);
-        var thread = new Thread(() -> sink.end(follow(watch, spec.prefix())), "watch-" + name);
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.start("watch-" + name, () -> sink.end(follow(watch, spec.prefix())));
         return watch;
     }
 

@@ -1,5 +1,6 @@
 package io.minos.scenarios.store.program;
 
+import io.minos.scenarios.process.internal.Daemons;
 import io.minos.scenarios.store.Leader;
 import io.minos.scenarios.store.NodePlace;
 import java.net.InetSocketAddress;
@@ -90,7 +91,7 @@ final class LeaderCommand {
     }
 
     private void askInBackground(NodePlace node, BlockingQueue<Optional<String>> answers) {
-        Thread thread = new Thread(() -> {
+        Daemons.start("leader-command-" + node.name(), () -> {
             Optional<String> named = Optional.empty();
             try {
                 named = askAt(node);
@@ -98,9 +99,7 @@ final class LeaderCommand {
                 pending.remove(node.name());
                 answers.add(named);
             }
-        }, "leader-command-" + node.name());
-        thread.setDaemon(true);
-        thread.start();
+        });
     }
 
     private Optional<String> askAt(NodePlace place) {

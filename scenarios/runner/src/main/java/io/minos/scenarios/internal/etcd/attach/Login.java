@@ -5,6 +5,7 @@ import io.minos.client.Outcome;
 import io.minos.client.Rpc;
 import io.minos.etcd.api.AuthenticateRequest;
 import io.minos.etcd.api.AuthenticateResponse;
+import io.minos.scenarios.process.internal.Daemons;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
@@ -20,11 +21,8 @@ final class Login implements Closeable {
     private final AuthenticateRequest request;
     private final List<EtcdClient> members;
     private final Consumer<String> token;
-    private final ScheduledExecutorService renewing = Executors.newSingleThreadScheduledExecutor(task -> {
-        var thread = new Thread(task, "login");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService renewing =
+            Executors.newSingleThreadScheduledExecutor(Daemons.named("login"));
 
     /**
      * Returns when the user is logged in.

@@ -1,0 +1,21 @@
+package io.minos.scenarios.process.internal;
+
+/** Runs a task when the JVM shuts down, unless it is cancelled before. */
+public final class ShutdownHook {
+    private final Thread thread;
+
+    public ShutdownHook(String name, Runnable task) {
+        thread = new Thread(task, name);
+        Runtime.getRuntime().addShutdownHook(thread);
+    }
+
+    /** Returns false if it is too late, because the JVM is shutting down and runs the task. */
+    public boolean cancel() {
+        try {
+            Runtime.getRuntime().removeShutdownHook(thread);
+            return true;
+        } catch (IllegalStateException shuttingDown) {
+            return false;
+        }
+    }
+}
