@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.history.Action;
 import io.minos.client.operation.Operation;
+import io.minos.nemesis.network.DirectAccess;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.store.NodePlace;
 import java.io.IOException;
@@ -39,8 +40,10 @@ class AdapterSessionTest {
         var node = new NodePlace("n1", directory, List.of(address), address, Map.of("n1", List.of(address)),
                 OptionalLong.empty());
         try (var adapters = new Adapters(programs, directory)) {
-            var one = new AdapterStore(programs, adapters, new Written(), node, address, Duration.ofSeconds(20));
-            var other = new AdapterStore(programs, adapters, new Written(), node, address, Duration.ofSeconds(20));
+            var one = new AdapterStore(programs, adapters, new Written(), node, address, DirectAccess.UNWATCHED,
+                    Duration.ofSeconds(20));
+            var other = new AdapterStore(programs, adapters, new Written(), node, address, DirectAccess.UNWATCHED,
+                    Duration.ofSeconds(20));
             one.keepSession();
 
             Object own = pid(one);

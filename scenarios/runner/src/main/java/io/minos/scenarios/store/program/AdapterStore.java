@@ -10,6 +10,7 @@ import io.minos.client.operation.Store;
 import io.minos.client.operation.WatchSink;
 import io.minos.client.operation.WatchSpec;
 import io.minos.client.operation.WatchedStream;
+import io.minos.nemesis.network.DirectAccess;
 import io.minos.scenarios.process.internal.Daemons;
 import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.store.NodePlace;
@@ -30,17 +31,20 @@ final class AdapterStore implements Store {
     private final Written written;
     private final NodePlace node;
     private final InetSocketAddress entrance;
+    private final DirectAccess access;
     private final Duration timeout;
     /** Started before the first operation, whose time it would take; in a session, also held between operations. */
     private final AtomicReference<@Nullable Adapter> held = new AtomicReference<>();
     private volatile boolean keepsSession;
 
-    AdapterStore(Programs programs, Adapters adapters, Written written, NodePlace node, InetSocketAddress entrance, Duration timeout) {
+    AdapterStore(Programs programs, Adapters adapters, Written written, NodePlace node, InetSocketAddress entrance,
+            DirectAccess access, Duration timeout) {
         this.programs = programs;
         this.adapters = adapters;
         this.written = written;
         this.node = node;
         this.entrance = entrance;
+        this.access = access;
         this.timeout = timeout;
         try {
             held.set(adapters.take(node, entrance));
@@ -56,7 +60,7 @@ final class AdapterStore implements Store {
 
     @Override
     public CompletableFuture<Outcome<Answer>> perform(Operation operation) {
-        return CompletableFuture.completedFuture(asked(operation));
+        return CompletableFuture.completedFuture(access.during(() -> asked(operation)));
     }
 
     @Override

@@ -5,12 +5,8 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
-import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
-import io.minos.client.operation.WatchSink;
-import io.minos.client.operation.WatchSpec;
-import io.minos.client.operation.WatchedStream;
 import io.minos.nemesis.network.DirectAccess;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.maelstrom.ErrorCode;
@@ -30,7 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
@@ -103,33 +98,8 @@ final class ProgramNodes implements StoreNodes {
 
     private Store connect(String node, InetSocketAddress entrance, Duration timeout) {
         DirectAccess access = entrance.equals(place(node).client()) ? direct : DirectAccess.UNWATCHED;
-        Store store = access.during(() -> new AdapterStore(programs, adapters, written, place(node), entrance, timeout));
-        return new Store() {
-            @Override
-            public CompletableFuture<Outcome<Answer>> perform(Operation operation) {
-                return access.during(() -> store.perform(operation));
-            }
-
-            @Override
-            public void keepSession() {
-                store.keepSession();
-            }
-
-            @Override
-            public boolean lostSession() {
-                return store.lostSession();
-            }
-
-            @Override
-            public void disconnect() {
-                store.disconnect();
-            }
-
-            @Override
-            public WatchedStream watch(String watch, WatchSpec spec, WatchSink sink) {
-                return store.watch(watch, spec, sink);
-            }
-        };
+        return access.during(
+                () -> new AdapterStore(programs, adapters, written, place(node), entrance, access, timeout));
     }
 
     @Override
