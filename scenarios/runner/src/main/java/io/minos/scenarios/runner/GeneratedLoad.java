@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
+import io.minos.checker.internal.etcd.EtcdWorkload;
 import io.minos.checker.registry.CheckSelection;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
@@ -125,9 +127,9 @@ final class GeneratedLoad implements TimedLoad {
     @Override
     public void readFinalState(boolean recovered) throws InterruptedException {
         disconnect();
-        for (Workload.Operating workload : scenario.workloads(Workload.Operating.class).toList()) {
-            if (workload instanceof Workload.OfService service) {
-                finals.awaitNoLeader(service.name(), workload.leases());
+        for (WorkloadDefinition workload : scenario.definitions()) {
+            if (workload instanceof EtcdWorkload own && own.service().isPresent()) {
+                finals.awaitNoLeader(own.service().get(), workload.leases());
             } else if (!workload.leases().isZero()) {
                 finals.awaitLeasesEnd(workload.prefix(), workload.leases());
             }

@@ -197,7 +197,7 @@ public record Scenario(
 
     /** Returns about how long a run takes on an idle machine, with setup, recovery, final reads and judgement. */
     public Duration expectedRunTime() {
-        Duration leases = workloads(Workload.Operating.class).map(Workload.Operating::leases)
+        Duration leases = definitions().stream().map(WorkloadDefinition::leases)
                 .max(Comparator.naturalOrder()).orElse(Duration.ZERO);
         return duration.plus(AROUND_LOAD).plus(leases.multipliedBy(2));
     }

@@ -56,7 +56,7 @@ public final class ScenarioValidator {
         if (fault.trigger().repetition().isEmpty() && first.compareTo(scenario.duration()) >= 0) {
             throw new ScenarioException(file, path + ".at", "is " + YamlText.duration(first) + ", and the load ends after " + YamlText.duration(scenario.duration()));
         }
-        boolean withLeases = scenario.workloads(Workload.Operating.class).anyMatch(workload -> !workload.leases().isZero());
+        boolean withLeases = scenario.definitions().stream().anyMatch(workload -> !workload.leases().isZero());
         if (fault.trigger().moment().filter(Moment.LeaseEnds.class::isInstance).isPresent() && !withLeases) {
             throw new ScenarioException(file, path + ".when", "waits for the end of a lease, and no client holds any: workloads must name lease or lock");
         }

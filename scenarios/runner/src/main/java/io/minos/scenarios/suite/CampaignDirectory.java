@@ -14,7 +14,6 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -234,19 +233,12 @@ public final class CampaignDirectory implements AutoCloseable {
 
     private void write() {
         try {
-            replace(CampaignState.FILE, campaign.toJson());
-            replace(Reports.SUMMARY, CampaignSummary.markdown(campaign, coverage));
-            replace(Reports.JUNIT, CampaignJunit.xml(campaign));
+            Reports.replace(directory.resolve(CampaignState.FILE), campaign.toJson());
+            Reports.replace(directory.resolve(Reports.SUMMARY), CampaignSummary.markdown(campaign, coverage));
+            Reports.replace(directory.resolve(Reports.JUNIT), CampaignJunit.xml(campaign));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    /** Whole or not at all. */
-    private void replace(String name, String content) throws IOException {
-        Path aside = directory.resolve("." + name + ".new");
-        Files.writeString(aside, content);
-        Files.move(aside, directory.resolve(name), StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
     }
 
     @Override

@@ -1,15 +1,13 @@
 package io.minos.scenarios.suite;
 
+import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.scenario.ScenarioText;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -26,15 +24,9 @@ public record Suite(String name, List<SuiteRun> runs) {
 
     /** The same for suites that run the same, whatever their files are called: SHA-256 of all scenarios with their targets and seeds. */
     String identity() {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            for (SuiteRun run : runs) {
-                digest.update((ScenarioText.of(run.scenario()) + "with seed " + run.seed() + "\n").getBytes(StandardCharsets.UTF_8));
-            }
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM has SHA-256", e);
-        }
+        return Sha256.ofText(runs.stream()
+                .map(run -> ScenarioText.of(run.scenario()) + "with seed " + run.seed() + "\n")
+                .collect(Collectors.joining()));
     }
 
     /**

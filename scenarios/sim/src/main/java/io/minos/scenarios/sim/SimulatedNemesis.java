@@ -25,7 +25,7 @@ import java.util.function.Supplier;
  * Injects and heals at the times of the schedule, to the nanosecond. A fault that nothing can be hit with now (no leader, the
  * target is dead) is kept back until it can; those that repeat overlap only if they may, as in real runs.
  */
-final class SimulatedNemesis implements SimulatedFaults {
+final class SimulatedNemesis {
     private static final Duration POLL = Duration.ofMillis(50);
 
     private static final class InForce {
@@ -89,14 +89,14 @@ final class SimulatedNemesis implements SimulatedFaults {
         this.state = new SimulatedState(cluster, leaseEnds);
     }
 
-    @Override
-    public void schedule(List<FaultSpec> faults) {
+    /** Puts the faults on the agenda. The load begins now. */
+    void schedule(List<FaultSpec> faults) {
         plan = new FaultPlan(faults, cluster.now());
         round();
     }
 
-    @Override
-    public SortedSet<Long> lost() {
+    /** Returns the members whose disks are lost or damaged, and that nobody has replaced yet. Nothing heals them. */
+    SortedSet<Long> lost() {
         return roster.lost();
     }
 
@@ -176,8 +176,13 @@ final class SimulatedNemesis implements SimulatedFaults {
         journal.healed(one.id, one.news(), Evidence.prove(one.seen));
     }
 
-    @Override
-    public void healForGood(SortedSet<Long> survivors) {
+    /**
+     * Ends the faults: heals whatever is broken at or between the survivors, and starts the dead among them. All other
+     * members stay as they are, and those that are up but not sound are cut off.
+     *
+     * @param survivors none of which is lost
+     */
+    void healForGood(SortedSet<Long> survivors) {
         ended = true;
         operator.retire();
         SortedSet<Long> limping = new TreeSet<>();

@@ -6,6 +6,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.internal.events.ExitFacts;
 import io.minos.checker.internal.revision.Compactions;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.node.raft.Membership;
 import io.minos.node.replica.Effects;
 import io.minos.node.sim.BrokenPromise;
@@ -172,7 +173,7 @@ public final class SimulatedRun {
     /** Under faults, until it is over and a part is healed: that part. */
     private SortedSet<Long> load(SimulatedLoad load) {
         operations = load::invoked;
-        SimulatedFaults faults = new SimulatedNemesis(cluster, recorder, load::invoked, load::leaseEnds);
+        var faults = new SimulatedNemesis(cluster, recorder, load::invoked, load::leaseEnds);
         faults.schedule(scenario.faults());
         runUntil(scenario.duration().plus(LOAD_ENDS_WITHIN), load::isOver, "answer");
         Phase.HEAL.record(recorder);
@@ -218,7 +219,8 @@ public final class SimulatedRun {
 
     /** Zero: nobody asked for one. */
     private Duration longestLease(LeaseHolders holders) {
-        return scenario.workloads(Workload.Operating.class).map(Workload.Operating::leases).filter(timeToLive -> !timeToLive.isZero()).map(system.requests()::timeToLive)
+        return scenario.definitions().stream().map(WorkloadDefinition::leases)
+                .filter(timeToLive -> !timeToLive.isZero()).map(system.requests()::timeToLive)
                 .reduce(holders.longest(), (one, other) -> one.compareTo(other) > 0 ? one : other);
     }
 

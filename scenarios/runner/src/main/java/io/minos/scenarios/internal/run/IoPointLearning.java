@@ -121,10 +121,7 @@ public final class IoPointLearning {
             }
         }
         Scenario light = Catalogue.scenario("smoke");
-        Scenario.Cluster given = subject.cluster();
-        var cluster = new Scenario.Cluster(given.target(), given.nodes(), given.flags(), given.diskBytes(), given.hosts(),
-                given.connections());
-        return new Scenario("io-points", "records the calls by which a node changes its files", cluster,
+        return new Scenario("io-points", "records the calls by which a node changes its files", subject.cluster(),
                 subject.workloads(), faults, at, light.rate(), light.concurrency(), subject.timeout(), Duration.ZERO,
                 List.of(), Map.of(), OptionalLong.empty(), Experiment.NONE, subject.promises(), subject.avoidKnownBugs());
     }

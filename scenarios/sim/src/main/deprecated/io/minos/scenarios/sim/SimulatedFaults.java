@@ -4,7 +4,8 @@ import io.minos.nemesis.fault.FaultSpec;
 import java.util.List;
 import java.util.SortedSet;
 
-/** Carries out a scenario's faults in the simulated world, and writes them, with their evidence, into the history. */
+/** @deprecated Nothing accepts an implementation. {@link SimulatedRun} carries out the faults of its scenario. */
+@Deprecated
 public interface SimulatedFaults {
     /** Puts all of them on the agenda; the load begins now. */
     void schedule(List<FaultSpec> faults);
