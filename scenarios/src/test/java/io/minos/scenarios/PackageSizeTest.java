@@ -19,7 +19,7 @@ class PackageSizeTest {
             "scenarios/stores", "scenarios/runner", "scenarios/sim", "scenarios/bench", "scenarios/cli", "scenarios/junit");
     /** These packages are older than the limit. The list only shrinks. */
     private static final Set<String> OLDER = Set.of("checker/history", "checker/txn", "client", "nemesis/network",
-            "reports", "scenarios/scenario", "scenarios/sim");
+            "reports", "scenarios/sim");
 
     @Test
     void no_further_package_has_more_than_35_files() throws IOException {
