@@ -3,6 +3,8 @@ package io.minos.nemesis.internal.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.internal.durability.Backups;
@@ -85,9 +87,10 @@ class RestoreTest {
     void an_older_history_with_differences_as_evidence_gets_the_same_verdict() throws IOException {
         Path file = directory.resolve("older.jsonl");
         try (HistoryWriter history = HistoryWriter.create(file, JsonNodeFactory.instance.objectNode())) {
-            var journal = new FaultJournal(history);
-            journal.injecting("f1", FaultSpec.of(FaultKind.RESTORE, new Target.Leader()), List.of("n1"));
-            journal.active("f1", List.of(Evidence.proof("restored", "n1"), Evidence.note("backup-differs", "The backup of n1 differs.")));
+            // Earlier versions wrote no traits.
+            history.record(Event.NEMESIS, null, Event.Type.INFO, F.FAULT_INJECT,
+                    JsonNodeFactory.instance.objectNode().put("id", "f1").put("kind", "restore"), null, null);
+            new FaultJournal(history).active("f1", List.of(Evidence.proof("restored", "n1"), Evidence.note("backup-differs", "The backup of n1 differs.")));
         }
 
         assertThat(new Backups().check(HistoryReader.read(file), Budget.unlimited()).anomalies()).extracting(Anomaly::summary)
