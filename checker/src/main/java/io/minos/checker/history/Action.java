@@ -344,11 +344,6 @@ public sealed interface Action extends Value
         }
 
         @Override
-        public String firstKey() {
-            return key;
-        }
-
-        @Override
         public Effects effects() {
             return Effects.read(key, seen);
         }

@@ -97,6 +97,7 @@ final class ActionParser {
     private Object element(JsonParser json, String field, Class<?> type, boolean ok) throws IOException {
         if (type == Kv.class) return kv(json, field);
         if (type == Action.Micro.class) return micro(json, ok);
+        if (type == WatchStream.WatchEvent.class) return watchEvent(json);
         if (type == String.class) return FieldTypes.string(json, field);
         FieldTypes.requireObject(json, field);
         return record(json, Form.of(type), ok, true);
@@ -155,41 +156,15 @@ final class ActionParser {
 
     /** @throws MalformedEvent if a field is missing or of the wrong type */
     WatchStream.Message message(JsonNode value) throws IOException {
-        String watch = "";
-        String cancelReason = "";
-        long revision = 0;
-        long compactRevision = 0;
-        boolean created = false;
-        boolean canceled = false;
-        boolean progress = false;
-        boolean fragment = false;
-        Long watchId = null;
-        List<WatchStream.WatchEvent> events = new ArrayList<>();
+        WatchStream.Message message;
         try (JsonParser json = value.traverse()) {
             json.nextToken();
-            for (String field = json.nextFieldName(); field != null; field = json.nextFieldName()) {
-                if (json.nextToken() == JsonToken.VALUE_NULL) continue;
-                switch (field) {
-                    case "watch" -> watch = FieldTypes.string(json, field);
-                    case "cancelReason" -> cancelReason = FieldTypes.string(json, field);
-                    case "revision" -> revision = FieldTypes.integer(json, field);
-                    case "compactRevision" -> compactRevision = FieldTypes.integer(json, field);
-                    case "created" -> created = FieldTypes.bool(json, field);
-                    case "canceled" -> canceled = FieldTypes.bool(json, field);
-                    case "progress" -> progress = FieldTypes.bool(json, field);
-                    case "fragment" -> fragment = FieldTypes.bool(json, field);
-                    case "watchId" -> watchId = FieldTypes.integer(json, field);
-                    case "events" -> {
-                        FieldTypes.requireList(json, field);
-                        while (json.nextToken() != JsonToken.END_ARRAY) events.add(watchEvent(json));
-                    }
-                    default -> json.skipChildren();
-                }
-            }
+            message = (WatchStream.Message) record(json, Form.of(WatchStream.Message.class), true, true);
         }
-        if (!value.hasNonNull("events") && !created && !canceled && !progress) throw MalformedEvent.missing("events");
-        if (!value.hasNonNull("revision") && !canceled) throw MalformedEvent.missing("revision");
-        return new WatchStream.Message(watch, revision, created, canceled, compactRevision, cancelReason, progress, events, watchId, fragment);
+        boolean needsEvents = !message.created() && !message.canceled() && !message.progress();
+        if (needsEvents && !value.hasNonNull("events")) throw MalformedEvent.missing("events");
+        if (!value.hasNonNull("revision") && !message.canceled()) throw MalformedEvent.missing("revision");
+        return message;
     }
 
     private WatchStream.WatchEvent watchEvent(JsonParser json) throws IOException {

@@ -79,11 +79,6 @@ public sealed interface LeaseAction extends Action {
     @Name(F.LEASE_PUT)
     record Put(long lease, String key, String value) implements LeaseAction {
         @Override
-        public String firstKey() {
-            return key;
-        }
-
-        @Override
         public Effects effects() {
             return Effects.write(new Effects.Write(key, value, lease), Change.CERTAIN, null);
         }

@@ -13,10 +13,6 @@ public sealed interface LockAction extends Action {
     /** Returns the contender's key, or the key that the lock guards. */
     String key();
 
-    @Override
-    default String firstKey() {
-        return key();
-    }
     /**
      * One transaction that creates the contender's key if it is missing, and looks whose key is the oldest.
      *

@@ -26,11 +26,6 @@ public sealed interface ObjectAction extends Action {
         return effects().isWrite();
     }
 
-    @Override
-    default String firstKey() {
-        return keys().isEmpty() ? "" : keys().get(0);
-    }
-
     /**
      * A transaction of appends to lists and reads of whole lists, as in Elle.
      *

@@ -1,5 +1,6 @@
 package io.minos.checker.history;
 
+import io.minos.checker.history.Action.Flag;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -55,8 +56,9 @@ public record WatchStream(Operation request, Action.Watch watch, List<Response> 
      * @param watchId etcd's id of the watch within its stream; null: the store has none
      * @param fragment whether the next response continues this one
      */
-    public record Message(String watch, long revision, boolean created, boolean canceled, long compactRevision, String cancelReason, boolean progress, List<WatchEvent> events,
-            @Nullable Long watchId, boolean fragment) implements Value {
+    public record Message(@Flag String watch, @Flag long revision, @Flag boolean created, @Flag boolean canceled,
+            @Flag long compactRevision, @Flag String cancelReason, @Flag boolean progress,
+            @Flag List<WatchEvent> events, @Nullable Long watchId, @Flag boolean fragment) implements Value {
         public Message {
             events = List.copyOf(events);
         }
