@@ -44,7 +44,7 @@ public final class AvailabilityReckoning {
     private final long loadEndNanos;
 
     private AvailabilityReckoning(History history) {
-        this.faults = Faults.of(history);
+        this.faults = EventIndex.of(history).records();
         EventIndex.of(history).faults().forEach(fault -> inForceNanos.put(fault.id(), fault.inForceNanos()));
         // Before and after these phases, Minos itself pauses between requests, such as to start the clients.
         long begun = history.phaseIndex("load").orElse(0);

@@ -184,8 +184,6 @@ public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durabl
         boolean except = !value.has("faults");
         JsonNode list = value.path(except ? "except" : "faults");
         if (!list.isMissingNode() && !list.isArray()) throw new IllegalArgumentException("faults must be a list");
-        List<String> kinds = new ArrayList<>();
-        list.forEach(kind -> kinds.add(kind.asText()));
-        return new Coverage(kinds, except);
+        return new Coverage(list.valueStream().map(JsonNode::asText).toList(), except);
     }
 }

@@ -18,11 +18,6 @@ public record SeenLogs(Check logs, List<String> missing) implements Check {
     }
 
     @Override
-    public boolean concerns(History history) {
-        return true;
-    }
-
-    @Override
     public CheckResult check(History history, Budget budget) {
         CheckResult seen = logs.check(history, budget);
         if (seen.verdict() == Verdict.INVALID) return Ruling.alsoUnknown(seen, String.join(", ", missing));

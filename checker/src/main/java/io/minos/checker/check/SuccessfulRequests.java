@@ -94,9 +94,7 @@ public record SuccessfulRequests(Recording recording, double required) implement
 
     /** After the heal, some request must succeed and each node must respond. */
     private void findFailedRecovery(History history, Ruling ruling) {
-        long healed = history.notes(F.PHASE).stream()
-                .filter(phase -> phase.value() != null && phase.value().path("name").asText().equals("recovery"))
-                .mapToLong(Event::index).findFirst().orElse(Long.MAX_VALUE);
+        long healed = history.phaseIndex("recovery").orElse(Long.MAX_VALUE);
         List<Recorded> after = recording.operations().stream().filter(request -> request.index() > healed).toList();
         if (after.isEmpty() || history.notes(F.FAULT_INJECT).isEmpty()) {
             return;

@@ -3,7 +3,6 @@ package io.minos.checker.judge;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.checker.availability.AvailabilityReckoning;
-import io.minos.checker.availability.Faults;
 import io.minos.checker.check.Check;
 import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.check.Guarantees;
@@ -174,7 +173,8 @@ public final class Judge {
             verdict = verdict.and(Verdict.UNKNOWN);
             reason = verdict == Verdict.INVALID ? reason : failures.get(0);
         }
-        List<FaultRecord> faults = Stream.concat(reckoning.faults().stream(), Faults.neverInjected(history).stream()).toList();
+        List<FaultRecord> faults =
+                Stream.concat(reckoning.faults().stream(), EventIndex.of(history).neverInjected().stream()).toList();
         return new Judgement(Judgement.FORMAT_VERSION, verdict, reason, facts, results, faults, reckoning.availability(), counts, Performances.of(history),
                 experiments.of(verdict, reason, results), skipped, coverage(history));
     }

@@ -1,10 +1,10 @@
 package io.minos.checker.judge;
 
-import io.minos.checker.availability.Faults;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Sorted;
+import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.logs.LogSearch;
 import io.minos.checker.internal.profile.LineKind;
 import io.minos.checker.internal.profile.LogFormat;
@@ -54,18 +54,15 @@ final class Preludes {
 
     private Preludes(History history, Map<String, Supplier<Stream<String>>> logs) {
         this.history = history;
-        this.faults = Faults.of(history);
+        this.faults = EventIndex.of(history).records();
         Set<String> started = new HashSet<>();
         history.notes().stream().filter(note -> note.value() != null).forEach(note -> note(note, started));
         new TreeMap<>(logs).forEach(this::log);
         happenings.sort(Comparator.comparingLong(one -> one.entry().timeNanos()));
     }
 
-    /** Reads the logs only if there is an anomaly. */
+    /** Reads all logs, so the judge calls it only if there is an anomaly. */
     static List<CheckResult> addedTo(List<CheckResult> results, History history, Map<String, Supplier<Stream<String>>> logs) {
-        if (results.stream().allMatch(result -> result.anomalies().isEmpty())) {
-            return results;
-        }
         Preludes preludes = new Preludes(history, logs);
         return results.stream().map(result -> result.with(result.anomalies().stream().map(preludes::addedTo).toList())).toList();
     }

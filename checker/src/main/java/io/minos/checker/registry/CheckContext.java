@@ -1,8 +1,8 @@
 package io.minos.checker.registry;
 
-import io.minos.checker.check.BackendNodes;
 import io.minos.checker.history.History;
 import io.minos.checker.history.SegmentEnd;
+import io.minos.checker.internal.events.EventIndex;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,7 @@ public record CheckContext(Map<String, Supplier<Stream<String>>> logs, List<Stri
     /** Returns the context of a run in which every node should have left a log that is not empty. */
     public static CheckContext expectingLogs(History history, Map<String, Supplier<Stream<String>>> logs) {
         List<String> missing = new ArrayList<>();
-        List<String> nodes = new ArrayList<>(BackendNodes.of(history));
+        List<String> nodes = new ArrayList<>(EventIndex.of(history).header().backends());
         history.run().path("nodes").forEach(node -> nodes.add(node.asText()));
         for (String node : nodes) {
             Supplier<Stream<String>> log = logs.get(node);

@@ -186,8 +186,6 @@ public record CheckSelection(List<Check> checks, List<SkippedCheck> skipped) {
     }
 
     private static List<String> texts(JsonNode list) {
-        List<String> texts = new ArrayList<>();
-        list.forEach(text -> texts.add(text.asText()));
-        return texts;
+        return list.valueStream().map(JsonNode::asText).toList();
     }
 }

@@ -96,6 +96,11 @@ public final class EventIndex {
         return List.copyOf(faults.values());
     }
 
+    /** Returns the faults as a judgement lists them. */
+    public List<FaultRecord> records() {
+        return faults.values().stream().map(RecordedFault::record).toList();
+    }
+
     public List<RecordedFault> faults(FaultTrait trait) {
         return faults.values().stream().filter(fault -> fault.has(trait)).toList();
     }

@@ -2,7 +2,6 @@ package io.minos.checker.internal.events;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -40,8 +39,7 @@ public record FaultFacts(Set<FaultTrait> traits, List<String> amountsTo) {
         if (!injection.has(FaultTrait.FIELD)) {
             return OlderHistories.fault(injection.path("kind").asText(), RecordedFault.parameters(injection));
         }
-        List<String> kinds = new ArrayList<>();
-        injection.path(AMOUNTS_TO).forEach(kind -> kinds.add(kind.asText()));
+        List<String> kinds = injection.path(AMOUNTS_TO).valueStream().map(JsonNode::asText).toList();
         return new FaultFacts(FaultTrait.read(injection), kinds);
     }
 }

@@ -60,8 +60,7 @@ public final class RecordedFault {
     private @Nullable Long healBeganNanos;
 
     RecordedFault(String id, long nanos, JsonNode value) {
-        List<String> targets = new ArrayList<>();
-        value.path("target").forEach(target -> targets.add(target.asText()));
+        List<String> targets = value.path("target").valueStream().map(JsonNode::asText).toList();
         injection = new FaultRecord(id, value.path("kind").asText(), targets, parameters(value), nanos, null, false,
                 List.of(), value.path("when").textValue(), false);
         record = injection;

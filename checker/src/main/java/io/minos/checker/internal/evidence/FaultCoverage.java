@@ -1,6 +1,5 @@
 package io.minos.checker.internal.evidence;
 
-import io.minos.checker.availability.Faults;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
@@ -26,7 +25,7 @@ final class FaultCoverage {
     FaultCoverage(History history, List<Operation> load, Ruling ruling) {
         this.history = history;
         this.load = load;
-        this.faults = Faults.of(history).stream().filter(fault -> !fault.missed()).toList();
+        this.faults = EventIndex.of(history).records().stream().filter(fault -> !fault.missed()).toList();
         this.ruling = ruling;
     }
 

@@ -1,6 +1,5 @@
 package io.minos.checker.internal.evidence;
 
-import io.minos.checker.availability.Faults;
 import io.minos.checker.check.Check;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.F;
@@ -39,7 +38,7 @@ public final class FaultsEffective implements Check {
     @Override
     public CheckResult check(History history, Budget budget) {
         Ruling ruling = new Ruling(name(), "Every fault that was injected took effect, and there is evidence of it.", history);
-        List<FaultRecord> faults = Faults.of(history);
+        List<FaultRecord> faults = EventIndex.of(history).records();
         for (RecordedFault recorded : EventIndex.of(history).faults()) {
             FaultRecord fault = recorded.record();
             if (fault.healedNanos() == null) ruling.doubt("fault " + fault.describe() + " was never healed" + (fault.effective() ? "" : ", so whether it took effect is not known"));
@@ -48,7 +47,7 @@ public final class FaultsEffective implements Check {
         ruling.fact("injected", faults.size());
         ruling.fact("effective", faults.stream().filter(FaultRecord::effective).count());
         long met = faults.stream().filter(fault -> !fault.missed()).count();
-        long missed = faults.size() - met + Faults.neverInjected(history).size();
+        long missed = faults.size() - met + EventIndex.of(history).neverInjected().size();
         if (missed > 0) ruling.fact("missed", missed);
         String skipped = history.run().path(SKIPPED).asText();
         if (met == 0 && missed > 0) ruling.doubt("every fault was optional and missed, so none affected the store");

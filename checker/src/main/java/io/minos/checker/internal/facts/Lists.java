@@ -24,7 +24,7 @@ public final class Lists {
     public Lists(History history, Ruling ruling) {
         this.history = history;
         this.ruling = ruling;
-        this.from = history.notes(F.PHASE).stream().filter(phase -> phase.value() != null && phase.value().path("name").asText().equals("final")).mapToLong(phase -> phase.index()).findFirst().orElse(-1);
+        this.from = history.phaseIndex("final").orElse(-1);
     }
 
     /** Which lists were compared, in words. */

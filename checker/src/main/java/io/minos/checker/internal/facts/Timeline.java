@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -250,11 +249,6 @@ public final class Timeline {
     public Place told(WatchEvent event) {
         OfKey ofKey = Objects.requireNonNull(byKey.get(event.kv().key()));
         return ofKey.places.get(ofKey.firstNotBelow(event.revision()));
-    }
-
-    /** Of every known event; as often as there are events, in order. */
-    LongStream revisions() {
-        return byRevision.stream().mapToLong(Place::revision);
     }
 
     /** The known events of the key, by revision. */

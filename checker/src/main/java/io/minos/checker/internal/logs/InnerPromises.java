@@ -8,7 +8,6 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -37,7 +36,8 @@ public final class InnerPromises implements Check {
             JsonNode value = event.value();
             if (value == null) continue;
             String promise = value.path("promise").asText();
-            ruling.anomaly(promise, promise + ": " + value.path("detail").asText(), null, List.of(), texts(value.path("last")));
+            List<String> last = value.path("last").valueStream().map(JsonNode::asText).toList();
+            ruling.anomaly(promise, promise + ": " + value.path("detail").asText(), null, List.of(), last);
         }
         if (!simulated(history)) ruling.doubt("the members' internal state is visible only in a simulation");
         return ruling.result("no step violated an invariant");
@@ -45,11 +45,5 @@ public final class InnerPromises implements Check {
 
     private static boolean simulated(History history) {
         return history.run().path(SIMULATED).asBoolean();
-    }
-
-    private static List<String> texts(JsonNode list) {
-        List<String> texts = new ArrayList<>();
-        list.forEach(text -> texts.add(text.asText()));
-        return texts;
     }
 }

@@ -8,13 +8,13 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.history.RequestFields;
+import io.minos.checker.history.Sorted;
 import io.minos.checker.history.Values;
 import io.minos.checker.history.WatchStream;
 import io.minos.checker.internal.etcd.admin.ListedAttributes;
 import io.minos.checker.internal.etcd.admin.MaintenanceResponses;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
-import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -65,19 +65,15 @@ public final class Responses implements Check {
     /** An operation holds its arguments as the response repeats them, so they are compared with the invocation here. */
     private static void repeatRequests(History history, Ruling ruling) {
         Values values = new Values();
-        Iterator<Operation> operations = history.operations().iterator();
-        Operation next = operations.hasNext() ? operations.next() : null;
-        for (Event event : history.events()) {
-            if (next == null) return;
-            if (event.index() != next.index()) continue;
-            if (next.ok()) {
-                Operation operation = next;
-                Action request = values.action(event, null);
-                RequestFields.difference(request, operation.action()).ifPresent(field -> ruling.anomaly("other-request",
-                        "The response to #" + operation.index() + " differs from the request in \"" + field + "\": the request was "
-                                + request.says() + ", and the response is " + operation.says() + ".", null, operation));
-            }
-            next = operations.hasNext() ? operations.next() : null;
+        List<Event> events = history.events();
+        for (Operation operation : history.operations()) {
+            if (!operation.ok()) continue;
+            Event invocation = events.get(Sorted.firstNotBelow(operation.index(), events, Event::index));
+            Action request = values.action(invocation, null);
+            RequestFields.difference(request, operation.action()).ifPresent(field -> ruling.anomaly("other-request",
+                    "The response to #" + operation.index() + " differs from the request in \"" + field
+                            + "\": the request was " + request.says() + ", and the response is " + operation.says()
+                            + ".", null, operation));
         }
     }
 }

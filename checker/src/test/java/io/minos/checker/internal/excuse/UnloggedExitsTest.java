@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.minos.checker.check.BackendNodes;
 import io.minos.checker.check.CrashLoop;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
+import io.minos.checker.internal.events.RunHeader;
 import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
@@ -69,7 +69,7 @@ class UnloggedExitsTest {
             INVALID; kill b1, kill n1, wanted 137, started, unexpected 134
             """)
     void a_node_may_give_up_a_start_without_its_backend(Verdict expected, String happened) {
-        run.put(BackendNodes.FACT, "b1");
+        run.put(RunHeader.BACKENDS, "b1");
 
         assertThat(check(happened).verdict()).isEqualTo(expected);
     }

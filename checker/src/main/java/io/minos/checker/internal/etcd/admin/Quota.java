@@ -19,12 +19,9 @@ import io.minos.checker.internal.facts.Changes;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Impossible;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -61,31 +58,35 @@ public final class Quota implements Check {
         new AlarmAnswers(history, timeline, ruling).check();
         if (concerns(history) && !wasFull(history)) return ruling.result("no store was full; " + Quantity.of(timeline.listings().size(), "list") + " of other alarms, each with a cause");
         List<Standing> standings = timeline.standings().stream().filter(standing -> AlarmTimeline.isNoSpace(standing.alarm())).toList();
-        Tally refused = new Tally();
-        Tally reads = new Tally();
-        Tally deletions = new Tally();
+        List<Operation> refused = new ArrayList<>();
+        List<Operation> reads = new ArrayList<>();
+        List<Operation> deletions = new ArrayList<>();
         for (Operation operation : history.operations()) {
             boolean stands = standings.stream().anyMatch(standing -> standing.covers(operation));
             boolean write = writes(operation);
             boolean refusal = NO_SPACE.equals(operation.error());
             if (write && stands && operation.ok()) accepted(operation, standings, ruling);
-            if (write && refusal) refused.count(operation);
+            if (write && refusal) refused.add(operation);
             if (write && refusal && !stands) requireAlarm(operation, timeline, ruling);
             if (refusal) needless(operation, ruling);
-            if (stands && operation.ok() && isDeletion(operation)) deletions.count(operation);
-            else if (stands && operation.ok() && reads(operation)) reads.count(operation);
+            if (stands && operation.ok() && isDeletion(operation)) deletions.add(operation);
+            else if (stands && operation.ok() && reads(operation)) reads.add(operation);
         }
         ruling.fact("alarmsSeen", standings.size());
-        ruling.fact("writesRefused", refused.all());
-        ruling.fact("readsMeanwhile", reads.all());
-        ruling.fact("deletionsMeanwhile", deletions.all());
+        ruling.fact("writesRefused", (long) refused.size());
+        ruling.fact("readsMeanwhile", (long) reads.size());
+        ruling.fact("deletionsMeanwhile", (long) deletions.size());
         if (standings.isEmpty()) ruling.doubt("no response showed the alarm NOSPACE");
-        if (refused.all() == 0) ruling.doubt("no write was refused for lack of space");
-        if (reads.all() == 0) ruling.doubt("no read was answered while NOSPACE was raised");
-        if (deletions.all() == 0) ruling.doubt("no deletion was answered while NOSPACE was raised");
-        reads.unlike(refused).forEach(node -> ruling.doubt(node + " answered while NOSPACE was raised, and was seen to refuse no write"));
+        if (refused.isEmpty()) ruling.doubt("no write was refused for lack of space");
+        if (reads.isEmpty()) ruling.doubt("no read was answered while NOSPACE was raised");
+        if (deletions.isEmpty()) ruling.doubt("no deletion was answered while NOSPACE was raised");
+        List<String> refusing = nodes(refused);
+        nodes(reads).stream().filter(node -> !refusing.contains(node)).forEach(node ->
+                ruling.doubt(node + " answered while NOSPACE was raised, and was seen to refuse no write"));
         worksAgain(history, ruling);
-        return ruling.result(Quantity.of(refused.all(), "write") + " refused by " + refused.nodes() + "; meanwhile " + Quantity.of(reads.all(), "read") + " and " + Quantity.of(deletions.all(), "deletion") + " answered, and writes after disarming");
+        return ruling.result(Quantity.of(refused.size(), "write") + " refused by " + String.join(", ", refusing)
+                + "; meanwhile " + Quantity.of(reads.size(), "read") + " and "
+                + Quantity.of(deletions.size(), "deletion") + " answered, and writes after disarming");
     }
 
     private static boolean lists(Operation operation) {
@@ -168,26 +169,7 @@ public final class Quota implements Check {
         else if (taken == 0) ruling.doubt("no write was answered after the last disarming");
     }
 
-    /** How often, by node. */
-    private static final class Tally {
-        private final Map<String, Long> byNode = new TreeMap<>();
-
-        void count(Operation operation) {
-            byNode.merge(String.valueOf(operation.node()), 1L, Long::sum);
-        }
-
-        long all() {
-            return byNode.values().stream().mapToLong(Long::longValue).sum();
-        }
-
-        String nodes() {
-            return String.join(", ", byNode.keySet());
-        }
-
-        Set<String> unlike(Tally other) {
-            Set<String> nodes = new TreeSet<>(byNode.keySet());
-            nodes.removeAll(other.byNode.keySet());
-            return nodes;
-        }
+    private static List<String> nodes(List<Operation> operations) {
+        return operations.stream().map(operation -> String.valueOf(operation.node())).distinct().sorted().toList();
     }
 }

@@ -4,7 +4,6 @@ import io.minos.checker.check.Check;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.Event;
-import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
@@ -35,8 +34,7 @@ public final class HeldBackRequests implements Check {
     }
 
     private static long start(History history) {
-        return history.notes(F.PHASE).stream().filter(note -> note.value() != null && note.value().path("name").asText().equals(PHASE))
-                .mapToLong(Event::index).findFirst().orElse(Operation.NEVER);
+        return history.phaseIndex(PHASE).orElse(Operation.NEVER);
     }
 
     @Override

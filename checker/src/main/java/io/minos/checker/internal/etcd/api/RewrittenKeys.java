@@ -41,12 +41,8 @@ final class RewrittenKeys {
                 : request instanceof Request.DeleteRange delete && delete.range().contains(key);
     }
 
-    /** @param key with one character for each byte */
-    boolean contains(String key, long revision) {
-        return byRevision.getOrDefault(revision, ofIndeterminateCalls).contains(key);
-    }
-
     boolean contains(WatchStream.WatchEvent event) {
-        return contains(ByteText.expandOrKeep(event.kv().key()), event.revision());
+        String key = ByteText.expandOrKeep(event.kv().key());
+        return byRevision.getOrDefault(event.revision(), ofIndeterminateCalls).contains(key);
     }
 }

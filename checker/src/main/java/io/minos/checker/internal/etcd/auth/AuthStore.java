@@ -68,7 +68,7 @@ final class AuthStore {
             boundaries.addAll(List.of(change.index(), change.completed()));
             effective.add(new PossibleValues.Write<>(change, change.index(), !change.indefinite()));
         }
-        PossibleValues.build(ABSENT, writes, facts);
+        writes.forEach((fact, ofFact) -> facts.put(fact, new PossibleValues<>(ABSENT, ofFact)));
         lastChange = new PossibleValues<>(-1L, effective);
     }
 

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
@@ -76,10 +75,5 @@ final class PossibleValues<V> {
     /** Returns the operations whose values are possible at an index. */
     Stream<Operation> writersAt(long index) {
         return since.floorEntry(index).getValue().writes().stream().map(Write::operation);
-    }
-
-    /** Builds the registers of many keys from their writes. */
-    static <K, V> void build(V initial, Map<K, List<Write<V>>> writes, Map<K, PossibleValues<V>> into) {
-        writes.forEach((key, ofKey) -> into.put(key, new PossibleValues<>(initial, ofKey)));
     }
 }

@@ -176,18 +176,16 @@ public final class BankCheck extends WorkloadCheck {
 
     /** No account is overdrawn, so some of the accounts cannot hold more than all of them. */
     private static void judgePartialRead(Operation operation, ObjectAction.Balances read, long total, Ruling ruling) {
-        List<Long> involved = List.of(operation.index());
-        List<String> explanation = List.of(operation.describe() + ".");
         BigInteger sum = BigInteger.ZERO;
         for (ObjectAction.Balance shown : Objects.requireNonNull(read.balances())) {
             sum = sum.add(BigInteger.valueOf(shown.balance()));
             if (shown.balance() >= 0) continue;
             ruling.anomaly("overdrawn", "#" + operation.index() + " read " + shown.balance() + " in account "
-                    + shown.account() + ".", shown.account(), involved, explanation);
+                    + shown.account() + ".", shown.account(), operation);
         }
         if (sum.compareTo(BigInteger.valueOf(total)) > 0) {
             ruling.anomaly("wrong-total", "#" + operation.index() + " read a total of " + sum
-                    + " in some of the accounts, where all of them hold " + total + ".", null, involved, explanation);
+                    + " in some of the accounts, where all of them hold " + total + ".", null, operation);
         }
     }
 
@@ -196,14 +194,12 @@ public final class BankCheck extends WorkloadCheck {
         long balance = least.applyAsLong(refusal.index(), refusal.completed());
         if (balance < transfer.amount()) return;
         ruling.anomaly("wrong-refusal", "#" + refusal.index() + " was refused a transfer of " + transfer.amount()
-                + " from " + transfer.from() + ", which held at least " + balance + ".", transfer.from(),
-                List.of(refusal.index()), List.of(refusal.describe() + "."));
+                + " from " + transfer.from() + ", which held at least " + balance + ".", transfer.from(), refusal);
     }
 
     private static void missing(String account, Operation opening, Operation read, Ruling ruling) {
         ruling.anomaly("missing-account", "#" + read.index() + " did not find the account " + account + ", which #"
-                + opening.index() + " had opened.", account, List.of(opening.index(), read.index()),
-                List.of(opening.describe() + ".", read.describe() + "."));
+                + opening.index() + " had opened.", account, opening, read);
     }
 
     private static Recorded add(Performed one, String account, long amount) {

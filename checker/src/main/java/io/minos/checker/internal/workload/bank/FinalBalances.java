@@ -66,7 +66,6 @@ final class FinalBalances {
                 : "one of " + changes.size() + " other balances from " + (opening + changes.first()) + " to "
                         + (opening + changes.last());
         ruling.anomaly("wrong-balance", "The final read #" + read.index() + " shows " + shown.balance() + " in account "
-                + shown.account() + ", where the transfers leave " + possible + ".", shown.account(),
-                List.of(read.index()), List.of(read.describe() + "."));
+                + shown.account() + ", where the transfers leave " + possible + ".", shown.account(), read);
     }
 }

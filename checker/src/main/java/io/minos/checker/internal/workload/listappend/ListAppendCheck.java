@@ -123,14 +123,12 @@ public final class ListAppendCheck extends WorkloadCheck {
 
     private static void notRolledBack(ObjectAction.ListOp append, Operation txn, Operation read, Ruling ruling) {
         ruling.anomaly("not-rolled-back", "#" + txn.index() + " failed to append " + append.append() + " to " + append.key()
-                + ", and the final read #" + read.index() + " shows it.", append.key(),
-                List.of(txn.index(), read.index()), List.of(txn.describe() + ".", read.describe() + "."));
+                + ", and the final read #" + read.index() + " shows it.", append.key(), txn, read);
     }
 
     private static void lost(ObjectAction.ListOp append, Operation txn, Operation read, Ruling ruling) {
         ruling.anomaly("lost", "#" + txn.index() + " appended " + append.append() + " to " + append.key()
-                + ", and the final read #" + read.index() + " does not show it.", append.key(),
-                List.of(txn.index(), read.index()), List.of(txn.describe() + ".", read.describe() + "."));
+                + ", and the final read #" + read.index() + " does not show it.", append.key(), txn, read);
     }
 
     private static ObjectAction listTxn(Action.Txn txn) {
