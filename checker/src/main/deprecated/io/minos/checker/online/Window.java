@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * The part of a growing history that concerns its youngest keys, each from its first operation on. When there is too much of
  * it, the older half of the keys is let go, except for old keys that are still in use and take little room. For one thread.
  */
+@SuppressWarnings("deprecation")
 final class Window {
     private final int weightMax;
     private List<Event> events = new ArrayList<>();

@@ -4,11 +4,12 @@ import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
-import io.minos.checker.history.KeyProjection;
+import io.minos.checker.history.Kv;
+import io.minos.checker.history.LeaseAction;
+import io.minos.checker.history.LockAction;
 import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Sorted;
-import io.minos.checker.history.Value;
 import io.minos.checker.history.Values;
 import io.minos.checker.internal.excuse.ExcusePeriods.Period;
 import io.minos.checker.verdict.Anomaly;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares violations with the periods in which {@link ExcuseEngine} excuses them. Damage lasts, so an excuse extends
@@ -37,15 +39,17 @@ public final class ViolationExcuses {
         this.history = history;
         this.periods = new ExcuseEngine(history).forViolations(byLoss);
         for (Operation operation : history.operations()) {
-            if (operation.action() instanceof Action.Range) continue;
-            KeyProjection.timedKeys(operation.action(), key -> firstUseNanos.put(key, Long.MIN_VALUE));
-            keys(operation, key -> firstUseNanos.putIfAbsent(key, operation.invokedNanos()));
+            if (operation.action() instanceof LeaseAction || operation.action() instanceof LockAction) {
+                operation.effects().keys().forEach(key -> firstUseNanos.put(key, Long.MIN_VALUE));
+            }
+            keys(operation.action()).forEach(key -> firstUseNanos.putIfAbsent(key, operation.invokedNanos()));
         }
     }
 
-    private static void keys(Operation operation, Consumer<String> consumer) {
-        if (operation.action() instanceof ObjectAction object) object.keys().forEach(consumer);
-        else KeyProjection.keys(operation.action(), consumer);
+    /** Returns the keys that a request on registers, transactions or objects names. */
+    private static List<String> keys(Action action) {
+        return action instanceof Action.OfKey || action instanceof Action.Txn || action instanceof ObjectAction
+                ? action.effects().keys() : List.of();
     }
 
     /** Returns the excuse by the last fault before the anomaly was observed, if it can have damaged its keys. */
@@ -74,8 +78,9 @@ public final class ViolationExcuses {
 
     /** A range also observes the keys that it does not return, and a fault may have taken just those. */
     private void observedKeys(Operation operation, Consumer<String> consumer) {
-        keys(operation, consumer);
+        keys(operation.action()).forEach(consumer);
         if (operation.action() instanceof Action.Range range) {
+            range.effects().shown().forEach(kv -> consumer.accept(kv.key()));
             firstUseNanos.tailMap(range.prefix()).keySet().stream()
                     .takeWhile(key -> key.startsWith(range.prefix())).forEach(consumer);
         }
@@ -115,13 +120,12 @@ public final class ViolationExcuses {
         List<Operation> all = history.operations();
         for (Operation operation : all.subList(Sorted.firstNotBelow(fromNanos, all, Operation::invokedNanos),
                 Sorted.firstNotBelow(toNanos, all, Operation::invokedNanos))) {
-            Value completed = operation.f().equals(F.WATCH) ? null : KeyProjection.onto(isNew, operation.action());
+            Action completed = onto(isNew, operation.action());
             if (completed == null) continue;
             Event invocation =
                     history.events().get(Sorted.firstNotBelow(operation.index(), history.events(), Event::index));
             events.add(new Event(operation.index(), operation.invokedNanos(), operation.process(), operation.node(),
-                    Event.Type.INVOKE, operation.f(), KeyProjection.onto(isNew, values.action(invocation, null)),
-                    null, null));
+                    Event.Type.INVOKE, operation.f(), onto(isNew, values.action(invocation, null)), null, null));
             if (!operation.indefinite() && operation.completedNanos() < toNanos) {
                 events.add(new Event(operation.completed(), operation.completedNanos(), operation.process(),
                         operation.answeredBy(), operation.outcome(), operation.f(), operation.ok() ? completed : null,
@@ -130,5 +134,20 @@ public final class ViolationExcuses {
         }
         events.sort(Comparator.comparingLong(Event::index));
         return History.part(events);
+    }
+
+    /** Returns the action without the other keys, or null if nothing is left. A linearizable history stays one. */
+    private static @Nullable Action onto(Predicate<String> keys, Action action) {
+        if (action instanceof Action.Txn txn) {
+            List<Action.Micro> left = txn.micros().stream().filter(micro -> keys.test(micro.key())).toList();
+            return left.isEmpty() ? null : left.size() == txn.micros().size() ? txn : new Action.Txn(left);
+        } else if (action instanceof Action.Range range && range.kvs() != null) {
+            List<Kv> left = range.kvs().stream().filter(kv -> keys.test(kv.key())).toList();
+            // A count that is wrong stays wrong.
+            long count = range.count() - (range.kvs().size() - left.size());
+            return new Action.Range(range.prefix(), range.serializable(), left, count);
+        }
+        boolean ofAnyKeys = action instanceof Action.Range || action instanceof Action.Compact;
+        return ofAnyKeys || (action instanceof Action.OfKey one && keys.test(one.key())) ? action : null;
     }
 }

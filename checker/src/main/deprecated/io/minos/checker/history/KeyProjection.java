@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * What is left of what was said when only some keys are looked at. A history of a linearizable store stays one: its order,
  * with the other keys struck out, explains what is left.
+ *
+ * @deprecated only the deprecated package {@code online} uses it; {@link Action#effects} states the keys of an action
  */
+@Deprecated
 public final class KeyProjection {
     private KeyProjection() {}
 
