@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.minos.checker.availability.Faults;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.HistoryWriter;
+import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.evidence.FaultsEffective;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.Judgement;
@@ -90,7 +90,7 @@ final class OptionalFaultsTest {
 
     @Test
     void a_fault_that_was_never_injected_is_hidden_from_checks_that_excuse() throws IOException {
-        assertThat(Faults.of(history(journal -> journal.missed(OPTIONAL)))).isEmpty();
+        assertThat(EventIndex.of(history(journal -> journal.missed(OPTIONAL))).records()).isEmpty();
     }
 
     @Test

@@ -2,11 +2,11 @@ package io.minos.scenarios.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.minos.checker.check.BackendNodes;
 import io.minos.checker.check.OmittedFields;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.history.SegmentEnd;
+import io.minos.checker.internal.events.RunHeader;
 import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.internal.profile.LogFormat;
 import io.minos.checker.internal.revision.RevisionMonotonic;
@@ -277,7 +277,7 @@ public class ManagedCluster implements SystemUnderTest {
             facts.put(OmittedFields.FACT, String.join(", ", spec.program().support().omittedFields()));
         }
         if (!spec.backends().isEmpty()) {
-            facts.put(BackendNodes.FACT, String.join(", ", spec.backends()));
+            facts.put(RunHeader.BACKENDS, String.join(", ", spec.backends()));
         }
         facts.putAll(store.facts());
         if (spec.cluster().connections().tls()) {

@@ -6,7 +6,12 @@ import io.minos.checker.internal.events.RecordedFault;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import java.util.List;
 
-/** The nemesis's events, one record a fault. */
+/**
+ * The nemesis's events, one record a fault.
+ *
+ * @deprecated use {@link io.minos.checker.verdict.Judgement#faults}
+ */
+@Deprecated
 public final class Faults {
 
     private Faults() {}
