@@ -1,5 +1,6 @@
 package io.minos.nemesis.disk;
 
+import io.minos.nemesis.internal.threads.Daemons;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -28,8 +29,7 @@ public final class Ballast {
         this.disk = disk;
         this.leaveBytes = leaveBytes;
         file = disk.resolve("ballast");
-        keeper = new Thread(this::keepFull, "ballast");
-        keeper.setDaemon(true);
+        keeper = Daemons.named("ballast").newThread(this::keepFull);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.minos.nemesis.internal;
 
 import io.minos.nemesis.fault.Evidence;
+import io.minos.nemesis.internal.threads.Daemons;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -20,8 +21,7 @@ public final class Turns {
     private Turns(Duration whole, Duration broken, Attempts.Step breaking, Attempts.Step mending) {
         this.whole = whole;
         this.broken = broken;
-        thread = new Thread(() -> work(breaking, mending), "fault-in-turns");
-        thread.setDaemon(true);
+        thread = Daemons.named("fault-in-turns").newThread(() -> work(breaking, mending));
     }
 
     public static Turns begin(Duration whole, Duration broken, Attempts.Step breaking, Attempts.Step mending) {

@@ -2,6 +2,7 @@ package io.minos.nemesis.network;
 
 import eu.rekawek.toxiproxy.Proxy;
 import eu.rekawek.toxiproxy.model.ToxicDirection;
+import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.relay.EventLoop;
 import io.minos.nemesis.toxiproxy.ToxiproxyServer;
 import java.io.IOException;
@@ -84,11 +85,8 @@ public final class Fabric implements Network, AutoCloseable {
         }
         probes = new Probes(loop);
         direct = new DirectTraffic(pids);
-        finder = new ThreadPoolExecutor(FINDERS, FINDERS, 0, TimeUnit.MILLISECONDS, new LatestFirst<>(), task -> {
-            Thread thread = new Thread(task, "gate-finder");
-            thread.setDaemon(true);
-            return thread;
-        });
+        finder = new ThreadPoolExecutor(FINDERS, FINDERS, 0, TimeUnit.MILLISECONDS, new LatestFirst<>(),
+                Daemons.named("gate-finder"));
         try {
             version = toxics.version();
             openLinks(route != null ? route : (link, port) -> nodes.get(link.to()).peers().get(port));

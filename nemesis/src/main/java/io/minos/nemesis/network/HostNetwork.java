@@ -1,6 +1,7 @@
 package io.minos.nemesis.network;
 
 import io.minos.nemesis.internal.shell.ShellScripts;
+import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.process.Held;
 import io.minos.nemesis.process.Host;
 import java.io.IOException;
@@ -44,11 +45,7 @@ public final class HostNetwork implements Network, AutoCloseable {
     private final String run;
     private final Map<String, Held> metered = new HashMap<>();
     private final Set<Held> onHosts = ConcurrentHashMap.newKeySet();
-    private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
-        Thread thread = new Thread(task, "hosts");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService threads = Executors.newCachedThreadPool(Daemons.named("hosts"));
 
     /**
      * @param clients knows the same nodes, and leads clients to them; closed with this

@@ -3,6 +3,7 @@ package io.minos.nemesis.network;
 import eu.rekawek.toxiproxy.Proxy;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
 import eu.rekawek.toxiproxy.model.Toxic;
+import io.minos.nemesis.internal.threads.Daemons;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -43,11 +44,7 @@ final class Toxics implements AutoCloseable {
         this.uri = uri;
         this.taken = taken;
         client = new ToxiproxyClient(uri.getHost(), uri.getPort() < 0 ? 8474 : uri.getPort());
-        calls = Executors.newCachedThreadPool(task -> {
-            Thread thread = new Thread(task, "toxiproxy-client");
-            thread.setDaemon(true);
-            return thread;
-        });
+        calls = Executors.newCachedThreadPool(Daemons.named("toxiproxy-client"));
     }
 
     String version() throws IOException {

@@ -1,6 +1,7 @@
 package io.minos.nemesis.process;
 
 import io.minos.nemesis.internal.shell.ShellScripts;
+import io.minos.nemesis.internal.threads.Daemons;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -56,7 +57,7 @@ public final class Heartbeat {
             return;
         }
         long intervalMillis = Math.min(INTERVAL_MILLIS_MAX, timeout.toMillis() / BEATS_PER_TIMEOUT_MIN);
-        Thread thread = new Thread(() -> {
+        Daemons.start("heartbeat", () -> {
             try {
                 boolean isOpen = true;
                 while (isOpen && !listening.waitFor(intervalMillis, TimeUnit.MILLISECONDS)) {
@@ -65,9 +66,7 @@ public final class Heartbeat {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
-        }, "heartbeat");
-        thread.setDaemon(true);
-        thread.start();
+        });
     }
 
     /** Writes a line to the input of a process, and returns whether that is still open. */

@@ -1,5 +1,6 @@
 package io.minos.nemesis.relay;
 
+import io.minos.nemesis.internal.threads.Daemons;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -52,8 +53,7 @@ public final class EventLoop implements AutoCloseable {
 
     public EventLoop(String name) throws IOException {
         selector = Selector.open();
-        thread = new Thread(this::serve, name);
-        thread.setDaemon(true);
+        thread = Daemons.named(name).newThread(this::serve);
         thread.start();
     }
 

@@ -19,6 +19,7 @@ import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.IoPointSpec;
 import io.minos.nemesis.internal.process.Kill;
+import io.minos.nemesis.internal.threads.Daemons;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -144,16 +145,14 @@ final class IoTrap {
 
     private static CompletableFuture<?> inBackground(Attempts.Step activity) {
         var done = new CompletableFuture<Boolean>();
-        var thread = new Thread(() -> {
+        Daemons.start("io-point-activity", () -> {
             try {
                 activity.run();
                 done.complete(true);
             } catch (IOException | RuntimeException e) {
                 done.completeExceptionally(e);
             }
-        }, "io-point-activity");
-        thread.setDaemon(true);
-        thread.start();
+        });
         return done;
     }
 

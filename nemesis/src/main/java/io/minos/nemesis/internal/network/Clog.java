@@ -14,6 +14,7 @@ import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.NamedWays;
+import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.network.Disturbance;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.Passage;
@@ -57,11 +58,7 @@ public final class Clog implements Fault {
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {
         cut.inject(seen);
-        waiting = CompletableFuture.supplyAsync(this::send, task -> {
-            Thread thread = new Thread(task, "clogged-probes");
-            thread.setDaemon(true);
-            thread.start();
-        });
+        waiting = CompletableFuture.supplyAsync(this::send, task -> Daemons.start("clogged-probes", task));
     }
 
     private List<Passage> send() {

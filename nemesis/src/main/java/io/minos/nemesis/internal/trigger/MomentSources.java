@@ -6,6 +6,7 @@ import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Daemons;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -137,15 +138,13 @@ public final class MomentSources {
     private void followLogs(Pattern pattern, TriggerQueue sensor) {
         Map<String, LogWatch> logs = new LinkedHashMap<>();
         cluster.names().forEach(node -> logs.put(node, new LogWatch(cluster, node, pattern)));
-        Thread thread = new Thread(() -> {
+        Daemons.start("log-moment", () -> {
             while (!sensor.isClosed() && Deadline.pause(LOG_POLL_MILLIS)) {
                 logs.forEach((node, log) -> log.look().ifPresent(line -> {
                     log.skipToEnd(); // lines that were logged meanwhile would be reported as newer than they are
                     sensor.report(node, node + " logged: " + line, () -> true, () -> "");
                 }));
             }
-        }, "log-moment");
-        thread.setDaemon(true);
-        thread.start();
+        });
     }
 }

@@ -9,6 +9,7 @@ import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
+import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.scenarios.cluster.ClusterSpec;
 import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.plan.Offer;
@@ -37,11 +38,8 @@ final class OwnNemesis implements io.minos.junit.Nemesis, Closeable {
     private final Offer offer;
     private final List<String> nodes;
     /** Looks for evidence while a fault is in force. */
-    private final ScheduledExecutorService observer = Executors.newSingleThreadScheduledExecutor(task -> {
-        var thread = new Thread(task, "nemesis");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService observer =
+            Executors.newSingleThreadScheduledExecutor(Daemons.named("nemesis"));
 
     OwnNemesis(ManagedCluster cluster, ClusterSpec prepared, Offer offer, Recorder recorder, RandomGenerator random) {
         this.prepared = prepared;

@@ -1,5 +1,6 @@
 package io.minos.scenarios.cli.internal;
 
+import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.scenarios.internal.console.LauncherProcess;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -37,9 +38,7 @@ public final class DriverCompilation {
         boolean hasC2 = !System.getProperty("java.vm.info", "").contains("emulated-client");
         if (hasC2 && System.getProperty(LauncherProcess.PROPERTY) != null
                 && Runtime.getRuntime().availableProcessors() <= PROCESSORS_MAX && !DONE.getAndSet(true)) {
-            var thread = new Thread(DriverCompilation::addDirective, "compiler-directive");
-            thread.setDaemon(true);
-            thread.start();
+            Daemons.start("compiler-directive", DriverCompilation::addDirective);
         }
     }
 

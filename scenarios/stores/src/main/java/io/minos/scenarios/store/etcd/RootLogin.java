@@ -9,6 +9,7 @@ import io.minos.client.operation.AuthCalls;
 import io.minos.etcd.api.AuthenticateRequest;
 import io.minos.etcd.api.AuthenticateResponse;
 import io.minos.etcd.api.RangeRequest;
+import io.minos.nemesis.internal.threads.Daemons;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -31,11 +32,8 @@ final class RootLogin implements AutoCloseable {
     private static final RangeRequest CHECK =
             RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("ready")).setSerializable(true).build();
 
-    private final ScheduledExecutorService renewals = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "root-login");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService renewals =
+            Executors.newSingleThreadScheduledExecutor(Daemons.named("root-login"));
     private volatile String token = "";
 
     /** Returns the newest token; empty before the first login, and while authentication is off. */

@@ -6,6 +6,7 @@ import io.minos.checker.internal.revision.RevisionMonotonic;
 import io.minos.client.CallError;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
+import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.scenarios.store.Backends;
 import io.minos.scenarios.store.Leader;
 import io.minos.scenarios.store.NodePlace;
@@ -36,11 +37,7 @@ final class KubernetesNodes implements StoreNodes {
     private final String token;
     private final Map<InetSocketAddress, ApiServer> servers = new ConcurrentHashMap<>();
     private final Map<String, String> reasons = new ConcurrentHashMap<>();
-    private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
-        var thread = new Thread(task, "kubernetes-client");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService threads = Executors.newCachedThreadPool(Daemons.named("kubernetes-client"));
     private volatile boolean staleReads;
 
     KubernetesNodes(List<NodePlace> places, StoreNodes backends, String backendProgram, String token) {

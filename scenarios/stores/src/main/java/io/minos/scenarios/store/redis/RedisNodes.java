@@ -4,6 +4,7 @@ import io.minos.checker.history.Action;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
+import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.scenarios.store.Leader;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreNodes;
@@ -33,11 +34,7 @@ final class RedisNodes implements StoreNodes {
     private final Map<String, NodePlace> places = new LinkedHashMap<>();
     private final Map<String, InetSocketAddress> servers = new LinkedHashMap<>();
     private final Predicate<String> runs;
-    private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
-        Thread thread = new Thread(task, "redis-client");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService threads = Executors.newCachedThreadPool(Daemons.named("redis-client"));
 
     RedisNodes(List<NodePlace> places, Predicate<String> runs) {
         places.forEach(place -> {

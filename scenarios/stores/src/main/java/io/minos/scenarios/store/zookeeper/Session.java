@@ -3,6 +3,7 @@ package io.minos.scenarios.store.zookeeper;
 import io.minos.client.CallError;
 import io.minos.client.CallFailedException;
 import io.minos.client.Outcome;
+import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.scenarios.store.PrefixWatch;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -215,14 +216,12 @@ final class Session {
 
     /** Returns at once; the server is told in the background, and may not answer. */
     void end() {
-        var closing = new Thread(() -> {
+        Daemons.start("zookeeper-close", () -> {
             try {
                 client.close();
             } catch (InterruptedException e) {
                 // nobody interrupts it
             }
-        }, "zookeeper-close");
-        closing.setDaemon(true);
-        closing.start();
+        });
     }
 }
