@@ -37,13 +37,13 @@ public final class Upgrade implements Fault {
     private static final long LOOK_MILLIS = 500;
 
     private final Capabilities cluster;
-    private final Rollout forth;
+    private final RollingRestart forth;
     private final boolean goesBack;
-    private Optional<Rollout> back = Optional.empty();
+    private Optional<RollingRestart> back = Optional.empty();
 
     public Upgrade(Capabilities cluster, List<String> targets, String to, boolean goesBack) {
         this.cluster = cluster;
-        this.forth = new Rollout(cluster, targets, node -> cluster.get(Restarts.class).upgrade(node, to));
+        this.forth = new RollingRestart(cluster, targets, node -> cluster.get(Restarts.class).upgrade(node, to));
         this.goesBack = goesBack;
     }
 
@@ -59,9 +59,10 @@ public final class Upgrade implements Fault {
 
     @Override
     public void heal(Consumer<Evidence> seen) throws IOException {
-        forth.end(seen);
+        forth.heal(seen);
         if (back.isEmpty()) {
-            back = Optional.of(new Rollout(cluster, goesBack ? returning(seen) : List.of(), cluster.get(Restarts.class)::goBack));
+            back = Optional.of(new RollingRestart(cluster, goesBack ? returning(seen) : List.of(),
+                    cluster.get(Restarts.class)::goBack));
         }
         goBack(back.get(), seen);
     }
@@ -80,7 +81,7 @@ public final class Upgrade implements Fault {
         return returning;
     }
 
-    private static void goBack(Rollout back, Consumer<Evidence> seen) throws IOException {
+    private static void goBack(RollingRestart back, Consumer<Evidence> seen) throws IOException {
         long endNanos = System.nanoTime() + BACK_WITHIN.toNanos();
         while (!back.goOn(one -> seen.accept(Evidence.note("way-back", one.detail())))) {
             if (System.nanoTime() - endNanos > 0 || !Deadline.pause(LOOK_MILLIS)) {
