@@ -10,7 +10,6 @@ import io.minos.etcd.api.LeaseKeepAliveResponse;
 import io.minos.etcd.api.WatchCreateRequest;
 import io.minos.etcd.api.WatchProgressRequest;
 import io.minos.etcd.api.WatchRequest;
-import io.minos.etcd.api.WatchResponse;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
@@ -132,19 +131,11 @@ public final class GrpcEndpoint implements Endpoint, Streams {
         if (closed) {
             own.close();
         }
-        return GrpcStream.open(own, rpc, transport.token(), withLeader, new Listener<R>() {
-            @Override
-            public void onResponse(R response) {
-                listener.onResponse(response);
-            }
-
-            @Override
-            public void onEnd(WatchEnd end) {
-                streamConnections.remove(own);
-                own.close();
-                listener.onEnd(end);
-            }
-        });
+        return GrpcStream.open(own, rpc, transport.token(), withLeader, Listener.of(listener::onResponse, end -> {
+            streamConnections.remove(own);
+            own.close();
+            listener.onEnd(end);
+        }));
     }
 
     @Override
@@ -154,17 +145,8 @@ public final class GrpcEndpoint implements Endpoint, Streams {
 
     @Override
     public OpenWatch watch(WatchCreateRequest request, boolean asksProgress, WatchListener listener) {
-        Sender<WatchRequest> stream = open(Rpc.WATCH, Options.DEFAULT, new Listener<WatchResponse>() {
-            @Override
-            public void onResponse(WatchResponse response) {
-                listener.onResponse(response);
-            }
-
-            @Override
-            public void onEnd(WatchEnd end) {
-                listener.onEnd(end);
-            }
-        });
+        Sender<WatchRequest> stream =
+                open(Rpc.WATCH, Options.DEFAULT, Listener.of(listener::onResponse, listener::onEnd));
         stream.request(Integer.MAX_VALUE);
         stream.send(WatchRequest.newBuilder().setCreateRequest(request).build());
         if (asksProgress) {

@@ -1,6 +1,7 @@
 package io.minos.client;
 
 import com.google.protobuf.Message;
+import java.util.function.Consumer;
 
 /** Opens streams that stay open in both directions, which gRPC can do and the JSON gateway cannot. */
 public interface Streams {
@@ -43,6 +44,21 @@ public interface Streams {
 
         /** The last call, also if the stream could not be opened. */
         void onEnd(WatchEnd end);
+
+        /** Returns the listener that passes the responses to one consumer, and the end to the other. */
+        static <R> Listener<R> of(Consumer<R> responses, Consumer<WatchEnd> ending) {
+            return new Listener<>() {
+                @Override
+                public void onResponse(R response) {
+                    responses.accept(response);
+                }
+
+                @Override
+                public void onEnd(WatchEnd end) {
+                    ending.accept(end);
+                }
+            };
+        }
     }
 
     /** Opens a stream without a timeout. It delivers no response before {@link Sender#request} is called. */

@@ -8,67 +8,58 @@ import io.minos.client.Outcome;
 import io.minos.client.Rpc;
 import io.minos.etcd.api.AlarmMember;
 import io.minos.etcd.api.AlarmRequest;
-import io.minos.etcd.api.AlarmResponse;
 import io.minos.etcd.api.AlarmType;
 import io.minos.etcd.api.DefragmentRequest;
-import io.minos.etcd.api.DefragmentResponse;
 import io.minos.etcd.api.HashKVRequest;
-import io.minos.etcd.api.HashKVResponse;
 import io.minos.etcd.api.LeaseLeasesRequest;
-import io.minos.etcd.api.LeaseLeasesResponse;
 import io.minos.etcd.api.Member;
 import io.minos.etcd.api.MemberAddRequest;
-import io.minos.etcd.api.MemberAddResponse;
 import io.minos.etcd.api.MemberListRequest;
-import io.minos.etcd.api.MemberListResponse;
 import io.minos.etcd.api.MemberPromoteRequest;
-import io.minos.etcd.api.MemberPromoteResponse;
 import io.minos.etcd.api.MemberRemoveRequest;
-import io.minos.etcd.api.MemberRemoveResponse;
 import io.minos.etcd.api.MemberUpdateRequest;
-import io.minos.etcd.api.MemberUpdateResponse;
 import io.minos.etcd.api.StatusRequest;
 import io.minos.etcd.api.StatusResponse;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Says an operator's requests in etcd's calls, and its answers in the history's words. */
-record Administrator(EtcdStore.Calls calls) {
+record Administrator(EtcdStore store) {
     CompletableFuture<Outcome<Answer>> perform(Operation operation) {
         Action asked = operation.asked();
         if (operation instanceof Operation.Administration.MemberAdd add) {
             var request = MemberAddRequest.newBuilder().addPeerURLs(add.peerUrl()).setIsLearner(add.learner()).build();
-            return calls.send(Rpc.MEMBER_ADD, request, MemberAddResponse::getHeader,
+            return store.send(Rpc.MEMBER_ADD, request,
                     answer -> new Administration.MemberAdd(add.learner(), Long.toHexString(answer.getMember().getID())));
         } else if (asked instanceof Administration.MemberRemove remove) {
-            return calls.send(Rpc.MEMBER_REMOVE, MemberRemoveRequest.newBuilder().setID(id(remove.id())).build(), MemberRemoveResponse::getHeader, answer -> asked);
+            return store.send(Rpc.MEMBER_REMOVE, MemberRemoveRequest.newBuilder().setID(id(remove.id())).build(), answer -> asked);
         } else if (asked instanceof Administration.MemberPromote promote) {
-            return calls.send(Rpc.MEMBER_PROMOTE, MemberPromoteRequest.newBuilder().setID(id(promote.id())).build(), MemberPromoteResponse::getHeader, answer -> asked);
+            return store.send(Rpc.MEMBER_PROMOTE, MemberPromoteRequest.newBuilder().setID(id(promote.id())).build(), answer -> asked);
         } else if (asked instanceof Administration.MemberList) {
-            return calls.send(Rpc.MEMBER_LIST, MemberListRequest.getDefaultInstance(), MemberListResponse::getHeader,
+            return store.send(Rpc.MEMBER_LIST, MemberListRequest.getDefaultInstance(),
                     answer -> new Administration.MemberList(members(answer.getMembersList()), attributes(answer.getMembersList())));
         } else if (asked instanceof MaintenanceAction.MemberUpdate update) {
             var request = MemberUpdateRequest.newBuilder().setID(id(update.id())).addAllPeerURLs(List.of(update.peerUrls().split(",")));
-            return calls.send(Rpc.MEMBER_UPDATE, request.build(), MemberUpdateResponse::getHeader, answer -> new MaintenanceAction.MemberUpdate(
+            return store.send(Rpc.MEMBER_UPDATE, request.build(), answer -> new MaintenanceAction.MemberUpdate(
                     update.id(), update.peerUrls(), members(answer.getMembersList()), attributes(answer.getMembersList())));
         } else if (asked instanceof MaintenanceAction.HashKv hash) {
-            return calls.send(Rpc.HASH_KV, HashKVRequest.newBuilder().setRevision(hash.revision()).build(), HashKVResponse::getHeader,
+            return store.send(Rpc.HASH_KV, HashKVRequest.newBuilder().setRevision(hash.revision()).build(),
                     answer -> new MaintenanceAction.HashKv(hash.revision(), Integer.toUnsignedLong(answer.getHash()), answer.getCompactRevision()));
         } else if (asked instanceof MaintenanceAction.Status) {
-            return calls.send(Rpc.STATUS, StatusRequest.getDefaultInstance(), StatusResponse::getHeader, Administrator::status);
+            return store.send(Rpc.STATUS, StatusRequest.getDefaultInstance(), Administrator::status);
         } else if (asked instanceof Administration.Alarms) {
-            return calls.send(Rpc.ALARM, AlarmRequest.getDefaultInstance(), AlarmResponse::getHeader,
+            return store.send(Rpc.ALARM, AlarmRequest.getDefaultInstance(),
                     answer -> new Administration.Alarms(answer.getAlarmsList().stream().map(Administrator::alarm).toList()));
         } else if (asked instanceof Administration.Disarm disarm) {
             var request = AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.DEACTIVATE)
                     .setMemberID(id(disarm.member())).setAlarm(AlarmType.valueOf(disarm.kind())).build();
-            return calls.send(Rpc.ALARM, request, AlarmResponse::getHeader,
+            return store.send(Rpc.ALARM, request,
                     answer -> new Administration.Disarm(disarm.kind(), disarm.member(), answer.getAlarmsList().stream().map(Administrator::alarm).toList()));
         } else if (asked instanceof Administration.Leases) {
-            return calls.send(Rpc.LEASES, LeaseLeasesRequest.getDefaultInstance(), LeaseLeasesResponse::getHeader,
+            return store.send(Rpc.LEASES, LeaseLeasesRequest.getDefaultInstance(),
                     answer -> new Administration.Leases(answer.getLeasesList().stream().map(lease -> Long.toHexString(lease.getID())).toList()));
         } else if (asked instanceof Administration.Defragment) {
-            return calls.send(Rpc.DEFRAGMENT, DefragmentRequest.getDefaultInstance(), DefragmentResponse::getHeader, answer -> asked);
+            return store.send(Rpc.DEFRAGMENT, DefragmentRequest.getDefaultInstance(), answer -> asked);
         }
         throw EtcdStore.unknown(asked);
     }

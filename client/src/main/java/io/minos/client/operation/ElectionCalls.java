@@ -7,47 +7,41 @@ import io.minos.checker.history.ElectionAction;
 import io.minos.client.Outcome;
 import io.minos.client.Rpc;
 import io.minos.etcd.api.CampaignRequest;
-import io.minos.etcd.api.CampaignResponse;
 import io.minos.etcd.api.LeaderKey;
 import io.minos.etcd.api.LeaderRequest;
-import io.minos.etcd.api.LeaderResponse;
 import io.minos.etcd.api.LockRequest;
-import io.minos.etcd.api.LockResponse;
 import io.minos.etcd.api.ProclaimRequest;
-import io.minos.etcd.api.ProclaimResponse;
 import io.minos.etcd.api.ResignRequest;
-import io.minos.etcd.api.ResignResponse;
 import io.minos.etcd.api.UnlockRequest;
-import io.minos.etcd.api.UnlockResponse;
 import java.util.concurrent.CompletableFuture;
 
 /** Sends the calls of the lock and election services. */
 final class ElectionCalls {
     private ElectionCalls() {}
 
-    static CompletableFuture<Outcome<Answer>> perform(ElectionAction asked, EtcdStore.Calls calls, Wording wording) {
+    static CompletableFuture<Outcome<Answer>> perform(ElectionAction asked, EtcdStore store, Wording wording) {
         ByteString name = bytes(asked.name());
         if (asked instanceof ElectionAction.Lock lock) {
             var request = LockRequest.newBuilder().setName(name).setLease(lock.lease()).build();
-            return calls.send(Rpc.LOCK, request, LockResponse::getHeader,
+            return store.send(Rpc.LOCK, request,
                     response -> new ElectionAction.Lock(lock.name(), lock.lease(), response.getKey().toStringUtf8()));
         } else if (asked instanceof ElectionAction.Unlock unlock) {
             var request = UnlockRequest.newBuilder().setKey(bytes(unlock.key())).build();
-            return calls.send(Rpc.UNLOCK, request, UnlockResponse::getHeader, response -> asked);
+            return store.send(Rpc.UNLOCK, request, response -> asked);
         } else if (asked instanceof ElectionAction.Campaign campaign) {
             var request = CampaignRequest.newBuilder().setName(name).setLease(campaign.lease())
                     .setValue(bytes(campaign.value())).build();
-            return calls.send(Rpc.CAMPAIGN, request, CampaignResponse::getHeader,
+            return store.send(Rpc.CAMPAIGN, request,
                     response -> elected(response.getLeader(), campaign.value()));
         } else if (asked instanceof ElectionAction.Proclaim proclaim) {
             var request = ProclaimRequest.newBuilder().setValue(bytes(proclaim.value()))
                     .setLeader(leader(name, proclaim.key(), proclaim.rev(), proclaim.lease())).build();
-            return calls.send(Rpc.PROCLAIM, request, ProclaimResponse::getHeader, response -> asked);
+            return store.send(Rpc.PROCLAIM, request, response -> asked);
         } else if (asked instanceof ElectionAction.Resign resign) {
             var request = ResignRequest.newBuilder().setLeader(leader(name, resign.key(), resign.rev(), resign.lease()));
-            return calls.send(Rpc.RESIGN, request.build(), ResignResponse::getHeader, response -> asked);
+            return store.send(Rpc.RESIGN, request.build(), response -> asked);
         }
-        return calls.send(Rpc.LEADER, LeaderRequest.newBuilder().setName(name).build(), LeaderResponse::getHeader,
+        return store.send(Rpc.LEADER, LeaderRequest.newBuilder().setName(name).build(),
                 response -> new ElectionAction.Leader(asked.name(), wording.seen(response.hasKv() ? response.getKv() : null)));
     }
 

@@ -12,22 +12,16 @@ import io.minos.checker.history.LockAction;
 import io.minos.client.Endpoint;
 import io.minos.client.Outcome;
 import io.minos.client.Rpc;
-import io.minos.client.WatchEnd;
 import io.minos.client.WatchListener;
 import io.minos.etcd.api.CompactionRequest;
-import io.minos.etcd.api.CompactionResponse;
 import io.minos.etcd.api.Compare;
 import io.minos.etcd.api.DeleteRangeRequest;
-import io.minos.etcd.api.DeleteRangeResponse;
 import io.minos.etcd.api.PutRequest;
-import io.minos.etcd.api.PutResponse;
 import io.minos.etcd.api.RangeRequest;
 import io.minos.etcd.api.RangeResponse;
 import io.minos.etcd.api.RequestOp;
 import io.minos.etcd.api.ResponseHeader;
 import io.minos.etcd.api.TxnRequest;
-import io.minos.etcd.api.TxnResponse;
-import io.minos.etcd.api.WatchResponse;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -36,11 +30,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Says the workloads' operations in etcd's calls, and its answers in the history's words. */
 public final class EtcdStore implements Store {
-    /** Sends one request; its answer is told by the last argument, the header's facts by the one before. */
-    interface Calls {
-        <Q extends Message, R extends Message> CompletableFuture<Outcome<Answer>> send(Rpc<Q, R> rpc, Q request, Function<R, ResponseHeader> header, Function<R, Action> told);
-    }
-
     private final Endpoint endpoint;
     private final Wording wording;
 
@@ -65,9 +54,9 @@ public final class EtcdStore implements Store {
         } else if (asked instanceof Action.Delete delete) {
             return delete(delete.key());
         } else if (asked instanceof Action.Cas cas) {
-            return send(Rpc.TXN, compareAndSet(cas), TxnResponse::getHeader, answer -> wording.cas(cas, answer));
+            return send(Rpc.TXN, compareAndSet(cas), answer -> wording.cas(cas, answer));
         } else if (asked instanceof Action.Txn txn) {
-            return send(Rpc.TXN, inOrder(txn), TxnResponse::getHeader, answer -> wording.txn(txn, answer));
+            return send(Rpc.TXN, inOrder(txn), answer -> wording.txn(txn, answer));
         } else if (asked instanceof Action.Range range) {
             return range(prefixed(range.prefix()).setSerializable(range.serializable()), answer -> wording.range(range, answer));
         } else if (asked instanceof Action.ReadAt read) {
@@ -75,21 +64,21 @@ public final class EtcdStore implements Store {
                     answer -> new Action.ReadAt(read.key(), read.revision(), read.serializable(), wording.first(answer.getKvsList())));
         } else if (asked instanceof Action.Compact compact) {
             return send(Rpc.COMPACT, CompactionRequest.newBuilder().setRevision(compact.revision()).setPhysical(compact.physical()).build(),
-                    CompactionResponse::getHeader, answer -> asked);
+                    answer -> asked);
         } else if (asked instanceof ApiCall call) {
-            return ApiCalls.perform(call, call.as() == null ? this::send : new EtcdStore(endpoint.as(call.as()), wording)::send);
+            return ApiCalls.perform(call, call.as() == null ? this : new EtcdStore(endpoint.as(call.as()), wording));
         } else if (asked instanceof AuthCall call) {
             return AuthCalls.perform(call, call.as() == null ? endpoint : endpoint.as(call.as()));
         } else if (asked instanceof ElectionAction.Observe observe) {
             return LeaderObserver.observe(observe.name(), endpoint, wording);
         } else if (asked instanceof ElectionAction call) {
-            return ElectionCalls.perform(call, this::send, wording);
+            return ElectionCalls.perform(call, this, wording);
         } else if (asked instanceof LeaseAction lease) {
-            return LeaseCalls.perform(lease, this::send);
+            return LeaseCalls.perform(lease, this);
         } else if (asked instanceof LockAction lock) {
-            return LockCalls.perform(lock, this::send, wording);
+            return LockCalls.perform(lock, this, wording);
         } else if (asked instanceof Action.Administration) {
-            return new Administrator(this::send).perform(operation);
+            return new Administrator(this).perform(operation);
         }
         throw unknown(asked);
     }
@@ -110,17 +99,10 @@ public final class EtcdStore implements Store {
 
     @Override
     public WatchedStream watch(String watch, WatchSpec spec, WatchSink sink) {
-        return endpoint.watch(WatchRequests.create(spec), spec.asksProgress(), new WatchListener() {
-            @Override
-            public void onResponse(WatchResponse response) {
-                sink.response(wording.message(watch, response, spec.options().binary()), Wording.facts(response.getHeader()));
-            }
-
-            @Override
-            public void onEnd(WatchEnd end) {
-                sink.end(end);
-            }
-        })::close;
+        return endpoint.watch(WatchRequests.create(spec), spec.asksProgress(), WatchListener.of(
+                response -> sink.response(wording.message(watch, response, spec.options().binary()),
+                        Wording.facts(response.getHeader())),
+                sink::end))::close;
     }
 
     @Override
@@ -134,23 +116,30 @@ public final class EtcdStore implements Store {
     }
 
     private CompletableFuture<Outcome<Answer>> range(RangeRequest.Builder request, Function<RangeResponse, Action> told) {
-        return send(Rpc.RANGE, request.build(), RangeResponse::getHeader, told);
+        return send(Rpc.RANGE, request.build(), told);
     }
 
     private CompletableFuture<Outcome<Answer>> put(Action.Write write, boolean prevKv) {
         var request = PutRequest.newBuilder().setKey(bytes(write.key())).setValue(bytes(write.value())).setPrevKv(prevKv).build();
-        return send(Rpc.PUT, request, PutResponse::getHeader,
+        return send(Rpc.PUT, request,
                 answer -> prevKv ? new Action.Write(write.key(), write.value(), wording.seen(answer.hasPrevKv() ? answer.getPrevKv() : null)) : write);
     }
 
     private CompletableFuture<Outcome<Answer>> delete(String key) {
         var request = DeleteRangeRequest.newBuilder().setKey(bytes(key)).setPrevKv(true).build();
-        return send(Rpc.DELETE, request, DeleteRangeResponse::getHeader, answer -> new Action.Delete(key, answer.getDeleted(), wording.first(answer.getPrevKvsList())));
+        return send(Rpc.DELETE, request, answer -> new Action.Delete(key, answer.getDeleted(), wording.first(answer.getPrevKvsList())));
     }
 
-    private <Q extends Message, R extends Message> CompletableFuture<Outcome<Answer>> send(
-            Rpc<Q, R> rpc, Q request, Function<R, ResponseHeader> header, Function<R, Action> told) {
-        return endpoint.call(rpc, request).thenApply(outcome -> outcome.map(answer -> new Answer(told.apply(answer), Wording.facts(header.apply(answer)))));
+    /** Sends one request; its answer is told by the last argument. */
+    <Q extends Message, R extends Message> CompletableFuture<Outcome<Answer>> send(
+            Rpc<Q, R> rpc, Q request, Function<R, Action> told) {
+        return endpoint.call(rpc, request).thenApply(outcome ->
+                outcome.map(answer -> new Answer(told.apply(answer), Wording.facts(header(answer)))));
+    }
+
+    /** Every response of etcd has this field. */
+    private static ResponseHeader header(Message response) {
+        return (ResponseHeader) response.getField(response.getDescriptorForType().findFieldByName("header"));
     }
 
     private static TxnRequest compareAndSet(Action.Cas cas) {

@@ -5,10 +5,8 @@ import io.minos.client.Outcome;
 import io.minos.client.Rpc;
 import io.minos.etcd.api.Compare;
 import io.minos.etcd.api.DeleteRangeRequest;
-import io.minos.etcd.api.DeleteRangeResponse;
 import io.minos.etcd.api.PutRequest;
 import io.minos.etcd.api.RangeRequest;
-import io.minos.etcd.api.RangeResponse;
 import io.minos.etcd.api.RequestOp;
 import io.minos.etcd.api.TxnRequest;
 import io.minos.etcd.api.TxnResponse;
@@ -18,17 +16,17 @@ import java.util.concurrent.CompletableFuture;
 final class LockCalls {
     private LockCalls() {}
 
-    static CompletableFuture<Outcome<Answer>> perform(LockAction asked, EtcdStore.Calls calls, Wording wording) {
+    static CompletableFuture<Outcome<Answer>> perform(LockAction asked, EtcdStore store, Wording wording) {
         if (asked instanceof LockAction.Try attempt) {
-            return calls.send(Rpc.TXN, enter(attempt), TxnResponse::getHeader, answer -> entered(attempt, answer, wording));
+            return store.send(Rpc.TXN, enter(attempt), answer -> entered(attempt, answer, wording));
         } else if (asked instanceof LockAction.Release release) {
             var request = DeleteRangeRequest.newBuilder().setKey(EtcdStore.bytes(release.key())).build();
-            return calls.send(Rpc.DELETE, request, DeleteRangeResponse::getHeader, answer -> new LockAction.Release(release.key(), answer.getDeleted()));
+            return store.send(Rpc.DELETE, request, answer -> new LockAction.Release(release.key(), answer.getDeleted()));
         } else if (asked instanceof LockAction.GuardedRead read) {
-            return calls.send(Rpc.RANGE, get(read.key()), RangeResponse::getHeader, answer -> new LockAction.GuardedRead(read.key(), read.holder(), wording.first(answer.getKvsList())));
+            return store.send(Rpc.RANGE, get(read.key()), answer -> new LockAction.GuardedRead(read.key(), read.holder(), wording.first(answer.getKvsList())));
         }
         var write = (LockAction.GuardedWrite) asked;
-        return calls.send(Rpc.TXN, guarded(write), TxnResponse::getHeader, answer -> written(write, answer, wording));
+        return store.send(Rpc.TXN, guarded(write), answer -> written(write, answer, wording));
     }
 
     /** Creates the contender's key unless it is there, and looks at the oldest in either case. */

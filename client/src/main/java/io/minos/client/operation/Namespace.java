@@ -6,7 +6,6 @@ import io.minos.client.Endpoint;
 import io.minos.client.OpenWatch;
 import io.minos.client.Outcome;
 import io.minos.client.Rpc;
-import io.minos.client.WatchEnd;
 import io.minos.client.WatchListener;
 import io.minos.etcd.api.Compare;
 import io.minos.etcd.api.DeleteRangeRequest;
@@ -72,17 +71,8 @@ public final class Namespace {
 
             @Override
             public OpenWatch watch(WatchCreateRequest request, boolean asksProgress, WatchListener listener) {
-                return cluster.watch(request.toBuilder().setKey(outside(request.getKey())).setRangeEnd(end(request.getRangeEnd())).build(), asksProgress, new WatchListener() {
-                    @Override
-                    public void onResponse(WatchResponse response) {
-                        listener.onResponse(events(response));
-                    }
-
-                    @Override
-                    public void onEnd(WatchEnd end) {
-                        listener.onEnd(end);
-                    }
-                });
+                return cluster.watch(request.toBuilder().setKey(outside(request.getKey())).setRangeEnd(end(request.getRangeEnd())).build(), asksProgress,
+                        WatchListener.of(response -> listener.onResponse(events(response)), listener::onEnd));
             }
         };
     }

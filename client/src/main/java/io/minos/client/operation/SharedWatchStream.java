@@ -47,7 +47,7 @@ public final class SharedWatchStream implements WatchedStream {
         this.readPause = readPause;
         this.wording = wording;
         sender = streams.open(Rpc.WATCH, new Streams.Options(false, readPause.isZero() ? 0 : SLOW_WINDOW_BYTES),
-                new Receiver());
+                Streams.Listener.of(this::received, this::ended));
         sender.request(1);
     }
 
@@ -199,18 +199,6 @@ public final class SharedWatchStream implements WatchedStream {
         void pass(WatchResponse response) {
             sink.response(wording.message(name, response, spec.options().binary()),
                     Wording.facts(response.getHeader()));
-        }
-    }
-
-    private final class Receiver implements Streams.Listener<WatchResponse> {
-        @Override
-        public void onResponse(WatchResponse response) {
-            received(response);
-        }
-
-        @Override
-        public void onEnd(WatchEnd how) {
-            ended(how);
         }
     }
 }

@@ -6,7 +6,6 @@ import io.minos.client.Rpc;
 import io.minos.client.Streams;
 import io.minos.client.WatchEnd;
 import io.minos.etcd.api.SnapshotRequest;
-import io.minos.etcd.api.SnapshotResponse;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
@@ -34,17 +33,7 @@ final class Snapshot {
     static long bytes(EtcdClient member, OutputStream copy) throws IOException {
         BlockingQueue<Object> received = new LinkedBlockingQueue<>();
         Streams.Sender<SnapshotRequest> stream = member.streams().orElseThrow().open(Rpc.SNAPSHOT, Streams.Options.DEFAULT,
-                new Streams.Listener<SnapshotResponse>() {
-                    @Override
-                    public void onResponse(SnapshotResponse piece) {
-                        received.add(piece.getBlob());
-                    }
-
-                    @Override
-                    public void onEnd(WatchEnd end) {
-                        received.add(end);
-                    }
-                });
+                Streams.Listener.of(piece -> received.add(piece.getBlob()), received::add));
         try {
             stream.send(SnapshotRequest.getDefaultInstance());
             stream.halfClose();
