@@ -1,10 +1,7 @@
 package io.minos.reports;
 
+import io.minos.reports.internal.Resources;
 import io.minos.reports.plot.Markup;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 
 /** How every page begins: with its title and its styles. The {@code html} element stays open. */
 public final class PageHead {
@@ -32,13 +29,6 @@ public final class PageHead {
 
     /** A style sheet or a script that lies beside a class. */
     public static String styleSheet(Class<?> beside, String name) {
-        try (InputStream css = beside.getResourceAsStream(name)) {
-            if (css == null) {
-                throw new IllegalStateException(name + " is not on the class path");
-            }
-            return new String(css.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Resources.text(beside, name);
     }
 }

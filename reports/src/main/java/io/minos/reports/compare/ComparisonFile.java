@@ -1,11 +1,9 @@
 package io.minos.reports.compare;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
+import static io.minos.reports.internal.JsonReports.object;
+
+import io.minos.reports.internal.JsonReports;
 import io.minos.reports.runs.RecordedRun;
-import java.io.UncheckedIOException;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -14,25 +12,20 @@ public final class ComparisonFile {
     public static final String NAME = "compare.json";
 
     private static final int FORMAT_VERSION = 1;
-    private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
     private ComparisonFile() {}
 
     public static String json(Comparison comparison) {
-        try {
-            return JSON.writeValueAsString(object(
-                    "formatVersion", FORMAT_VERSION,
-                    "verdict", comparison.verdict(),
-                    "reason", comparison.sentence(),
-                    "a", side(comparison.a()),
-                    "b", side(comparison.b()),
-                    "pairs", comparison.pairs().stream().map(ComparisonFile::pair).toList(),
-                    "violations", comparison.findings().stream().map(finding -> finding(finding, comparison.pairs())).toList(),
-                    "differences", comparison.differences().stream().map(ComparisonFile::difference).toList(),
-                    "remarks", comparison.remarks())) + "\n";
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        return JsonReports.text(object(
+                "formatVersion", FORMAT_VERSION,
+                "verdict", comparison.verdict(),
+                "reason", comparison.sentence(),
+                "a", side(comparison.a()),
+                "b", side(comparison.b()),
+                "pairs", comparison.pairs().stream().map(ComparisonFile::pair).toList(),
+                "violations", comparison.findings().stream().map(finding -> finding(finding, comparison.pairs())).toList(),
+                "differences", comparison.differences().stream().map(ComparisonFile::difference).toList(),
+                "remarks", comparison.remarks()));
     }
 
     private static Map<String, Object> side(Side side) {
@@ -68,13 +61,5 @@ public final class ComparisonFile {
     /** B by A, or B minus A. */
     private static double figure(Difference difference, double value) {
         return difference.quantity().isRatio() ? Math.exp(value) : value;
-    }
-
-    private static Map<String, Object> object(Object... namesAndValues) {
-        Map<String, Object> object = new LinkedHashMap<>();
-        for (int i = 0; i < namesAndValues.length; i += 2) {
-            object.put(String.valueOf(namesAndValues[i]), namesAndValues[i + 1]);
-        }
-        return object;
     }
 }

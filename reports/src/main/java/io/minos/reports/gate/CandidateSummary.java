@@ -3,6 +3,7 @@ package io.minos.reports.gate;
 import static java.util.stream.Collectors.joining;
 
 import io.minos.checker.internal.events.RunHeader;
+import io.minos.reports.internal.Times;
 import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Candidate;
 import io.minos.reports.runs.Provenance;

@@ -1,21 +1,19 @@
 package io.minos.reports.gate;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import java.util.LinkedHashMap;
+import static io.minos.reports.internal.JsonReports.object;
+
+import io.minos.reports.internal.JsonReports;
 import java.util.Locale;
 import java.util.Map;
 
 /** {@code gate.json}: the decision for programs. */
 final class GateJson {
     private static final int FORMAT_VERSION = 1;
-    private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
     private GateJson() {}
 
     static String of(Decision decision) {
-        return text(object(
+        return JsonReports.text(object(
                 "formatVersion", FORMAT_VERSION,
                 "decision", decision.words().toLowerCase(Locale.ROOT).replace(' ', '-'),
                 "exitCode", decision.verdict().exitCode(),
@@ -52,22 +50,5 @@ final class GateJson {
     private static Map<String, Object> waiver(WaiverUse use) {
         return object("fingerprint", use.waiver().fingerprint(), "reason", use.waiver().reason(), "owner", use.waiver().owner(), "until", use.waiver().until().toString(),
                 "state", use.state().name().toLowerCase(Locale.ROOT).replace('_', '-'), "runs", use.runs(), "matching", use.waiver().matching());
-    }
-
-    /** Names and values in turn. */
-    static Map<String, Object> object(Object... pairs) {
-        Map<String, Object> object = new LinkedHashMap<>();
-        for (int i = 0; i < pairs.length; i += 2) {
-            object.put((String) pairs[i], pairs[i + 1]);
-        }
-        return object;
-    }
-
-    static String text(Object value) {
-        try {
-            return JSON.writeValueAsString(value) + "\n";
-        } catch (JsonProcessingException impossible) {
-            throw new IllegalStateException(impossible);
-        }
     }
 }

@@ -1,12 +1,13 @@
 package io.minos.reports.gate;
 
-import static io.minos.reports.gate.GateJson.object;
+import static io.minos.reports.internal.JsonReports.object;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.internal.JsonReports;
 import io.minos.reports.plot.Markup;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,7 +38,7 @@ final class GateSarif {
                 "tool", object("driver", object("name", "Minos",
                         "rules", alerts.values().stream().map(same -> rule(same.get(0))).toList())),
                 "results", alerts.values().stream().map(same -> result(same, uri, line)).toList());
-        return GateJson.text(object("$schema", "https://json.schemastore.org/sarif-2.1.0.json", "version", "2.1.0",
+        return JsonReports.text(object("$schema", "https://json.schemastore.org/sarif-2.1.0.json", "version", "2.1.0",
                 "runs", List.of(run)));
     }
 

@@ -1,6 +1,7 @@
 package io.minos.reports.gate;
 
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.internal.Times;
 import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Provenance;
 import io.minos.reports.runs.RecordedRun;

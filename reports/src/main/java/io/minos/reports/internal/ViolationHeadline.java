@@ -3,10 +3,6 @@ package io.minos.reports.internal;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.AnomalyKind;
 import io.minos.checker.verdict.CheckResult;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,12 +42,8 @@ public record ViolationHeadline(String name, String clause, String expected) {
     }
 
     private static Map<String, List<String>> read() {
-        try (InputStream table = Objects.requireNonNull(ViolationHeadline.class.getResourceAsStream("headlines.txt"))) {
-            return new String(table.readAllBytes(), StandardCharsets.UTF_8).lines()
-                    .filter(line -> !line.isEmpty() && !line.startsWith("#")).map(line -> List.of(line.split(" ?\\| ?")))
-                    .collect(Collectors.toMap(row -> row.get(0), row -> row));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Resources.text(ViolationHeadline.class, "headlines.txt").lines()
+                .filter(line -> !line.isEmpty() && !line.startsWith("#")).map(line -> List.of(line.split(" ?\\| ?")))
+                .collect(Collectors.toMap(row -> row.get(0), row -> row));
     }
 }

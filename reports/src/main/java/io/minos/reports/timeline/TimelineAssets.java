@@ -1,8 +1,6 @@
 package io.minos.reports.timeline;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import io.minos.reports.internal.Resources;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -37,13 +35,8 @@ public final class TimelineAssets {
     }
 
     private static String resource(String name) {
-        try (InputStream in = TimelineAssets.class.getResourceAsStream(name)) {
-            if (in == null) throw new IllegalStateException(name + " is not on the class path");
-            // A browser hashes a script after it has normalized the line ends.
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        // A browser hashes a script after it has normalized the line ends.
+        return Resources.text(TimelineAssets.class, name).replace("\r\n", "\n");
     }
 
     private static String sha256(String text) {

@@ -6,6 +6,7 @@ import io.minos.reports.Reports;
 import io.minos.reports.RunFacts;
 import io.minos.reports.TableHead;
 import io.minos.reports.VerdictMark;
+import io.minos.reports.internal.Times;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
 import io.minos.reports.serve.page.Frame.Place;
@@ -102,7 +103,7 @@ public record RunsPage(Contents contents, Filter filter, String served) {
         VerdictMark.badge(page, run.verdict());
         page.close().open("td", "class", "run").leaf("a", name, "href", Links.file(run.path(), Reports.HTML));
         page.leaf("a", run.path().isEmpty() ? served : run.path(), "href", Links.run(run.path()), "class", "path", "title", "Its files").close();
-        page.leaf("td", run.subject().store(), "class", "store").leaf("td", When.minute(run.began()), "class", "began");
+        page.leaf("td", run.subject().store(), "class", "store").leaf("td", Times.minute(run.began()), "class", "began");
         page.leaf("td", run.subject().loadMillis() == 0 ? "" : Units.millis(run.subject().loadMillis()), "class", "number load");
         page.leaf("td", Units.count(run.operations()), "class", "number operations").open("td", "class", "broken");
         run.fingerprints().stream().limit(FINGERPRINTS).forEach(each -> page.leaf("a", each, "href", filter.withWords(each).on("/"), "title", "Runs with this violation"));

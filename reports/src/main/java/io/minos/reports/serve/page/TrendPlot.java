@@ -3,6 +3,7 @@ package io.minos.reports.serve.page;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.Reports;
 import io.minos.reports.VerdictMark;
+import io.minos.reports.internal.Times;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
 import io.minos.reports.serve.shelf.Figures;
@@ -58,7 +59,7 @@ record TrendPlot(Markup page, Figure figure, List<JudgedRun> runs) {
 
     /** What a mark says when one points at it. */
     static String named(JudgedRun run) {
-        return run.verdict() + ", " + Frame.seeded(run.subject().scenario(), run.subject().seed()) + " on " + run.subject().store() + ", " + When.minute(run.began());
+        return run.verdict() + ", " + Frame.seeded(run.subject().scenario(), run.subject().seed()) + " on " + run.subject().store() + ", " + Times.minute(run.began());
     }
 
     void write() {

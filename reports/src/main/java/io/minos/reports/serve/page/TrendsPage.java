@@ -3,6 +3,7 @@ package io.minos.reports.serve.page;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.Reports;
 import io.minos.reports.VerdictMark;
+import io.minos.reports.internal.Times;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
 import io.minos.reports.serve.page.Frame.Place;
@@ -76,7 +77,7 @@ public record TrendsPage(List<JudgedRun> all, Filter filter) {
             new TrendPlot(page, figure, runs).write();
         }
         page.close();
-        page.leaf("p", "From " + When.minute(any.began()) + " to " + When.minute(newestFirst.get(0).began()) + " UTC"
+        page.leaf("p", "From " + Times.minute(any.began()) + " to " + Times.minute(newestFirst.get(0).began()) + " UTC"
                 + (runs.size() < newestFirst.size() ? ", the latest " + runs.size() + " runs" : "") + ". Each mark is a run and leads to its report.", "class", "muted").close();
     }
 

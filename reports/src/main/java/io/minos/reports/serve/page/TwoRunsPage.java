@@ -9,6 +9,7 @@ import io.minos.reports.TableHead;
 import io.minos.reports.VerdictMark;
 import io.minos.reports.compare.Comparison;
 import io.minos.reports.compare.ComparisonPage;
+import io.minos.reports.internal.Times;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Spark;
 import io.minos.reports.plot.Units;
@@ -74,7 +75,7 @@ public final class TwoRunsPage {
         page.open("div", "class", "one " + VerdictMark.css(run.verdict())).open("h2").text(name + " ");
         VerdictMark.badge(page, run.verdict());
         page.close().open("p").leaf("a", Frame.seeded(run.subject().scenario(), run.subject().seed()) + " on " + run.subject().store(), "href", Links.file(run.path(), Reports.HTML)).close();
-        page.leaf("p", run.sentence()).leaf("p", When.minute(run.began()) + " UTC, " + run.path(), "class", "muted").close();
+        page.leaf("p", run.sentence()).leaf("p", Times.minute(run.began()) + " UTC, " + run.path(), "class", "muted").close();
     }
 
     /** A line of a table: what it is about, and what each run says. */

@@ -3,21 +3,17 @@ package io.minos.scenarios.store.redis;
 import io.minos.checker.history.F;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.IoTracer;
+import io.minos.nemesis.internal.shell.ShellScripts;
 import io.minos.scenarios.process.Question;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreNodes;
 import io.minos.scenarios.store.StoreProgram;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -37,6 +33,7 @@ record RedisProgram(String name, Path server) implements StoreProgram {
 
     private static final Map<String, String> SERVER_SETTINGS = new TreeMap<>(Map.of("protected-mode", "no", "appendonly", "yes", "save", "\"\"", "repl-diskless-sync-delay", "0"));
     private static final Map<String, String> SENTINEL_SETTINGS = new TreeMap<>(Map.of("down-after-milliseconds", "1000", "failover-timeout", "5000"));
+    private static final String START = ShellScripts.read(RedisProgram.class, "node.sh");
     private static final Pattern VERSION = Pattern.compile("v=(\\S+)");
 
     @Override
@@ -65,7 +62,7 @@ record RedisProgram(String name, Path server) implements StoreProgram {
     @Override
     public List<String> command(NodePlace node, Map<String, String> flags) {
         List<InetSocketAddress> reached = node.reached().get(node.name());
-        List<String> words = new ArrayList<>(List.of("sh", "-c", IoTracer.START_SCRIPT + script(), "redis-node", server.toString(), node.data().toString()));
+        List<String> words = new ArrayList<>(List.of("sh", "-c", IoTracer.START_SCRIPT + START, "redis-node", server.toString(), node.data().toString()));
         for (InetSocketAddress address : List.of(node.client(), node.peerPorts().get(1), reached.get(0), reached.get(1), node.peers().values().iterator().next())) {
             words.add(address.getAddress().getHostAddress() + " " + address.getPort());
         }
@@ -93,14 +90,6 @@ record RedisProgram(String name, Path server) implements StoreProgram {
         SENTINEL_SETTINGS.forEach((name, value) -> imposed.put("sentinel " + name, value));
         imposed.put("sentinel quorum", quorum(node));
         return imposed;
-    }
-
-    private static String script() {
-        try (InputStream script = Objects.requireNonNull(RedisProgram.class.getResourceAsStream("node.sh"))) {
-            return new String(script.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     @Override

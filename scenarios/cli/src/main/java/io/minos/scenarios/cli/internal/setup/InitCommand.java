@@ -1,12 +1,11 @@
 package io.minos.scenarios.cli.internal.setup;
 
+import io.minos.reports.internal.Resources;
 import io.minos.scenarios.cli.internal.Subcommand;
 import io.minos.scenarios.internal.console.FailureLog;
 import io.minos.scenarios.internal.console.RunLine;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -16,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -58,7 +56,7 @@ public final class InitCommand extends Subcommand {
     private Language language = Language.PYTHON;
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() {
         String name = String.valueOf(directory.toAbsolutePath().normalize().getFileName());
         if (directory.toString().isEmpty() || directory.toAbsolutePath().normalize().getParent() == null
                 || !name.matches("[A-Za-z0-9][A-Za-z0-9-]*")) {
@@ -81,10 +79,8 @@ public final class InitCommand extends Subcommand {
         return 0;
     }
 
-    private static String template(String path) throws IOException {
-        try (InputStream text = Objects.requireNonNull(InitCommand.class.getResourceAsStream(TEMPLATES + path), path)) {
-            return new String(text.readAllBytes(), StandardCharsets.UTF_8);
-        }
+    private static String template(String path) {
+        return Resources.text(InitCommand.class, TEMPLATES + path);
     }
 
     /** Writes all files or none. */

@@ -1,4 +1,4 @@
-package io.minos.reports.gate;
+package io.minos.reports.internal;
 
 import io.minos.reports.plot.Units;
 import java.time.Duration;
@@ -8,19 +8,19 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
 /** Formats the dates and ages of runs. */
-final class Times {
+public final class Times {
     private static final DateTimeFormatter MINUTE =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private Times() {}
 
     /** Returns {@code 2026-12-21 14:05}, in UTC. */
-    static String minute(Instant instant) {
+    public static String minute(Instant instant) {
         return MINUTE.format(instant);
     }
 
     /** Returns {@code 12 minutes}, {@code 30 hours} or {@code 731 days}. */
-    static String span(Duration span) {
+    public static String span(Duration span) {
         if (span.toDays() >= 2) {
             return Units.count(span.toDays(), "day");
         }
