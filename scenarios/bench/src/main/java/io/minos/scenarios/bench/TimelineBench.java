@@ -56,11 +56,11 @@ public final class TimelineBench {
         EtcdLoad.write(history, operations, operations / 1000, seed);
         Judgement unjudged = new Judge(Runnable::run, Duration.ofSeconds(1)).judge(History.of(List.of()), List.of());
         long began = System.nanoTime();
-        Duration cpuBefore = ownCpuTime();
+        Duration cpuBefore = Rounds.ownProcessorTime();
         Reports.write(directory, unjudged);
         say("%,d operations: history.jsonl %,d MiB, timeline.html %,d MiB; all reports written in %.1f s (CPU %.1f s)",
                 operations, Files.size(history) >> 20, Files.size(page) >> 20, (System.nanoTime() - began) / 1e9,
-                ownCpuTime().minus(cpuBefore).toMillis() / 1e3);
+                Rounds.ownProcessorTime().minus(cpuBefore).toMillis() / 1e3);
         say("Chromium without a GPU, %d pixels wide. Frames while panning: median / 95th percentile in ms; 16.7 is the best.",
                 WINDOW_WIDTH);
         say("round  drawn s  loaded s  CPU s   half the run    1/100 of it  1/10,000 of it  search s");
@@ -70,10 +70,6 @@ public final class TimelineBench {
                 round(browser, page, round);
             }
         }
-    }
-
-    private static Duration ownCpuTime() {
-        return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
     }
 
     private void round(Chromium browser, Path page, int round) throws IOException, InterruptedException {

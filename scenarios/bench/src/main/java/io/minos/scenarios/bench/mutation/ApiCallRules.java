@@ -67,10 +67,7 @@ final class ApiCallRules {
     }
 
     private static List<HistoryMutation> refusals(FieldSite site) {
-        Event ok = site.event();
-        return Stream.of("compacted", "future-revision", "empty-key", "request-too-large").map(error -> new HistoryMutation(
-                site.field(), site.path(), "ok to " + error, site.operation().index(), ok.index(), Optional.of(new Event(ok.index(),
-                        ok.timeNanos(), ok.process(), ok.node(), Event.Type.FAIL, ok.f(), ok.said(), error, null)))).toList();
+        return Stream.of("compacted", "future-revision", "empty-key", "request-too-large").map(site::refused).toList();
     }
 
     /** Returns whether no indeterminate write can have come between an earlier full read and what the call shows. */

@@ -40,7 +40,7 @@ final class AuthCallRules {
         boolean isUsersRead = site.operation().action() instanceof ApiCall call && call.as() != null && call.rpc().equals("Range")
                 && !call.request().has("range_end") && !call.serializable();
         return isUsersRead && site.field().equals("Event.type") && isSettled(site.operation())
-                ? Optional.of(List.of(refusal(site, "permission-denied"), refusal(site, "user-name-empty"))) : Optional.empty();
+                ? Optional.of(List.of(site.refused("permission-denied"), site.refused("user-name-empty"))) : Optional.empty();
     }
 
     private List<HistoryMutation> mutations(FieldSite site, AuthCall call) {
@@ -57,18 +57,12 @@ final class AuthCallRules {
         List<HistoryMutation> refusals = new ArrayList<>();
         boolean isSettled = isSettled(site.operation());
         if (call.as() == null || isSettled && call.f().equals(AuthCall.GET)) {
-            refusals.add(refusal(site, "permission-denied"));
+            refusals.add(site.refused("permission-denied"));
         }
         if (isSettled && ERRORS.containsKey(call.rpc())) {
-            refusals.add(refusal(site, ERRORS.get(call.rpc())));
+            refusals.add(site.refused(ERRORS.get(call.rpc())));
         }
         return refusals;
-    }
-
-    private static HistoryMutation refusal(FieldSite site, String error) {
-        Event ok = site.event();
-        return new HistoryMutation(site.field(), site.path(), "ok to " + error, site.operation().index(), ok.index(), Optional.of(
-                new Event(ok.index(), ok.timeNanos(), ok.process(), ok.node(), Event.Type.FAIL, ok.f(), ok.said(), error, null)));
     }
 
     private List<HistoryMutation> ofResponse(FieldSite site, AuthCall call) {

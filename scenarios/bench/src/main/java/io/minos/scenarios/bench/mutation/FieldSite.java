@@ -38,6 +38,14 @@ record FieldSite(Event event, Operation operation, String field, String path, Li
         return new HistoryMutation(field, path, edit, operation.index(), event.index(), Optional.of(replace.apply(other)));
     }
 
+    /** Returns the mutation that turns the response into a refusal with this error. */
+    HistoryMutation refused(String error) {
+        Event refusal = new Event(event.index(), event.timeNanos(), event.process(), event.node(), Event.Type.FAIL,
+                event.f(), event.said(), error, null);
+        return new HistoryMutation(field, path, "ok to " + error, operation.index(), event.index(),
+                Optional.of(refusal));
+    }
+
     /** Returns the mutations to the neighbouring numbers. */
     List<HistoryMutation> offByOne() {
         return List.of(to("+1", number() + 1), to("-1", number() - 1));
