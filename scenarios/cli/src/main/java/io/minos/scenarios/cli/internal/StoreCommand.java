@@ -3,9 +3,10 @@ package io.minos.scenarios.cli.internal;
 import io.minos.scenarios.internal.run.ClassPath;
 import picocli.CommandLine.Option;
 
-/** A command that finds stores in the user's jars too. */
+/** A command that finds stores and workloads in the user's jars too. */
 public abstract class StoreCommand extends Subcommand {
-    @Option(names = "--classpath", paramLabel = "JAR[:JAR...]", description = "JARs that provide custom stores.")
+    @Option(names = "--classpath", paramLabel = "JAR[:JAR...]",
+            description = "JARs that provide custom stores or workloads.")
     protected String classpath = "";
 
     @Override

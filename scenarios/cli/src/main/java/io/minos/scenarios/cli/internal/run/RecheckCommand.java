@@ -6,7 +6,7 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.reports.LongRunReports;
 import io.minos.reports.Reports;
 import io.minos.scenarios.cli.internal.CheckTimeOption;
-import io.minos.scenarios.cli.internal.Subcommand;
+import io.minos.scenarios.cli.internal.StoreCommand;
 import io.minos.scenarios.internal.console.Conclusion;
 import io.minos.scenarios.internal.console.PlainText;
 import io.minos.scenarios.logs.RunLogs;
@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
             "  minos recheck runs/20260101-120000-default-7",
             "  minos recheck \"$(ls -td runs/*/ | head -1)\"    # the latest run"
         })
-public final class RecheckCommand extends Subcommand {
+public final class RecheckCommand extends StoreCommand {
     @Parameters(index = "0", paramLabel = "RUN", description = "Run directory.")
     private Path directory;
 
@@ -36,7 +36,7 @@ public final class RecheckCommand extends Subcommand {
     private CheckTimeOption checkTime;
 
     @Override
-    public Integer call() throws Exception {
+    protected int perform() throws Exception {
         boolean isLong = LongRunReports.isLongRun(directory);
         if (!isLong && !Files.isRegularFile(Reports.history(directory))) {
             throw new ScenarioException("there is no run in " + directory + ": it has no " + Reports.HISTORY);

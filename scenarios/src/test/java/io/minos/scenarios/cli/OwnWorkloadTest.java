@@ -1,4 +1,4 @@
-package io.minos.scenarios.workload;
+package io.minos.scenarios.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -24,7 +24,10 @@ import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.sim.Played;
 import io.minos.scenarios.sim.SimulatedRun;
 import io.minos.scenarios.sim.SimulatedScenarioFile;
+import io.minos.scenarios.workload.TicketWorkload;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -43,11 +46,12 @@ class OwnWorkloadTest {
     @TempDir
     Path directory;
 
-    private void register(String... classes) throws IOException {
+    private Path register(String... classes) throws IOException {
         Path jar = Files.createTempDirectory(directory, "jar");
         Path services = Files.createDirectories(jar.resolve("META-INF/services"));
         Files.write(services.resolve(WorkloadDefinition.class.getName()), List.of(classes));
         Thread.currentThread().setContextClassLoader(new URLClassLoader(new URL[] {jar.toUri().toURL()}, before));
+        return jar;
     }
 
     @AfterEach
@@ -65,7 +69,7 @@ class OwnWorkloadTest {
 
     @Test
     void its_operations_are_sent_recorded_and_judged_by_its_check() throws IOException {
-        register(TicketWorkload.class.getName());
+        Path jar = register(TicketWorkload.class.getName());
         Played played = SimulatedRun.play(SimulatedScenarioFile.parse("test", """
                 name: tickets
                 duration: 4s
@@ -86,6 +90,9 @@ class OwnWorkloadTest {
         unregister();
         assertThat(tickets(judge(twice)).verdict()).isEqualTo(Verdict.UNKNOWN);
         assertThat(tickets(judge(twice)).reason()).contains("the workload ticket is not on the class path");
+        var out = new PrintWriter(new StringWriter());
+        assertThat(Main.execute(new String[] {"recheck", directory.toString()}, out, out)).isEqualTo(2);
+        assertThat(Main.execute(new String[] {"recheck", directory.toString(), "--classpath", jar.toString()}, out, out)).isZero();
     }
 
     @Test
