@@ -1,7 +1,7 @@
 package io.minos.scenarios.hunt;
 
+import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.reports.plot.Units;
-import io.minos.scenarios.process.internal.Daemons;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;

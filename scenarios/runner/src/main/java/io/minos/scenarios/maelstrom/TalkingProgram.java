@@ -1,8 +1,8 @@
 package io.minos.scenarios.maelstrom;
 
+import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.scenarios.process.Tether;
 import io.minos.scenarios.process.TiedProcess;
-import io.minos.scenarios.process.internal.Daemons;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;

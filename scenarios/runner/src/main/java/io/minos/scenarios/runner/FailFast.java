@@ -8,7 +8,7 @@ import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.CheckResult;
-import io.minos.scenarios.process.internal.Daemons;
+import io.minos.nemesis.internal.threads.Daemons;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.nio.file.Path;

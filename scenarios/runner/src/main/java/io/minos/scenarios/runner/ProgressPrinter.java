@@ -1,6 +1,6 @@
 package io.minos.scenarios.runner;
 
-import io.minos.scenarios.process.internal.Daemons;
+import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.scenarios.process.internal.ShutdownHook;
 import java.io.PrintWriter;
 import java.util.function.Supplier;

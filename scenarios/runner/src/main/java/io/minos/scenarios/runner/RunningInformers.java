@@ -2,10 +2,10 @@ package io.minos.scenarios.runner;
 
 import io.minos.checker.history.Recorder;
 import io.minos.client.operation.RecordedStore;
+import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.internal.etcd.kubernetes.Informers;
-import io.minos.scenarios.process.internal.Daemons;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

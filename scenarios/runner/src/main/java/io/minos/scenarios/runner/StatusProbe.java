@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
+import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.scenarios.cluster.ClusterLifecycle;
 import io.minos.scenarios.cluster.SystemUnderTest;
-import io.minos.scenarios.process.internal.Daemons;
 import java.util.Optional;
 
 /** Asks five times a second who leads, past the faults, and records every change. */

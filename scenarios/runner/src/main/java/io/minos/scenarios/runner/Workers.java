@@ -1,7 +1,7 @@
 package io.minos.scenarios.runner;
 
 import io.minos.checker.linear.Crew;
-import io.minos.scenarios.process.internal.Daemons;
+import io.minos.nemesis.internal.threads.Daemons;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;

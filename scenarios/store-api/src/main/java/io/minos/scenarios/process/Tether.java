@@ -1,7 +1,7 @@
 package io.minos.scenarios.process;
 
+import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.process.DefaultSignals;
-import io.minos.scenarios.process.internal.Daemons;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.internal.run;
 
-import io.minos.scenarios.process.internal.Daemons;
+import io.minos.nemesis.internal.threads.Daemons;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.concurrent.Callable;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.maelstrom.cluster;
 
 import io.minos.checker.history.HarnessFailure;
-import io.minos.scenarios.process.internal.Daemons;
+import io.minos.nemesis.internal.threads.Daemons;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,9 +1,9 @@
 package io.minos.scenarios.maelstrom.network;
 
 import io.minos.nemesis.cluster.Messages;
+import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.network.Way;
 import io.minos.scenarios.maelstrom.Message;
-import io.minos.scenarios.process.internal.Daemons;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.Collection;

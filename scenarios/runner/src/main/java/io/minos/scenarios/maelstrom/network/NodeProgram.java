@@ -2,10 +2,10 @@ package io.minos.scenarios.maelstrom.network;
 
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.interop.HeapLimit;
+import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.scenarios.logs.LastError;
 import io.minos.scenarios.maelstrom.Message;
 import io.minos.scenarios.maelstrom.TalkingProgram;
-import io.minos.scenarios.process.internal.Daemons;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;

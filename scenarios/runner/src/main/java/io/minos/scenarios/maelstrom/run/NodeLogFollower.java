@@ -1,6 +1,6 @@
 package io.minos.scenarios.maelstrom.run;
 
-import io.minos.scenarios.process.internal.Daemons;
+import io.minos.nemesis.internal.threads.Daemons;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.store.program;
 
-import io.minos.scenarios.process.internal.Daemons;
+import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.scenarios.store.Leader;
 import io.minos.scenarios.store.NodePlace;
 import java.net.InetSocketAddress;

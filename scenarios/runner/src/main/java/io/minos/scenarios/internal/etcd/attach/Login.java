@@ -5,7 +5,7 @@ import io.minos.client.Outcome;
 import io.minos.client.Rpc;
 import io.minos.etcd.api.AuthenticateRequest;
 import io.minos.etcd.api.AuthenticateResponse;
-import io.minos.scenarios.process.internal.Daemons;
+import io.minos.nemesis.internal.threads.Daemons;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
