@@ -31,6 +31,7 @@ class PackagedArchivesTest {
         minos = MadeUpCheckout.packaged(directory.resolve("unpacked für tests"));
         cache = directory.resolve("a cache/minos");
         program("sleep", "exec /bin/sleep 0.02");
+        program("nice", "shift 2; exec \"$@\""); // on a busy machine, the lowest priority would outlast the deadlines
         program("grep", "exit 1"); // no Minos is at work: other tests on this machine do not count
     }
 
