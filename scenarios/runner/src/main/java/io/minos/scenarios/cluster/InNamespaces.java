@@ -136,8 +136,10 @@ final class InNamespaces extends LocalNodes {
 
     @Override
     public void close() throws IOException {
-        network.close();
-        namespaces.close();
-        removeDisks();
+        try (namespaces) {
+            network.close();
+        } finally {
+            removeDisks();
+        }
     }
 }

@@ -414,11 +414,18 @@ public class ManagedCluster implements SystemUnderTest {
             return;
         }
         closed = true;
-        processes.stopRecording();
-        roster.all().parallelStream().forEach(member -> member.process().abandon());
-        store.close();
-        placement.close();
-        atShutdown.cancel();
+        boolean interrupted = Thread.interrupted(); // Closing waits for threads and processes to end.
+        try {
+            processes.stopRecording();
+            roster.all().parallelStream().forEach(member -> member.process().abandon());
+            store.close();
+            placement.close();
+            atShutdown.cancel();
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     /** The JVM goes down, perhaps by Ctrl-C: no process may outlive it, and no disk stay mounted. */

@@ -57,7 +57,10 @@ final class ThisMachine extends LocalNodes {
 
     @Override
     public void close() throws IOException {
-        fabric.close();
-        removeDisks();
+        try {
+            fabric.close();
+        } finally {
+            removeDisks();
+        }
     }
 }
