@@ -14,6 +14,7 @@ import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.etcd.api.HeldBackRequests;
 import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.events.RecordedFault;
+import io.minos.checker.internal.excuse.Excuse;
 import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.known.Circumstances;
 import io.minos.checker.known.KnownBugs;
@@ -143,7 +144,8 @@ public final class Judge {
             Optional<String> skipReason = result.verdict() == Verdict.VALID ? checks.get(i).skipReason(history) : Optional.empty();
             if (result.facts().get(ExcusingCheck.EXCUSED) instanceof String sentence) excused.add(result.check() + ": " + sentence);
             if (result.verdict() == Verdict.VALID && result.facts().containsKey(ExcusingCheck.WHOLLY_EXCUSED)) skipReason = Optional.of(result.reason());
-            skipReason.ifPresentOrElse(why -> skipped.add(new SkippedCheck(result.check(), why)), () -> counted.add(result));
+            List<Object> excuses = result.facts().get(Excuse.FACT) instanceof List<?> granted ? List.copyOf(granted) : List.of();
+            skipReason.ifPresentOrElse(why -> skipped.add(new SkippedCheck(result.check(), why, excuses)), () -> counted.add(result));
         }
         // Reports begin with the first violation, which is to be the cause and not what a probe saw of it afterwards.
         counted.sort(Comparator.comparing(result -> !result.anomalies().isEmpty() && result.anomalies().get(0).onProbeKey()));

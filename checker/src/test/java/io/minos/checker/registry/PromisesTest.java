@@ -231,7 +231,8 @@ class PromisesTest {
         assertThat(judgement.run().get(Judge.EXCUSED_VIOLATIONS).toString()).contains("durable-writes: 1 violation "
                 + "excused; the first came after fault f1 (power-cut of n1), which the guarantees do not cover: "
                 + "A lost write");
-        assertThat(judgement.skipped()).extracting(SkippedCheck::check).contains("durable-writes");
+        assertThat(judgement.skipped()).filteredOn(skipped -> skipped.check().equals("durable-writes")).singleElement()
+                .satisfies(skipped -> assertThat(skipped.excuses()).singleElement().asString().contains("fault=f1"));
         assertThat(outcome(linearizable(true, "power-cut"), "responses", cut + "0 r x 7")).isEqualTo("unwritten");
     }
 
