@@ -76,6 +76,14 @@ class AdapterTest {
     }
 
     @Test
+    void a_request_for_which_adapters_have_no_message_fails_for_certain() throws Exception {
+        start();
+
+        assertThatThrownBy(() -> told(Operation.request(new Action.Cas("r/1", null, "v1")), "lin-kv"))
+                .isInstanceOfSatisfying(Unanswered.class, refused -> assertThat(refused.error().definite()).isTrue());
+    }
+
+    @Test
     void a_register_is_asked_in_the_messages_of_lin_kv() throws Exception {
         start("write) body='\"type\":\"write_ok\"' ;;", "read) body='\"type\":\"read_ok\",\"value\":\"7\"' ;;", "cas) body='\"type\":\"error\",\"code\":22' ;;");
 

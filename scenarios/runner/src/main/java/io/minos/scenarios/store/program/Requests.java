@@ -11,6 +11,7 @@ import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
 import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Seen;
+import io.minos.client.CallError;
 import io.minos.client.operation.Operation;
 import io.minos.scenarios.maelstrom.ErrorCode;
 import io.minos.scenarios.maelstrom.Message;
@@ -82,7 +83,8 @@ record Requests(Conversation adapter, Set<String> speaks, Written written) {
                     : lists ? new LeaseRequests(adapter, written).list(range.prefix()) : everything(range.prefix());
             return new Action.Range(range.prefix(), range.serializable(), kvs, kvs.size());
         }
-        throw new IllegalArgumentException("no message of Maelstrom's is known for this: " + asked.says());
+        // A user's workload may send any request, such as a cas that expects a missing key.
+        throw new Unanswered(new CallError("no-adapter-message", true, "adapters have no message for " + asked.says()));
     }
 
     private Seen read(String key) throws Unanswered {
