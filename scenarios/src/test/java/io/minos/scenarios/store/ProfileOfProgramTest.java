@@ -68,6 +68,14 @@ class ProfileOfProgramTest {
     }
 
     @Test
+    void a_misspelt_check_is_refused() {
+        assertThatThrownBy(() -> program("guarantees: {notJudged: [wach]}"))
+                .hasMessageContaining("line 1: guarantees.notJudged[0] names no check; the checks are ");
+        assertThatThrownBy(() -> program("knownBugs: [{name: a, what: b, symptoms: [sett/lost]}]"))
+                .hasMessageContaining("line 1: knownBugs[0].symptoms[0] names no check");
+    }
+
+    @Test
     void an_adapters_profile_has_no_settings() {
         assertThatThrownBy(() -> program("settings: {draw: [{a: [1]}]}")).isInstanceOf(IOException.class)
                 .hasMessageContaining("line 1: settings is not for a store that is described by start");

@@ -74,6 +74,7 @@ public record LogFormat(List<CrashMessage> crashes, List<ExcusedCrash> excused, 
 
     private static ExcusedCrash excused(ProfileNode crash) {
         crash.withOnly("message", "under", "why");
+        if (crash.required("under").list(ProfileNode::trait).isEmpty()) throw crash.at("under").wrong("is empty; name a trait");
         return new ExcusedCrash(crash.required("message").pattern(),
                 Set.copyOf(crash.required("under").list(ProfileNode::trait)), crash.required("why").text());
     }

@@ -10,11 +10,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
+import io.minos.checker.history.SavedText;
 import io.minos.checker.internal.events.FaultTrait;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.URL;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
@@ -29,6 +31,7 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
 
 /**
  * A value in a profile, which can say where it is. Every scalar is text, so that the version 3.10 stays what it is.
@@ -45,7 +48,7 @@ public record ProfileNode(JsonNode value, String path, String file, Map<String, 
     static ProfileNode read(URL url) {
         String file = url.getProtocol().equals("file") ? URI.create(url.toString()).getPath() : url.toString();
         ProfileNode top = new ProfileNode(MissingNode.getInstance(), "", file, new HashMap<>());
-        try (InputStream in = url.openStream()) {
+        try (InputStream in = url.getProtocol().equals("file") ? SavedText.open(Path.of(file)) : url.openStream()) {
             byte[] bytes = in.readNBytes(BYTES_MAX + 1);
             if (bytes.length > BYTES_MAX) throw top.wrong("is larger than 256 KiB; shorten it");
             try (YAMLParser yaml = new YAMLFactory().createParser(bytes)) {
@@ -57,7 +60,9 @@ public record ProfileNode(JsonNode value, String path, String file, Map<String, 
         } catch (JsonProcessingException e) {
             String problem = e.getOriginalMessage().lines().filter(line -> line.matches("\\S.*"))
                     .reduce((earlier, later) -> later).orElse("");
-            throw new ProfileException(file + (e.getLocation() == null ? "" : " line " + e.getLocation().getLineNr())
+            int number = e.getCause() instanceof MarkedYAMLException marked ? marked.getProblemMark().getLine() + 1
+                    : e.getLocation() == null ? 0 : e.getLocation().getLineNr();
+            throw new ProfileException(file + (number <= 0 ? "" : " line " + number)
                     + ": this is not YAML (" + problem + "); correct it, and put patterns in single quotes");
         } catch (IOException e) {
             throw top.wrong("cannot be read; check its name and permissions");

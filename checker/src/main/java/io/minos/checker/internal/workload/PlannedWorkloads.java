@@ -62,7 +62,8 @@ public final class PlannedWorkloads {
         @Override
         public CheckResult check(History history, Budget budget) {
             Ruling ruling = new Ruling(name, "The workload " + workload + " is judged by its own check.", history);
-            ruling.doubt("the workload " + workload + " is not on the class path, so its check cannot run");
+            ruling.doubt("the workload " + workload + " is not on the class path, so its check cannot run;"
+                    + " name its jar with --classpath");
             return ruling.result("");
         }
     }

@@ -18,6 +18,7 @@ import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -150,6 +151,7 @@ class StoreProfileTest {
             logs: {noise: ['(']}                     # line 2: logs.noise[0] is not a regular expression
             logs: {noise: ['a|']}                    # line 2: logs.noise[0] matches an empty line
             logs: {excused: [{message: a}]}          # line 2: logs.excused[0] lacks under; add it
+            logs: {excused: [{under: []}]}           # line 2: logs.excused[0].under is empty; name a trait
             logs: {timestamp: {format: 'HH:mm'}}     # line 2: logs.timestamp.format must describe a date
             circumstances: {a: {faults: [kill]}}     # line 2: circumstances.a.faults[0] cannot be "kill"; allowed are
             circumstances: {a: {}}                   # line 2: circumstances.a must be a mapping with logged
@@ -161,6 +163,14 @@ class StoreProfileTest {
         assertThatThrownBy(() -> read("store: mine\n" + second)).isInstanceOf(ProfileException.class)
                 .hasMessageStartingWith(directory.resolve("my profile.yaml") + " " + message)
                 .hasMessageNotContaining("\n");
+    }
+
+    @Test
+    void a_profile_may_be_saved_in_utf_16_and_a_tab_is_refused_with_its_line() throws IOException {
+        Path file = Files.writeString(directory.resolve("wide.yaml"), "wal: für", StandardCharsets.UTF_16);
+
+        assertThat(StoreProfile.read(file.toUri().toURL()).at("wal").text()).isEqualTo("für");
+        assertThatThrownBy(() -> read("logs:\n\tnoise: [a]")).hasMessageContaining(" line 2: this is not YAML");
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.minos.checker.check.Guarantees;
 import io.minos.checker.internal.profile.OlderProfiles;
 import io.minos.checker.internal.profile.ProfileNode;
 import io.minos.checker.internal.profile.StoreProfile;
+import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.nemesis.fault.FaultKind;
 import java.net.URL;
@@ -55,12 +56,21 @@ public record ProgramProfile(StoreProfile whole, StoreSettings settings, Guarant
                 .map(files -> files.list(ProfileNode::text)).entrySet().stream()
                 .flatMap(kind -> kind.getValue().stream().map(files -> new Guarantees.Damage(kind.getKey(), files)))
                 .toList();
+        whole.at("knownBugs").list(bug -> bug.at("symptoms").list(ProgramProfile::check));
         return new ProgramProfile(whole, StoreSettings.of(whole), guarantees(stated),
                 stated.at("strongestWith").map(values -> values.list(ProfileNode::text)), detects,
-                stated.at("sparseRevisions").truth(false), stated.at("notJudged").list(ProfileNode::text),
+                stated.at("sparseRevisions").truth(false), stated.at("notJudged").list(ProgramProfile::check),
                 whole.at("wal").optional(ProfileNode::text).orElse("*"),
                 time.at("start").optional(ProfileNode::duration).orElse(Duration.ZERO),
                 time.at("electionTimeout").optional(ProfileNode::duration), time.at("electionTimeoutFlag").text());
+    }
+
+    /** Returns the check that a name or a symptom begins with. */
+    private static String check(ProfileNode named) {
+        String name = named.text().split("/", 2)[0];
+        List<String> checks = CheckRegistry.names();
+        if (!checks.contains(name)) throw named.wrong("names no check; the checks are " + String.join(", ", checks));
+        return name;
     }
 
     private static Guarantees guarantees(ProfileNode stated) {

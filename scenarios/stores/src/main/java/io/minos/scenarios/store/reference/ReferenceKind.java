@@ -33,7 +33,8 @@ public final class ReferenceKind implements StoreKind {
         if (!told.isEmpty()) {
             return new ReferenceNode(List.of(told.split("\\s+")));
         }
-        return new ReferenceNode(ownCommand().orElseThrow(() -> new IOException("cannot find the reference node: start Minos with ./minos, or set " + COMMAND_VARIABLE)));
+        return new ReferenceNode(ownCommand().orElseThrow(() -> new IOException("cannot find the reference node: start Minos with ./minos, set the system property minos.home, or set "
+                + COMMAND_VARIABLE)));
     }
 
     /** Empty: no launcher has started this JVM. */
