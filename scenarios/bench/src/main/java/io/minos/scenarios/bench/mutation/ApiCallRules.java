@@ -9,7 +9,6 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.ByteText;
-import io.minos.checker.history.Event;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.etcd.api.RpcProto;

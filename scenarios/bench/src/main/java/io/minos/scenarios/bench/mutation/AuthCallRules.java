@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.AuthCall;
-import io.minos.checker.history.Event;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import java.util.ArrayList;
