@@ -129,7 +129,8 @@ public record CheckSelection(List<Check> checks, List<SkippedCheck> skipped) {
             choose(history, context, check -> unlisted.contains(check.name()), notJudged).checks()
                     .forEach(check -> skipped.add(new SkippedCheck(check.name(), NOT_LISTED)));
         }
-        return new CheckSelection(Stream.concat(missing.stream(), chosen.checks().stream()).toList(), skipped);
+        List<Check> idle = named.isEmpty() ? PlannedWorkloads.idleChecks(history, WorkloadRegistry.all()) : List.of();
+        return new CheckSelection(Stream.of(missing, idle, chosen.checks()).flatMap(List::stream).toList(), skipped);
     }
 
     /** Chooses for a simulation. A check that the scenario names is chosen even if the history does not concern it. */

@@ -87,6 +87,9 @@ class OwnWorkloadTest {
         assertThat(tickets(judge(history)).verdict()).isEqualTo(Verdict.VALID);
         assertThat(tickets(judge(twice)).anomalies()).extracting(Anomaly::kind).containsExactly("duplicate-ticket");
 
+        Path idle = Files.write(directory.resolve("idle.jsonl"), Files.readAllLines(history).subList(0, 1));
+        assertThat(tickets(judge(idle)).verdict()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(tickets(judge(idle)).reason()).contains("the history does not concern its check");
         unregister();
         assertThat(tickets(judge(twice)).verdict()).isEqualTo(Verdict.UNKNOWN);
         assertThat(tickets(judge(twice)).reason()).contains("the workload ticket is not on the class path");

@@ -52,18 +52,34 @@ public final class PlannedWorkloads {
         List<Check> missing = new ArrayList<>();
         for (Map.Entry<String, JsonNode> workload : history.run().path(WORKLOADS).properties()) {
             for (JsonNode name : workload.getValue().path("checks")) {
-                if (!known.contains(name.asText())) missing.add(new MissingCheck(name.asText(), workload.getKey()));
+                if (!known.contains(name.asText())) {
+                    missing.add(new MissingCheck(name.asText(), workload.getKey(),
+                            "is not on the class path, so its check cannot run; name its jar with --classpath"));
+                }
             }
         }
         return missing;
     }
 
-    private record MissingCheck(String name, String workload) implements Check {
+    /**
+     * Returns a check that is UNKNOWN for each one that a planned workload has for its own operations, and that the
+     * history does not concern. No other check judges these operations, so the run must not pass without it.
+     */
+    public static List<Check> idleChecks(History history, List<WorkloadDefinition> known) {
+        return known.stream()
+                .filter(workload -> !workload.operations().isEmpty() && history.run().path(WORKLOADS).has(workload.kind()))
+                .flatMap(workload -> workload.checks().stream().map(own -> own.factory().apply(OptionalDouble.empty()))
+                        .filter(check -> !check.concerns(history))
+                        .<Check>map(check -> new MissingCheck(check.name(), workload.kind(),
+                                "was planned, but the history does not concern its check; see that check's concerns")))
+                .toList();
+    }
+
+    private record MissingCheck(String name, String workload, String why) implements Check {
         @Override
         public CheckResult check(History history, Budget budget) {
             Ruling ruling = new Ruling(name, "The workload " + workload + " is judged by its own check.", history);
-            ruling.doubt("the workload " + workload + " is not on the class path, so its check cannot run;"
-                    + " name its jar with --classpath");
+            ruling.doubt("the workload " + workload + " " + why);
             return ruling.result("");
         }
     }
