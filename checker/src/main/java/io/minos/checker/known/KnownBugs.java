@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bugs that a store's profile documents. A judgement names the one that an anomaly looks like, so that nobody takes a fault of
- * the store for one of the judge. It changes no verdict: the promise was broken, known or not.
+ * The bugs that a store's profile documents. A judgement names the one that an anomaly looks like, so that readers can
+ * tell it from a new bug. That changes no verdict: the guarantee was violated, whether the bug is known or not.
  */
 public final class KnownBugs {
     private static final String NODE_LOGS = "node-logs";

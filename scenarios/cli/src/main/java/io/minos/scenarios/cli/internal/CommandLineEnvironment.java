@@ -34,8 +34,8 @@ public enum CommandLineEnvironment implements RunEnvironment {
     public StoreProgram program(String target) {
         StoreProgram program = RunEnvironment.super.program(target);
         if (mutant().isPresent() && !(program instanceof ReferenceNode)) {
-            throw new ScenarioException("--mutant " + mutant().get() + " is a bug of the reference node, and "
-                    + program.name() + " has it not");
+            throw new ScenarioException("--mutant " + mutant().get() + " requires --target reference (got "
+                    + program.name() + ")");
         }
         return program;
     }
