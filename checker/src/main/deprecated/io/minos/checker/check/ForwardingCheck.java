@@ -29,6 +29,11 @@ abstract class ForwardingCheck implements Check {
     }
 
     @Override
+    public boolean modelsLosses() {
+        return moved.modelsLosses();
+    }
+
+    @Override
     public CheckResult check(History history, Budget budget) {
         return moved.check(history, budget);
     }

@@ -26,6 +26,14 @@ public interface Check {
         return Optional.empty();
     }
 
+    /**
+     * Returns whether the check decides by itself which writes a fault may have undone in a store that is not durable.
+     * A loss then excuses none of its violations. Faults that the guarantees exclude still do.
+     */
+    default boolean modelsLosses() {
+        return false;
+    }
+
     /** {@code millis} of the result is 0: the judge measures it. */
     CheckResult check(History history, Budget budget);
 }

@@ -39,9 +39,9 @@ public record ExcusingCheck(Check check, Scope scope, boolean violatedByLoss) im
 
     /** Returns the check itself if no fault can excuse it. */
     public static Check around(Check check, Scope scope, boolean violatedByLoss, Guarantees guarantees) {
-        boolean excuses = !guarantees.faults().equals(Guarantees.Coverage.ALL)
-                || violatedByLoss && !guarantees.durable();
-        return excuses ? new ExcusingCheck(check, scope, violatedByLoss) : check;
+        boolean byLoss = violatedByLoss && !check.modelsLosses();
+        boolean excuses = !guarantees.faults().equals(Guarantees.Coverage.ALL) || (byLoss && !guarantees.durable());
+        return excuses ? new ExcusingCheck(check, scope, byLoss) : check;
     }
 
     @Override
@@ -57,6 +57,11 @@ public record ExcusingCheck(Check check, Scope scope, boolean violatedByLoss) im
     @Override
     public Optional<String> skipReason(History history) {
         return check.skipReason(history);
+    }
+
+    @Override
+    public boolean modelsLosses() {
+        return check.modelsLosses();
     }
 
     /** Returns whether a fault of this kind excuses violations of the check. */
