@@ -116,10 +116,12 @@ public record ExcusingCheck(Check check, Scope scope, boolean violatedByLoss) im
 
     /**
      * Returns whether no lost write can explain the anomaly. A lost write does not come back, so it does not explain a
-     * read that missed what a later one observed. Nor does it add to a counter, or repeat an element of a list.
+     * read that missed what a later one observed. Nor does it add to a counter, repeat an element of a list, or
+     * grant a lease.
      */
     public static boolean isBeyondLoss(Anomaly anomaly) {
         return anomaly.kind().equals("stale") || anomaly.kind().equals(NEVER_ADDED)
+                || anomaly.kind().equals("never-granted")
                 || anomaly.kind().equals(Phenomenon.DUPLICATE_ELEMENTS.toString());
     }
 

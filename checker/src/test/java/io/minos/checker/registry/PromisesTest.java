@@ -291,7 +291,7 @@ class PromisesTest {
     @ValueSource(booleans = {true, false})
     void a_violation_that_no_fault_excuses_stands_behind_more_excused_ones_than_a_result_lists(boolean durable) {
         var promises = durable ? linearizable(true, "power-cut") : linearizable(false);
-        History history = History.of(events(promises, "fault f1 power-cut n1 | healed f1 true | 0 r old 7 | +5000 | 0 r new 7"));
+        History history = History.of(events(promises, "fault f1 power-cut n1 | healed f1 true | 0 w old 7 | +5000 | 0 r new 7"));
         long[] blamed = new long[50];
         Arrays.fill(blamed, history.operations().get(0).index());
 
@@ -299,6 +299,50 @@ class PromisesTest {
         blamed[40] = history.operations().get(1).index();
         assertThat(excusing(promises, blamed).check(history, Budget.unlimited()).anomalies())
                 .map(Anomaly::operations).containsExactly(List.of(blamed[40]));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            VALID;   0 w x 1 | KILL | 0 r x -
+            VALID;   1? w x 1 | KILL | 0 r x -
+            INVALID; 0 r x - | KILL | 0 r x -
+            INVALID; 0 w y 1 | 0 r x - | 0! w x 1 | KILL | 0 r x -
+            INVALID; 0 w y 1 | 0 r x - | KILL | 0 w x 1 | 0 r x -
+            # The loss of any write sets the revision back.
+            VALID;   0 w y 1 @2 | 0 r x - @2 | KILL | 0 r x - @1
+            VALID;   0 grant 7 60 | KILL | 0 revoke 7
+            INVALID; 0 grant 7 60 | KILL | 0 grant 8 60 | 0 revoke 8
+            """)
+    void a_loss_excuses_only_if_there_was_a_change_to_lose(Verdict expected, String line) {
+        Guarantees promises = linearizable(false);
+        History history =
+                History.of(events(promises, line.replace("KILL", "fault f1 kill n1 | healed f1 true | +2000")));
+        long last = history.operations().get(history.operations().size() - 1).index();
+
+        assertThat(excusing(promises, last).check(history, Budget.unlimited()).verdict()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            read-committed;     true;  VALID;     (0 txn r,x,- r,x,1 | 1 txn w,x,1 | 0)
+            read-atomic;        true;  internal;  (0 txn r,x,- r,x,1 | 1 txn w,x,1 | 0)
+            read-atomic;        false; VALID;     1 txn w,x,1 | 0 txn r,x,1 r,x,-
+            snapshot-isolation; false; internal;  1 txn w,x,1 | 0 txn r,x,1 r,x,-
+            read-uncommitted;   true;  VALID;     1 txn w,x,1 | 0 txn w,x,2 r,x,1
+            read-committed;     true;  internal;  1 txn w,x,1 | 0 txn w,x,2 r,x,1
+            read-uncommitted;   true;  internal;  0 txn w,x,2 r,x,-
+            read-uncommitted;   true;  VALID;     1! txn w,x,1 | 0 txn r,x,1
+            read-committed;     true;  unwritten; 1! txn w,x,1 | 0 txn r,x,1
+            serializable;       false; unwritten; 0 w x 1 | 0 cas x 77 2
+            serializable;       false; unwritten; 0! w x 1 | 0 cas x 1 2
+            serializable;       false; VALID;     1? w x 1 | 0 cas x 1 2 | 0 cas x 77 !3
+            """)
+    void a_response_is_malformed_only_if_its_level_forbids_it(String level, boolean durable, String expected,
+            String history) {
+        var promises = new Guarantees(Reads.LINEARIZABLE, ConsistencyModel.named(level), durable, Coverage.ALL,
+                Duration.ZERO, true);
+
+        assertThat(outcome(promises, "responses", history)).isEqualTo(expected);
     }
 
     /** Returns a check that blames each of these operations, behind the excuses of the promises. */

@@ -25,19 +25,22 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compares violations with the periods in which {@link ExcuseEngine} excuses them. Damage lasts, so an excuse extends
- * to every key that was in use by the end of its period, and to no other.
+ * to every key that was in use by the end of its period, and to no other. A loss excuses only if there was a change to
+ * lose by then.
  */
 public final class ViolationExcuses {
 
     private final History history;
     private final ExcusePeriods periods;
+    private final LosableChanges changes;
     /** When a request first named each key; {@link Long#MIN_VALUE} for those of leases and locks. */
     private final NavigableMap<String, Long> firstUseNanos = new TreeMap<>();
 
     /** @param byLoss whether a lost write explains them, so that every fault excuses if writes are not durable */
     public ViolationExcuses(History history, boolean byLoss) {
         this.history = history;
-        this.periods = new ExcuseEngine(history).forViolations(byLoss);
+        this.changes = LosableChanges.of(history);
+        this.periods = new ExcuseEngine(history).forViolations(byLoss).ableToLose(changes.firstOfAllNanos());
         for (Operation operation : history.operations()) {
             if (operation.action() instanceof LeaseAction || operation.action() instanceof LockAction) {
                 operation.effects().keys().forEach(key -> firstUseNanos.put(key, Long.MIN_VALUE));
@@ -62,7 +65,8 @@ public final class ViolationExcuses {
         else operations.forEach(operation -> observedKeys(operation, keys::add));
         long firstUse = keys.stream().mapToLong(key -> firstUseNanos.getOrDefault(key, Long.MIN_VALUE)).min()
                 .orElse(Long.MIN_VALUE);
-        return periods.last(observed, firstUse).map(period -> period.grant("", anomaly.summary(), observed));
+        return periods.ableToLose(changes.firstNanos(keys, operations)).last(observed, firstUse)
+                .map(period -> period.grant("", anomaly.summary(), observed));
     }
 
     /** Returns the excuse for an anomaly that no part of the history outside the periods shows. */

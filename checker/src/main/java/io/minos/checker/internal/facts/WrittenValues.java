@@ -35,8 +35,13 @@ public final class WrittenValues {
         writers.computeIfAbsent(new Fact(key, value), absent -> new ArrayList<>(1)).add(operation);
     }
 
+    /** Returns the requests that wrote or appended the value, or that deleted the key if it is null. */
+    public List<Operation> requests(String key, @Nullable String value) {
+        return writers.getOrDefault(new Fact(key, value), List.of());
+    }
+
     private List<Operation> writers(Kv kv) {
-        return writers.getOrDefault(new Fact(kv.key(), kv.value()), List.of());
+        return requests(kv.key(), kv.value());
     }
 
     /** Returns whether a request that was invoked before this event of the history can have written the value. */

@@ -19,7 +19,7 @@ import io.minos.checker.internal.facts.Told;
 import io.minos.checker.internal.facts.WrittenValues;
 import io.minos.checker.internal.revision.KeyState;
 import io.minos.checker.internal.revision.KeyVersions;
-import io.minos.checker.txn.Phenomenon;
+import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.verdict.Impossible;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -48,6 +48,8 @@ final class ResponseContents {
     private final boolean allowsExcuses;
     /** Whether the isolation level forbids that two reads of a key in one transaction differ. */
     private final boolean readsRepeat;
+    /** Whether the isolation level lets a transaction read what another has not committed. */
+    private final boolean readsDirty;
 
     ResponseContents(History history, Ruling ruling) {
         this.history = history;
@@ -62,7 +64,13 @@ final class ResponseContents {
         streamsHaveRevisions = Told.hasRevisions(history);
         hasRevisions = Told.revisesEveryWrite(history);
         allowsExcuses = Guarantees.of(history).allowsExcuses();
-        readsRepeat = Stream.of(Phenomenon.INTERNAL, Phenomenon.G_SINGLE).anyMatch(Guarantees.of(history).isolation()::forbids);
+        ConsistencyModel level = Guarantees.of(history).isolation();
+        // A fault may undo a write between two reads, unless both read one snapshot.
+        readsRepeat = Guarantees.of(history).durable()
+                ? level.contains(ConsistencyModel.READ_ATOMIC) || level.contains(ConsistencyModel.CONSISTENT_VIEW)
+                        || level.contains(ConsistencyModel.REPEATABLE_READ)
+                : level.contains(ConsistencyModel.PREFIX) || level.contains(ConsistencyModel.REPEATABLE_READ);
+        readsDirty = !level.contains(ConsistencyModel.READ_COMMITTED);
     }
 
     /** @param operation one that was answered */
@@ -111,6 +119,11 @@ final class ResponseContents {
     }
 
     private void cas(Operation operation, Action.Cas cas) {
+        if (allowsExcuses && cas.expect() != null && !Boolean.FALSE.equals(cas.succeeded())
+                && !mayBeWritten(new Kv(cas.key(), cas.expect(), 0, 0, 0, 0), operation.completed())) {
+            malformed(operation, "unwritten", "reports a successful comparison with " + cas.expect()
+                    + ", which no request can have written");
+        }
         Seen seen = cas.seen();
         if (seen == null) return;
         boolean equal = Objects.equals(seen.value(), cas.expect());
@@ -133,13 +146,18 @@ final class ResponseContents {
             } else if (micro instanceof Action.Micro.Read read && read.seen() != null) {
                 Seen seen = read.seen();
                 Seen before = readsRepeat ? own.putIfAbsent(read.key(), seen) : own.get(read.key());
-                if (before == null) {
+                if (before == null || (readsDirty && isOfAnother(operation, read.key(), seen))) {
                     txnRead(operation, seen.kv());
                 } else if (!Objects.equals(before.value(), seen.value()) || seen.mod() != 0 && before.mod() != 0 && seen.mod() != before.mod()) {
                     malformed(operation, "internal", "reads " + read.key() + " as " + seen + " after its own earlier part left it " + before);
                 }
             }
         }
+    }
+
+    private boolean isOfAnother(Operation txn, String key, Seen seen) {
+        return WrittenValues.of(history).requests(key, seen.value()).stream()
+                .anyMatch(writer -> writer.index() != txn.index() && writer.index() < txn.completed());
     }
 
     /** A guarded transaction reads the keys that it compares, so its response shows whether the guards held. */
@@ -181,8 +199,11 @@ final class ResponseContents {
         WrittenValues values = WrittenValues.of(history);
         for (ObjectAction.ListOp op : txn.ops()) {
             if (op.isRead()) {
-                lists.next().elements().stream().filter(element -> !values.wasAppended(op.key(), element)).findFirst().ifPresent(element ->
-                        malformed(operation, "unwritten", "shows " + element + " in " + op.key() + ", which no request had appended"));
+                lists.next().elements().stream().filter(element -> values.requests(op.key(), element).stream()
+                        .noneMatch(append -> readsDirty || !append.failed())).findFirst().ifPresent(element ->
+                        malformed(operation, "unwritten", "shows " + element + " in " + op.key() + ", which "
+                                + (values.wasAppended(op.key(), element) ? "only a failed" : "no")
+                                + " request had appended"));
             }
         }
     }
@@ -192,7 +213,9 @@ final class ResponseContents {
         if (kv.mod() < 0 || kv.mod() == 0 && hasVersions && recordsEveryField) {
             malformed(operation, "incomplete", "shows " + kv.key() + " with mod revision " + kv.mod());
         }
-        written(operation, operation.completed(), kv);
+        if (!readsDirty || !isOfAnother(operation, kv.key(), new Seen(kv))) {
+            written(operation, operation.completed(), kv);
+        }
     }
 
     private void range(Operation operation, Action.Range range, List<Kv> kvs) {
@@ -318,14 +341,17 @@ final class ResponseContents {
     private void written(Operation operation, long line, Kv kv) {
         boolean ofCalls = operation.action() instanceof Action.Watch watch && watch.binary();
         if (kv.mod() > 0 && hasRevisions && (!allowsExcuses || ofCalls)) return;
-        WrittenValues values = WrittenValues.of(history);
-        if (values.mayBeWrittenBy(kv, line) || ForeignWrites.of(history).mayOwn(kv.key())) return;
-        Optional<Operation> failed = values.failedWrite(kv);
+        if (mayBeWritten(kv, line)) return;
+        Optional<Operation> failed = WrittenValues.of(history).failedWrite(kv);
         List<Operation> involved = Stream.concat(failed.stream(), Stream.of(operation)).toList();
         String why = failed.map(write -> "which only #" + write.index() + " wrote, and that failed").orElse("which no request had written");
         ruling.anomaly("unwritten", "The response to #" + operation.index() + " shows " + kv + ", " + why + ".", kv.key(),
                 involved.stream().map(Operation::index).toList(), involved.stream().map(one -> one.describe() + ".").toList(),
                 new Impossible(operation.index(), null, null));
+    }
+
+    private boolean mayBeWritten(Kv kv, long line) {
+        return WrittenValues.of(history).mayBeWrittenBy(kv, line) || ForeignWrites.of(history).mayOwn(kv.key());
     }
 
     private void malformed(Operation operation, String kind, String what) {
