@@ -13,6 +13,7 @@ import io.minos.checker.verdict.Impossible;
 import io.minos.checker.verdict.Verdict;
 import io.minos.checker.verdict.Violations;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -32,6 +33,15 @@ public final class Ruling {
     /** The fact of an INVALID result with the reason for which it would be UNKNOWN without its violations. */
     public static final String ALSO_UNKNOWN = "alsoUnknown";
 
+    /** The fact of a VALID result that says how it passed: {@link #PROVED} or {@link #NO_ANOMALY_FOUND}. */
+    public static final String PASSED = "passed";
+    public static final String PROVED = "proved";
+    public static final String NO_ANOMALY_FOUND = "no anomaly found";
+    /** The fact with the first of the writes that faults must have undone, each in words. */
+    public static final String LOST_WRITES = "lostWrites";
+    /** The fact with the number of all writes that faults must have undone. */
+    public static final String LOST_WRITE_COUNT = "lostWriteCount";
+    private static final int LOST_WRITES_SHOWN_MAX = 100;
     private static final int ANOMALIES_MAX = 20;
     private static final int DOUBTS_SHOWN_MAX = 3;
     private static final Comparator<Anomaly> BEST_EXAMPLE = Comparator.comparing(Anomaly::onProbeKey).thenComparing(Ruling::lacksPremises)
@@ -44,6 +54,8 @@ public final class Ruling {
     private final Map<Fingerprint, Alike> alike = new LinkedHashMap<>();
     private final Set<String> doubts = new LinkedHashSet<>();
     private final Map<String, Object> facts = new LinkedHashMap<>();
+    private final Set<Long> lostWrites = new TreeSet<>();
+    private @Nullable String passed;
     private long anomalyCount;
     /** Null until there is an anomaly. */
     private @Nullable UnexcusedExamples unexcused;
@@ -128,6 +140,25 @@ public final class Ruling {
         doubts.add(reason);
     }
 
+    /** States that a verifier has replayed an order, or that the guarantee was compared in full, for a part or all. */
+    public void proved() {
+        if (passed == null) passed = PROVED;
+    }
+
+    /** States that some part was only searched for anomalies, which outweighs the proofs of other parts. */
+    public void noAnomalyFound() {
+        passed = NO_ANOMALY_FOUND;
+    }
+
+    /**
+     * States that the explanation of the history has faults undo these writes, which the guarantees allow.
+     *
+     * @param writes the indices of their invocations
+     */
+    public void lost(Collection<Long> writes) {
+        lostWrites.addAll(writes);
+    }
+
     public boolean hasAnomalies() {
         return anomalyCount > 0;
     }
@@ -151,7 +182,13 @@ public final class Ruling {
             if (!doubts.isEmpty()) fact(ALSO_UNKNOWN, shownDoubts());
             return new CheckResult(check, promise, Verdict.INVALID, reason, anomalies, anomalyCount, violations, facts, 0);
         }
+        if (!lostWrites.isEmpty()) {
+            fact(LOST_WRITE_COUNT, lostWrites.size());
+            fact(LOST_WRITES, lostWrites.stream().limit(LOST_WRITES_SHOWN_MAX)
+                    .map(index -> history.operation(index).map(Operation::describe).orElse("#" + index)).toList());
+        }
         if (!doubts.isEmpty()) return new CheckResult(check, promise, Verdict.UNKNOWN, shownDoubts(), List.of(), 0, facts, 0);
+        if (passed != null) fact(PASSED, passed);
         return new CheckResult(check, promise, Verdict.VALID, whenValid, List.of(), 0, facts, 0);
     }
 

@@ -1,6 +1,8 @@
 package io.minos.checker.internal.facts;
 
+import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.Action;
+import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.internal.facts.FinalValues.Shown;
@@ -11,14 +13,30 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the reads that serve as final reads in a history that marks none: those after the store had to settle. */
 public final class SettledReads {
     private SettledReads() {}
+
+    /**
+     * Returns which of these operations are final reads, which must see every acknowledged write among them. Such a
+     * read begins after the last of these writes, and either is linearizable and marked as final, or the store had
+     * time to settle.
+     */
+    public static Predicate<Operation> finalAmong(List<Operation> operations, History history) {
+        Optional<Operation> lastWrite = operations.stream().filter(one -> one.ok() && !one.action().readOnly())
+                .max(Comparator.comparingLong(Operation::completed));
+        boolean linearizable = Guarantees.of(history).hasLinearizableReads();
+        return read -> read.ok() && read.action().readOnly() && lastWrite.filter(write -> write.completed() < read.index()
+                && ((linearizable && read.f().equals(F.FINAL_READ) && !read.action().serializable())
+                        || FinalValues.of(history).isSettled(write, read))).isPresent();
+    }
 
     /**
      * Returns what these reads showed of each written key, in order of invocation.

@@ -1,0 +1,55 @@
+package io.minos.checker.internal.facts;
+
+import io.minos.checker.check.Guarantees;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.History;
+import io.minos.checker.history.Operation;
+import io.minos.checker.history.Sorted;
+import io.minos.checker.internal.events.EventIndex;
+import io.minos.checker.internal.events.RecordedFault;
+import java.util.List;
+
+/**
+ * The periods in which a store without durable writes may undo writes. Each fault has one, from its injection until
+ * the store had to settle after its heal.
+ *
+ * @param all in the order of injection; none if writes are durable
+ */
+public record LossWindows(List<Window> all) {
+    public static final LossWindows NONE = new LossWindows(List.of());
+
+    /**
+     * @param from the index of the first event in the window
+     * @param to the index of the last event in the window
+     */
+    public record Window(long from, long to) {}
+
+    public LossWindows {
+        all = List.copyOf(all);
+    }
+
+    public static LossWindows of(History history) {
+        return history.derived(LossWindows.class, whole -> Guarantees.of(whole).durable() ? NONE
+                : new LossWindows(EventIndex.of(whole).faults().stream().filter(RecordedFault::wasInjected)
+                        .map(fault -> window(fault, whole)).toList()));
+    }
+
+    private static Window window(RecordedFault fault, History history) {
+        List<Event> events = history.events();
+        int first = Sorted.firstNotBelow(fault.injectedNanos(), events, Event::timeNanos);
+        int end = fault.leftDamage() || fault.healedNanos() == Long.MAX_VALUE ? events.size() : Sorted.firstNotBelow(
+                fault.healedNanos() + Guarantees.of(history).settle().toNanos() + 1, events, Event::timeNanos);
+        long from = events.get(Math.min(first, events.size() - 1)).index();
+        return new Window(from, Math.max(from, events.get(Math.max(0, end - 1)).index()));
+    }
+
+    public boolean isEmpty() {
+        return all.isEmpty();
+    }
+
+    /** Returns the windows that may undo the write: those that ended after its acknowledgement, or else its request. */
+    public List<Window> mayUndo(Operation write) {
+        long since = write.ok() ? write.completed() : write.index();
+        return all.stream().filter(window -> since <= window.to()).toList();
+    }
+}
