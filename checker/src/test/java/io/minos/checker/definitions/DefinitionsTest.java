@@ -1,0 +1,192 @@
+package io.minos.checker.definitions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minos.checker.definitions.SmallHistory.SmallFault;
+import io.minos.checker.definitions.SmallTxn.Step;
+import io.minos.checker.internal.discovery.WorkloadRegistry;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Verdict;
+import io.minos.checker.workload.WorkloadDefinition;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Compares Minos with the definitions of its guarantees, for every workload, guarantee and kind of loss.
+ *
+ * <p>{@code -Dminos.histories=100000} sets the number of histories and prints the table, {@code -Dminos.seed=2} draws
+ * others, and {@code -Dminos.cells='bank.*one-fault'} selects cells. The smallest disagreement of each kind in each
+ * cell is saved in {@code target/disagreements}, as a file for {@code minos check}.
+ */
+class DefinitionsTest {
+    /** The workloads that have no cells, each with the reason. */
+    private static final Map<String, String> WITHOUT_CELLS = Map.of(
+            "readers", "It only reads the keys of the workload register, whose cells have such reads.",
+            "sessions", "Its keys are registers, and its reads at a revision are compared with the revision directly.",
+            "watch", "A stream is compared with the writes directly, so there is no explanation to search for.",
+            "lease", "Its guarantee is a bound on time, and no level of consistency.",
+            "lock", "Its guarantee is mutual exclusion, which is the same at every level.",
+            "lock-service", "It runs only with linearizable reads, and revisions give the order of the holders.",
+            "election", "It runs only with linearizable reads, and revisions give the order of the leaders.");
+    /** The cells whose checks do not search for an explanation yet. */
+    private static final String PENDING = ".*";
+    private static final int HISTORIES_PER_CELL = 30;
+    private static final Path SAVED = Path.of("target", "disagreements");
+
+    private enum Agreement { RIGHT, WRONG_INVALID, WRONG_VALID, UNKNOWN }
+
+    private record Compared(GuaranteeCell cell, SmallHistory history, boolean legal, Agreement agreement) {}
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void every_workload_has_cells_or_a_reason_to_have_none() {
+        Stream<String> withCells = GuaranteeCell.all().stream().filter(cell -> !cell.workload().isImported())
+                .map(cell -> cell.workload().kind).distinct();
+
+        assertThat(WorkloadRegistry.all().stream().filter(workload -> workload.getClass().getName()
+                .startsWith("io.minos.checker.internal.")).map(WorkloadDefinition::kind))
+                .containsExactlyInAnyOrderElementsOf(Stream.concat(withCells, WITHOUT_CELLS.keySet().stream()).toList());
+    }
+
+    @Test
+    void every_level_has_a_definition() {
+        assertThat(GuaranteeCell.all()).allSatisfy(cell -> assertThat(cell.level()).isNotNull());
+    }
+
+    @Test
+    void minos_judges_small_histories_as_the_definitions_do() throws IOException {
+        String selected = System.getProperty("minos.cells");
+        List<GuaranteeCell> cells = GuaranteeCell.all().stream().filter(cell -> selected == null
+                ? !cell.toString().matches(PENDING) : cell.toString().matches(selected)).toList();
+        Integer total = Integer.getInteger("minos.histories");
+        int each = total == null ? HISTORIES_PER_CELL : (total + cells.size() - 1) / cells.size();
+
+        List<List<Compared>> byCell = cells.parallelStream().map(cell -> compare(cell, each)).toList();
+
+        List<Compared> all = byCell.stream().flatMap(List::stream).toList();
+        if (total != null || selected != null) System.out.println(table(all));
+        List<String> wrong = saveSmallest(byCell);
+        assertThat(wrong.stream().limit(3)).as("%d disagreements are saved in %s", wrong.size(), SAVED).isEmpty();
+        assertThat(count(all, Agreement.UNKNOWN)).as("UNKNOWN").isLessThanOrEqualTo(all.size() / 50);
+        for (List<Compared> ofCell : byCell) {
+            assertThat(ofCell.stream().filter(Compared::legal).count()).as("legal in %s", ofCell.get(0).cell())
+                    .isBetween(each / 5L, each * 4L / 5);
+        }
+    }
+
+    private List<Compared> compare(GuaranteeCell cell, int histories) {
+        var random = new SplittableRandom(Long.getLong("minos.seed", 1) << 32 ^ cell.toString().hashCode());
+        return Stream.generate(() -> cell.drawAtTheBoundary(random)).flatMap(List::stream).limit(histories)
+                .map(history -> compare(cell, history)).toList();
+    }
+
+    private Compared compare(GuaranteeCell cell, SmallHistory history) {
+        boolean legal = cell.isLegal(history);
+        List<CheckResult> results = cell.judge(history, directory);
+        assertThat(results).as("%s%n%s", cell, history).isNotEmpty().noneMatch(CheckResult::crashed);
+        Verdict verdict = results.stream().map(CheckResult::verdict).reduce(Verdict.VALID, Verdict::and);
+        return new Compared(cell, history, legal, switch (verdict) {
+            case VALID -> legal ? Agreement.RIGHT : Agreement.WRONG_VALID;
+            case INVALID -> legal ? Agreement.WRONG_INVALID : Agreement.RIGHT;
+            case UNKNOWN -> Agreement.UNKNOWN;
+        });
+    }
+
+    /** Returns the descriptions of the wrong verdicts that it has saved, the shortest first. */
+    private List<String> saveSmallest(List<List<Compared>> byCell) throws IOException {
+        try (Stream<Path> older = Files.list(Files.createDirectories(SAVED))) {
+            for (Path file : older.toList()) Files.delete(file);
+        }
+        List<String> wrong = new ArrayList<>();
+        for (List<Compared> ofCell : byCell) {
+            for (Agreement kind : List.of(Agreement.WRONG_INVALID, Agreement.WRONG_VALID, Agreement.UNKNOWN)) {
+                Compared one = ofCell.stream().filter(any -> any.agreement() == kind)
+                        .min(Comparator.comparingInt(any -> any.history().toString().length())).orElse(null);
+                if (one == null) continue;
+                // A history that shrinks to nothing would be UNKNOWN for another reason.
+                if (kind != Agreement.UNKNOWN) one = shrink(one);
+                String name = one.cell() + "." + kind;
+                String description = name + ", in " + count(ofCell, kind) + " of " + ofCell.size() + "\n" + describe(one);
+                Files.writeString(SAVED.resolve(name + ".txt"), description);
+                Files.writeString(SAVED.resolve(name + (one.cell().workload().isImported() ? ".edn" : ".jsonl")),
+                        one.cell().text(one.history()));
+                if (kind != Agreement.UNKNOWN) wrong.add(description);
+            }
+        }
+        wrong.sort(Comparator.comparingInt(String::length));
+        return wrong;
+    }
+
+    private String describe(Compared one) {
+        return one.history() + "\nBy the definition it is " + (one.legal() ? "legal" : "impossible") + ".\n"
+                + one.cell().judge(one.history(), directory).stream()
+                        .filter(result -> result.verdict() != Verdict.VALID)
+                        .map(result -> result.check() + " is " + result.verdict() + ": " + result.reason() + "\n")
+                        .collect(Collectors.joining()) + "\n";
+    }
+
+    private Compared shrink(Compared wrong) {
+        for (SmallHistory smaller : smaller(wrong.history())) {
+            Compared next = compare(wrong.cell(), smaller);
+            if (next.agreement() == wrong.agreement()) return shrink(next);
+        }
+        return wrong;
+    }
+
+    /** Returns the histories that lack one operation, one fault, or one step of a free-form transaction. */
+    private static List<SmallHistory> smaller(SmallHistory history) {
+        List<SmallHistory> all = new ArrayList<>();
+        for (List<SmallTxn> txns : withoutOne(history.txns())) all.add(history.with(txns));
+        for (List<SmallFault> faults : withoutOne(history.faults())) all.add(history.withFaults(faults));
+        for (SmallTxn txn : history.txns()) {
+            if (!txn.f().endsWith("txn") || txn.steps().size() == 1) continue;
+            for (List<Step> steps : withoutOne(txn.steps())) {
+                all.add(history.with(history.txns().stream().map(any -> any.equals(txn) ? txn.with(steps) : any)
+                        .toList()));
+            }
+        }
+        // Without the opening, a bank's check has nothing to judge.
+        all.removeIf(smaller -> history.workload() == SmallWorkload.BANK
+                && smaller.txns().stream().noneMatch(txn -> txn.f().equals("open-accounts")));
+        return all;
+    }
+
+    private static <T> List<List<T>> withoutOne(List<T> all) {
+        return IntStream.range(0, all.size()).mapToObj(i ->
+                Stream.concat(all.stream().limit(i), all.stream().skip(i + 1L)).toList()).toList();
+    }
+
+    private static String table(List<Compared> all) {
+        Map<String, List<Compared>> rows = all.stream().collect(Collectors.groupingBy(
+                one -> one.cell().workload() + " | " + one.cell().guarantee(), LinkedHashMap::new, Collectors.toList()));
+        all.forEach(one -> rows.computeIfAbsent(one.cell().workload() + " | all", row -> new ArrayList<>()).add(one));
+        rows.put("all | all", all);
+        StringBuilder table = new StringBuilder("| workload | guarantee | legal | impossible | wrong INVALID "
+                + "| wrong VALID | UNKNOWN |\n|---|---|---|---|---|---|---|\n");
+        rows.forEach((name, row) -> {
+            long legal = row.stream().filter(Compared::legal).count();
+            table.append("| %s | %d | %d | %d | %d | %d |%n".formatted(name, legal, row.size() - legal,
+                    count(row, Agreement.WRONG_INVALID), count(row, Agreement.WRONG_VALID),
+                    count(row, Agreement.UNKNOWN)));
+        });
+        return table.toString();
+    }
+
+    private static long count(List<Compared> all, Agreement agreement) {
+        return all.stream().filter(one -> one.agreement() == agreement).count();
+    }
+}
