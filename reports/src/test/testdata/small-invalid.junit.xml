@@ -31,6 +31,7 @@ Next would be
 
 fingerprint linearizable-register/read/stale-read</failure>
 </testcase>
-<testcase name="set" classname="minos.small.checks" time="0.001"></testcase>
+<testcase name="set" classname="minos.small.checks" time="0.001">
+<system-out>no anomaly found: 2 elements, none lost</system-out></testcase>
 <testcase name="f1 partition n1" classname="minos.small.faults" time="0.540"></testcase>
 </testsuite>

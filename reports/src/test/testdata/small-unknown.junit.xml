@@ -7,7 +7,8 @@
 <property name="nodes" value="n1, n2, n3"/>
 <property name="command" value="./minos run small --target reference --seed 7"/>
 </properties>
-<testcase name="set" classname="minos.small.checks" time="0.001"></testcase>
+<testcase name="set" classname="minos.small.checks" time="0.001">
+<system-out>no anomaly found: 2 elements, none lost</system-out></testcase>
 <testcase name="linearizable-register" classname="minos.small.checks" time="30.000">
 <error message="key x: search stopped after 30 s with 2,000,000 states" type="UNKNOWN">Guarantee: Each key behaves as one copy.
 key x: search stopped after 30 s with 2,000,000 states</error>

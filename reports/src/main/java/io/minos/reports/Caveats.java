@@ -4,6 +4,7 @@ import io.minos.checker.history.HistoryReader;
 import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.judge.SegmentedJudgement;
+import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.plot.Units;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ public final class Caveats {
     /** The fact of a run that says which workloads and faults of its scenario were skipped, and why. */
     public static final String PLAN = "plan";
 
+    private static final int LOST_WRITES_NAMED_MAX = 3;
     static final String STACK_TRACES = "stack traces";
 
     /** @param topic a word or two, for a column */
@@ -39,11 +41,16 @@ public final class Caveats {
                         + RunFacts.text(traffic) + ".")));
         Optional.ofNullable(judgement.run().get(PLAN))
                 .ifPresent(differences -> caveats.add(new Caveat("plan", RunFacts.text(differences))));
+        if (judgement.run().containsKey(Judge.RECORDED_WITH)) {
+            caveats.add(new Caveat("promises", "The command line replaced the guarantees that the run stated, "
+                    + "so this is not the run's own result."));
+        }
         Optional.ofNullable(judgement.run().get(Judge.WEAKER_PROMISES))
                 .ifPresent(weaker -> caveats.add(new Caveat("promises", weakerPromises(judgement).strip())));
         if (judgement.run().get(Judge.EXCUSED_VIOLATIONS) instanceof Collection<?> excused) {
             excused.forEach(sentence -> caveats.add(new Caveat("excused", String.valueOf(sentence))));
         }
+        judgement.checksWithLostWrites().forEach(check -> caveats.add(new Caveat("lost writes", lostWrites(check))));
         if (judgement.run().get(SegmentedJudgement.GROWTH) instanceof Collection<?> growth) {
             growth.forEach(sentence -> caveats.add(new Caveat("growth", String.valueOf(sentence))));
         }
@@ -54,6 +61,26 @@ public final class Caveats {
         Optional.ofNullable(judgement.run().get(HistoryReader.CUT_OFF_LINE)).ifPresent(line -> caveats.add(new Caveat("history",
                 "The history's last line, line " + line + ", is cut off and was not checked.")));
         return caveats;
+    }
+
+    /** Returns a sentence that counts the lost writes which a check needs to explain the history, and names the first. */
+    public static String lostWrites(CheckResult check) {
+        return "The check " + check.check() + " explains the history by " + Units.count(check.lostWriteCount(), "lost write") + ": "
+                + String.join("; ", lostWrites(check, LOST_WRITES_NAMED_MAX)) + ".";
+    }
+
+    /** Returns the first lost writes of a check, and after them the number of any others. */
+    static List<String> lostWrites(CheckResult check, int most) {
+        List<String> writes = new ArrayList<>(check.lostWrites().stream().limit(most).toList());
+        if (check.lostWriteCount() > writes.size()) {
+            writes.add("and " + Units.count(check.lostWriteCount() - writes.size()) + " more");
+        }
+        return writes;
+    }
+
+    /** Returns a sentence, with a space before it, if the history can only be explained by lost writes. */
+    static String toleratedLosses(Judgement judgement) {
+        return judgement.checksWithLostWrites().isEmpty() ? "" : " The store lost writes during faults, which these guarantees allow.";
     }
 
     /** Returns a sentence, with a space before it, that names the weaker promises; empty if there are none. */

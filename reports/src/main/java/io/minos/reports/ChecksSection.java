@@ -1,5 +1,6 @@
 package io.minos.reports;
 
+import io.minos.checker.check.Ruling;
 import io.minos.checker.internal.excuse.Excuse;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
@@ -8,9 +9,12 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
 import java.util.Comparator;
+import java.util.Set;
 
 /** What was promised, and whether it held: a line each, which opens to the promise and the check's figures. */
 record ChecksSection(Markup page, Judgement judgement) {
+    private static final Set<String> SHOWN_ELSEWHERE = Set.of(Excuse.FACT, Ruling.PASSED, Ruling.LOST_WRITES);
+
     void write() {
         judgement.checks().stream().sorted(Comparator.comparing(CheckResult::verdict).reversed()).forEach(this::check);
         judgement.skipped().forEach(this::skipped);
@@ -28,11 +32,20 @@ record ChecksSection(Markup page, Judgement judgement) {
     private void check(CheckResult check) {
         page.open("details", "class", check.verdict() == Verdict.VALID ? "check held" : "check").open("summary");
         VerdictMark.badge(page, check.verdict());
-        page.leaf("strong", check.check()).leaf("span", check.reason(), "class", "reason").close();
+        page.leaf("strong", check.check()).open("span", "class", "reason");
+        if (check.verdict() == Verdict.VALID) {
+            page.leaf("span", check.passed(), "class", check.proved() ? "passed proved" : "passed").text(" ");
+        }
+        page.text(check.reason()).close().close();
         page.leaf("p", check.promise());
+        if (check.lostWriteCount() > 0) {
+            page.leaf("p", "The guarantee holds if faults undid these writes:").open("ul", "class", "lost-writes");
+            Caveats.lostWrites(check, Integer.MAX_VALUE).forEach(write -> page.leaf("li", write));
+            page.close();
+        }
         page.open("p", "class", "figures");
         check.facts().forEach((name, value) -> {
-            if (name.equals(Excuse.FACT)) return; // another fact says the same in sentences
+            if (SHOWN_ELSEWHERE.contains(name)) return;
             page.open("span").text(Fact.label(name) + " ").leaf("b", Fact.text(name, value)).close().text(" ");
         });
         page.open("span").text("took ").leaf("b", check.millis() == 0 ? "<1 ms" : Units.millis(check.millis())).close();

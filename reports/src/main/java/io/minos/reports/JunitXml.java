@@ -26,8 +26,15 @@ import java.util.stream.Stream;
 public final class JunitXml {
     private JunitXml() {}
 
-    /** @param verdict VALID passes, INVALID is a failure, UNKNOWN an error */
-    public record Case(String group, String name, long millis, Verdict verdict, String message, String detail) {}
+    /**
+     * @param verdict VALID passes, INVALID is a failure, UNKNOWN an error
+     * @param output what a case that passes has to say; empty: nothing
+     */
+    public record Case(String group, String name, long millis, Verdict verdict, String message, String detail, String output) {
+        public Case(String group, String name, long millis, Verdict verdict, String message, String detail) {
+            this(group, name, millis, verdict, message, detail, "");
+        }
+    }
 
     static String of(Judgement judgement) {
         String suite = "minos." + new RunFacts(judgement.run(), "").text("scenario", "run").replaceAll("\\s+", "-");
@@ -62,6 +69,8 @@ public final class JunitXml {
         if (c.verdict() != Verdict.VALID) {
             String element = c.verdict() == Verdict.INVALID ? "failure" : "error";
             xml.line().leaf(element, c.detail(), "message", c.message(), "type", c.verdict());
+        } else if (!c.output().isEmpty()) {
+            xml.line().leaf("system-out", c.output());
         }
         xml.close();
     }
@@ -73,7 +82,8 @@ public final class JunitXml {
     private static Case check(CheckResult check) {
         String anomalies = Exhibit.of(check).stream().map(JunitXml::exhibit).collect(Collectors.joining("\n\n"));
         String detail = "Guarantee: " + check.promise() + "\n" + check.reason() + (anomalies.isEmpty() ? "" : "\n\n" + anomalies);
-        return new Case("checks", check.check(), check.millis(), check.verdict(), check.reason(), detail);
+        String lost = check.lostWriteCount() == 0 ? "" : "\nLost writes:\n  - " + String.join("\n  - ", Caveats.lostWrites(check, Integer.MAX_VALUE));
+        return new Case("checks", check.check(), check.millis(), check.verdict(), check.reason(), detail, check.passedAndReason() + lost);
     }
 
     /** The smallest stands for all that are like it. */

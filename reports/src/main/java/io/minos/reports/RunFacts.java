@@ -32,7 +32,8 @@ public record RunFacts(Map<String, Object> run, String directory) {
     private static final Set<String> BY_THEMSELVES = Set.of(COMMAND, Judge.HYPOTHESIS, Caveats.PLAN, Caveats.IMPOSED_SETTINGS,
             HistoryReader.CUT_OFF_LINE, PlannedWorkloads.PREFIXES, PlannedWorkloads.WORKLOADS,
             NodeLogs.ROUTINE_TRACES, RunHeader.REMOTE, Judgement.HARNESS_FAILURES,
-            RevisionMonotonic.SPARSE, Judge.WEAKER_PROMISES, Judge.EXCUSED_VIOLATIONS, Judge.FAIL_FAST, SegmentedJudgement.GROWTH);
+            RevisionMonotonic.SPARSE, Judge.WEAKER_PROMISES, Judge.EXCUSED_VIOLATIONS, Judge.FAIL_FAST, SegmentedJudgement.GROWTH,
+            Judge.RECORDED_WITH);
 
     private static final String FORMAT = "historyVersion";
     private static final String SCENARIO = "scenario";

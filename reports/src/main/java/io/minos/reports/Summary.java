@@ -48,6 +48,7 @@ public final class Summary {
         line("- Operations: " + operations());
         facts.again().ifPresent(command -> line("- Run it again: " + code(command)));
         checks();
+        lostWrites();
         counterexamples();
         faults();
         coverage();
@@ -76,8 +77,15 @@ public final class Summary {
         heading("Checks");
         row("Verdict", "Check", "Why");
         row("---", "---", "---");
-        judgement.checks().forEach(check -> row(VerdictMark.glyph(check.verdict()) + " " + check.verdict(), escaped(check.check()), escaped(check.reason())));
+        judgement.checks().forEach(check -> row(VerdictMark.glyph(check.verdict()) + " " + check.verdict(), escaped(check.check()), escaped(check.passedAndReason())));
         judgement.skipped().forEach(check -> row("– skipped", escaped(check.check()), escaped(check.reason())));
+    }
+
+    private void lostWrites() {
+        for (CheckResult check : judgement.checksWithLostWrites()) {
+            heading("Lost writes (" + escaped(check.check()) + ")");
+            Caveats.lostWrites(check, STEPS_MAX).forEach(write -> line("- " + escaped(write)));
+        }
     }
 
     /** The first anomaly of each broken check. */

@@ -1,6 +1,7 @@
 package io.minos.reports;
 
 import io.minos.checker.verdict.Call;
+import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Experiment.Hypothesis;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
@@ -57,6 +58,13 @@ record VerdictHeader(Markup page, RunReport report) {
         }
     }
 
+    private static String proofs(Judgement judgement) {
+        long proved = judgement.checks().stream().filter(CheckResult::proved).count();
+        long all = judgement.checks().size();
+        return proved == 0 ? "The checks found no anomaly. " : proved == all ? "Every check proved its guarantee for this history. "
+                : proved + " of " + all + " checks proved their guarantee for this history, and the rest found no anomaly. ";
+    }
+
     private void why() {
         Judgement judgement = report.judgement();
         Headline headline = Headline.of(judgement);
@@ -65,7 +73,7 @@ record VerdictHeader(Markup page, RunReport report) {
             page.leaf("p", judgement.reason(), "class", "seen");
         }
         page.leaf("p", switch (judgement.verdict()) {
-            case VALID -> "This run gives no reason to doubt the store. A passed test is not a proof.";
+            case VALID -> "This run gives no reason to doubt the store. " + proofs(judgement) + "A passed test is not a proof that the store is correct.";
             case INVALID -> "The store violated its guarantees.";
             case UNKNOWN -> judgement.failed() ? "This is neither a pass nor a violation of the store." : "This is not a pass: the run showed too little, or a check could not finish.";
         }, "class", "meaning");

@@ -64,6 +64,7 @@ public record SuccessfulRequests(Recording recording, double required) implement
         findUnfinishedRun(history, ruling);
         findFailedRecovery(history, ruling);
         findOutageAtTheEnd(ruling);
+        ruling.proved();
         return ruling.result(figure + (required == 0 ? "" : ", and " + percent(required) + " had to"));
     }
 

@@ -60,6 +60,11 @@ public final class Judge {
     /** The fact of a run with a sentence for each check whose violations a fault excuses. */
     public static final String EXCUSED_VIOLATIONS = "excusedViolations";
 
+    /**
+     * The field of the run event of a history that is judged against other guarantees than its run stated. It holds
+     * those that the run stated, as a run event does.
+     */
+    public static final String RECORDED_WITH = "recordedWith";
     /** The fact of a run with a sentence about what {@code --fail-fast} did to it. */
     public static final String FAIL_FAST = "failFast";
 
@@ -72,6 +77,7 @@ public final class Judge {
     private final Duration timePerCheck;
     private final long wordsMax;
     private final boolean growing;
+    private final List<String> proofs;
 
     /**
      * @param executor where checks run; {@code Runnable::run} runs them one after the other on the caller's thread
@@ -83,19 +89,25 @@ public final class Judge {
 
     /** @param wordsMax for the cache of one search, in words of 8 bytes */
     public Judge(Executor executor, Duration timePerCheck, long wordsMax) {
-        this(executor, timePerCheck, wordsMax, false);
+        this(executor, timePerCheck, wordsMax, false, List.of());
     }
 
-    private Judge(Executor executor, Duration timePerCheck, long wordsMax, boolean growing) {
+    private Judge(Executor executor, Duration timePerCheck, long wordsMax, boolean growing, List<String> proofs) {
         this.executor = executor;
         this.timePerCheck = timePerCheck;
         this.wordsMax = wordsMax;
         this.growing = growing;
+        this.proofs = proofs;
     }
 
     /** Returns a judge that gives each check this one's time for every 100,000 operations that a history has begun. */
     public Judge growing() {
-        return new Judge(executor, timePerCheck, wordsMax, true);
+        return new Judge(executor, timePerCheck, wordsMax, true, proofs);
+    }
+
+    /** Returns a judge for which each of these checks is UNKNOWN if it only finds no anomaly, or does not run. */
+    public Judge requiringProofs(List<String> checks) {
+        return new Judge(executor, timePerCheck, wordsMax, growing, List.copyOf(checks));
     }
 
     /** The verdict is the gravest of the checks'; no check at all, a history without operations, or a run that was aborted, is UNKNOWN. */
@@ -147,6 +159,8 @@ public final class Judge {
             List<Object> excuses = result.facts().get(Excuse.FACT) instanceof List<?> granted ? List.copyOf(granted) : List.of();
             skipReason.ifPresentOrElse(why -> skipped.add(new SkippedCheck(result.check(), why, excuses)), () -> counted.add(result));
         }
+        proofs.stream().distinct().forEach(check -> requireProof(check, counted));
+        counted.replaceAll(CheckResult::withPassed);
         // Reports begin with the first violation, which is to be the cause and not what a probe saw of it afterwards.
         counted.sort(Comparator.comparing(result -> !result.anomalies().isEmpty() && result.anomalies().get(0).onProbeKey()));
         List<CheckResult> results = counted.stream().allMatch(result -> result.anomalies().isEmpty()) ? counted
@@ -179,6 +193,16 @@ public final class Judge {
                 Stream.concat(reckoning.faults().stream(), EventIndex.of(history).neverInjected().stream()).toList();
         return new Judgement(Judgement.FORMAT_VERSION, verdict, reason, facts, results, faults, reckoning.availability(), counts, Performances.of(history),
                 experiments.of(verdict, reason, results), skipped, coverage(history));
+    }
+
+    private static void requireProof(String check, List<CheckResult> results) {
+        if (results.stream().noneMatch(result -> result.check().equals(check))) {
+            results.add(new CheckResult(check, "", Verdict.UNKNOWN,
+                    "a proof is required, and the check did not run on this history", List.of(), 0, Map.of(), 0));
+        }
+        results.replaceAll(result -> !result.check().equals(check) || result.verdict() != Verdict.VALID || result.proved() ? result
+                : new CheckResult(check, result.promise(), Verdict.UNKNOWN, "a proof is required, and the check only found no anomaly: "
+                        + result.reason(), List.of(), 0, result.facts(), result.millis()));
     }
 
     private static List<String> harnessFailures(History history, List<CheckResult> results) {

@@ -20,6 +20,7 @@ import java.util.Map;
 final class SegmentedCheck {
     private static final int EXCUSED_MAX = 1_000;
     private static final int LOGGED_MAX = 20;
+    private static final int LOST_WRITES_MAX = 100;
 
     private final List<Anomaly> anomalies = new ArrayList<>();
     private final Map<Fingerprint, Violations> violations = new LinkedHashMap<>();
@@ -30,6 +31,9 @@ final class SegmentedCheck {
     private int shownSegment;
     /** The first reason for an UNKNOWN, which a violation must not hide from a gate that waives it; or empty. */
     private String doubt = "";
+    private final List<String> lostWrites = new ArrayList<>();
+    private long lostWriteCount;
+    private boolean allProved = true;
     private int alike;
     private int segments;
     private long anomalyCount;
@@ -52,6 +56,10 @@ final class SegmentedCheck {
         }
         anomalyCount += result.anomalyCount();
         millis += result.millis();
+        allProved &= result.proved();
+        lostWriteCount += result.lostWriteCount();
+        result.lostWrites().stream().limit(LOST_WRITES_MAX - lostWrites.size())
+                .forEach(write -> lostWrites.add("segment " + segment + ": " + write));
         if (anomalies.isEmpty()) {
             anomalies.addAll(result.anomalies());
             result.violations().forEach(group -> violations.put(group.fingerprint(), group));
@@ -98,6 +106,13 @@ final class SegmentedCheck {
         }
         if (shown.verdict() == Verdict.INVALID && !doubt.isEmpty()) {
             facts.put(Ruling.ALSO_UNKNOWN, doubt);
+        }
+        if (lostWriteCount > 0) {
+            facts.put(Ruling.LOST_WRITE_COUNT, lostWriteCount);
+            facts.put(Ruling.LOST_WRITES, List.copyOf(lostWrites));
+        }
+        if (shown.verdict() == Verdict.VALID) {
+            facts.put(Ruling.PASSED, allProved ? Ruling.PROVED : Ruling.NO_ANOMALY_FOUND);
         }
         String reason = shown.verdict() == Verdict.VALID
                 ? "held in " + Quantity.of(segments, "segment") + "; in the last: " + shown.reason()

@@ -1,6 +1,7 @@
 package io.minos.checker.verdict;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -21,6 +22,11 @@ public record CheckResult(String check, String promise, Verdict verdict, String 
     /** The fact of an UNKNOWN result whose check crashed. */
     public static final String CRASHED = "crashed";
 
+    /** The fact of a VALID result that says how it passed: {@value #PROVED} or {@value #NO_ANOMALY_FOUND}. */
+    private static final String PASSED = "passed";
+    private static final String PROVED = "proved";
+    private static final String NO_ANOMALY_FOUND = "no anomaly found";
+
     public CheckResult {
         reason = Brief.of(reason);
         anomalies = Parts.list(anomalies);
@@ -35,6 +41,38 @@ public record CheckResult(String check, String promise, Verdict verdict, String 
     /** Returns whether the check ended with an exception, which is a failure of Minos. */
     public boolean crashed() {
         return facts.containsKey(CRASHED);
+    }
+
+    /** Returns whether the check passed by a proof for this history. Otherwise it has at best found no anomaly. */
+    public boolean proved() {
+        return verdict == Verdict.VALID && PROVED.equals(facts.get(PASSED));
+    }
+
+    /** Returns how the check passed, {@value #PROVED} or {@value #NO_ANOMALY_FOUND}; empty if it is not VALID. */
+    public String passed() {
+        return verdict != Verdict.VALID ? "" : proved() ? PROVED : NO_ANOMALY_FOUND;
+    }
+
+    /** Returns the reason, which for a pass begins with how the check passed. */
+    public String passedAndReason() {
+        return passed() + (passed().isEmpty() || reason.isEmpty() ? "" : ": ") + reason;
+    }
+
+    /** Returns the same result, whose facts say how it passed if and only if it is VALID. */
+    public CheckResult withPassed() {
+        Map<String, Object> stated = new LinkedHashMap<>(facts);
+        stated.compute(PASSED, (name, earlier) -> verdict == Verdict.VALID ? passed() : null);
+        return new CheckResult(check, promise, verdict, reason, anomalies, anomalyCount, violations, stated, millis);
+    }
+
+    /** Returns the first of the writes that faults must have undone if the guarantee is to hold, each in words. */
+    public List<String> lostWrites() {
+        return facts.get("lostWrites") instanceof List<?> all ? all.stream().map(String::valueOf).toList() : List.of();
+    }
+
+    /** Returns the number of all those writes. */
+    public long lostWriteCount() {
+        return facts.get("lostWriteCount") instanceof Number count ? count.longValue() : 0;
     }
 
     /** The same, with other accounts of the same anomalies. */

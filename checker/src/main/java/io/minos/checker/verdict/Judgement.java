@@ -78,6 +78,11 @@ public record Judgement(int formatVersion, Verdict verdict, String reason, Map<S
         return failed() ? HARNESS_FAILED : verdict.exitCode();
     }
 
+    /** Returns the checks that need lost writes to explain the history, which a store that is not durable may have. */
+    public List<CheckResult> checksWithLostWrites() {
+        return checks.stream().filter(check -> check.lostWriteCount() > 0).toList();
+    }
+
     /** Returns the faults with evidence of an effect, each with its {@code kind()} and its {@code when()}. */
     public List<FaultRecord> effectiveFaults() {
         return faults.stream().filter(FaultRecord::effective).toList();

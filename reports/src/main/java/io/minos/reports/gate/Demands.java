@@ -61,6 +61,7 @@ final class Demands {
         undecided();
         harnessFailures();
         weakerPromises();
+        lostWrites();
         findings.addAll(Campaigns.findings(evidence.campaigns(), runs.candidate()));
         policy.scenarios().forEach(this::scenario);
         findings.addAll(policy.hunt().findings(runs));
@@ -70,6 +71,7 @@ final class Demands {
             }
         });
         policy.checks().forEach(this::check);
+        policy.proved().forEach(this::proof);
         findings.addAll(CoverageDemand.findings(policy.coverage(),
                 counted.stream().map(run -> run.run().judgement().coverage()).toList()));
         policy.least().forEach(this::amount);
@@ -144,6 +146,16 @@ final class Demands {
         }
     }
 
+    /** Whoever reads a SHIP must see that the store lost data. */
+    private void lostWrites() {
+        List<Place> places = counted.stream().flatMap(run -> run.run().judgement().checksWithLostWrites().stream().limit(1)
+                .map(check -> run.place(check.check() + ": " + Units.count(check.lostWriteCount(), "lost write")))).toList();
+        if (!places.isEmpty() && policy.allowsLostWrites()) {
+            findings.add(new Finding("lostWrites", "", Verdict.VALID, "The store lost writes in "
+                    + Units.count(places.size(), "counted run") + ", which its guarantees and the policy allow.", places));
+        }
+    }
+
     /** A run that cannot be read is the candidate's, unless its history says that it is of another build. */
     private void undecided() {
         List<Place> undecided = Stream.concat(
@@ -204,6 +216,19 @@ final class Demands {
         findings.add(new Finding("checks", check, tooFew ? Verdict.UNKNOWN : Verdict.VALID,
                 Units.count(judged.size(), "counted run") + demands(least) + caveats
                         + (tooFew ? whySkipped(check) : "")));
+    }
+
+    /** A check that found a violation, even a waived one, has proved nothing. */
+    private void proof(String check) {
+        List<WeighedRun> judged = counted.stream()
+                .filter(run -> run.checks().stream().anyMatch(check::equalsIgnoreCase)).toList();
+        List<Place> unproved = judged.stream().filter(run -> !run.proved(check)).map(run -> run.place("")).toList();
+        String says = judged.isEmpty() ? "No counted run performed the check, and the policy demands its proof."
+                : "The check passed by a proof in " + Units.count(judged.size() - unproved.size()) + " of "
+                        + Units.count(judged.size(), "counted run") + " that performed it; the policy demands all."
+                        + (unproved.isEmpty() ? "" : " A result of an older Minos states no proof until you recheck its run.");
+        findings.add(new Finding("proved", check, judged.isEmpty() || !unproved.isEmpty() ? Verdict.UNKNOWN : Verdict.VALID,
+                says, unproved));
     }
 
     private String whySkipped(String check) {

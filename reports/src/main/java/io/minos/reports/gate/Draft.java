@@ -85,7 +85,7 @@ public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate>
 
     private static List<CandidateRuns> candidates(Evidence evidence, List<CandidatePattern> picks,
             ScenarioNames names) {
-        List<WeighedRun> runs = evidence.runs().runs().stream().map(run -> WeighedRun.of(run, Waivers.NONE)).toList();
+        List<WeighedRun> runs = evidence.runs().runs().stream().map(run -> WeighedRun.of(run, Waivers.NONE, false)).toList();
         return new Selection(evidence.runs().runs(), List.of(), picks).builds().stream()
                 .filter(build -> picks.isEmpty() || picks.stream().anyMatch(pick -> pick.matches(build)))
                 .map(build -> new CandidateRuns(build, runs, RunLimits.NONE, names, Instant.EPOCH))

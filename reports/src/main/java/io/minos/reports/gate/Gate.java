@@ -30,7 +30,7 @@ public final class Gate {
         LocalDate today = LocalDate.ofInstant(now, clock.getZone());
         ScenarioNames names = new ScenarioNames(evidence.builtIn());
         List<WeighedRun> runs = evidence.runs().runs().stream()
-                .map(run -> WeighedRun.of(run, new Waivers(policy.waivers(), today))).toList();
+                .map(run -> WeighedRun.of(run, new Waivers(policy.waivers(), today), policy.allowsLostWrites())).toList();
         Selection selection = new Selection(evidence.runs().runs(), policy.targets().keySet(), picks);
         List<CandidateRuns> candidates = selection.candidates().keySet().stream()
                 .map(candidate -> new CandidateRuns(candidate, runs, policy.runLimits(), names, now)).toList();

@@ -27,10 +27,12 @@ import org.jspecify.annotations.Nullable;
  * @param runLimits how recent and how long a run must be to count
  * @param coverage which parts of etcd's API the store must have answered
  * @param hunt how many drawn runs there must be
+ * @param proved the checks that must have passed by a proof in every counted run that performed them
+ * @param allowsLostWrites whether a run counts although it lost writes, as its guarantees allow
  */
 public record Policy(String name, Map<String, Integer> scenarios, Map<String, Integer> targets, Map<String, Integer> checks, Map<Amount, Long> least, int unknown,
         Map<Measure, Duration> limits, @Nullable Performance performance, @Nullable Bugs bugs, List<Waiver> waivers,
-        RunLimits runLimits, List<CoverageDemand> coverage, HuntDemand hunt) {
+        RunLimits runLimits, List<CoverageDemand> coverage, HuntDemand hunt, List<String> proved, boolean allowsLostWrites) {
     public Policy {
         scenarios = ordered(scenarios);
         targets = ordered(targets);
@@ -39,6 +41,16 @@ public record Policy(String name, Map<String, Integer> scenarios, Map<String, In
         limits = ordered(limits);
         waivers = List.copyOf(waivers);
         coverage = List.copyOf(coverage);
+        proved = List.copyOf(proved);
+    }
+
+    /** Demands no proofs, and allows no lost writes. */
+    public Policy(String name, Map<String, Integer> scenarios, Map<String, Integer> targets,
+            Map<String, Integer> checks, Map<Amount, Long> least, int unknown, Map<Measure, Duration> limits,
+            @Nullable Performance performance, @Nullable Bugs bugs, List<Waiver> waivers, RunLimits runLimits,
+            List<CoverageDemand> coverage, HuntDemand hunt) {
+        this(name, scenarios, targets, checks, least, unknown, limits, performance, bugs, waivers, runLimits, coverage,
+                hunt, List.of(), false);
     }
 
     /** Demands no hunt. */

@@ -10,6 +10,7 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.gate.Finding.Place;
+import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Provenance;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.Violation;
@@ -20,21 +21,31 @@ import java.util.Optional;
  * A run with the verdict that it has without what is waived: behind a known violation there may be an UNKNOWN.
  *
  * @param violations all of the run, waived or not
+ * @param doubt why the run is no evidence even if it has no violation but waived ones
  */
-record WeighedRun(RecordedRun run, Verdict verdict, List<Violation> violations, List<Fingerprint> unwaived) {
-    static WeighedRun of(RecordedRun run, Waivers waivers) {
+record WeighedRun(RecordedRun run, Verdict verdict, List<Violation> violations, List<Fingerprint> unwaived, Optional<String> doubt) {
+    static WeighedRun of(RecordedRun run, Waivers waivers, boolean allowsLostWrites) {
         List<Violation> violations = Violation.of(run.judgement());
         List<Fingerprint> unwaived = violations.stream().filter(each -> waivers.uncovered(run.judgement(), each).isPresent())
                 .map(Violation::fingerprint).toList();
-        Verdict otherwise = doubt(run).isPresent() ? Verdict.UNKNOWN : Verdict.VALID;
-        return new WeighedRun(run, unwaived.isEmpty() ? otherwise : Verdict.INVALID, violations, unwaived);
+        Optional<String> doubt = doubt(run).or(() -> allowsLostWrites ? Optional.empty() : loss(run));
+        Verdict otherwise = doubt.isPresent() ? Verdict.UNKNOWN : Verdict.VALID;
+        return new WeighedRun(run, unwaived.isEmpty() ? otherwise : Verdict.INVALID, violations, unwaived, doubt);
     }
 
-    /** Returns why the run is no evidence even if it has no violation but waived ones. */
+    private static Optional<String> loss(RecordedRun run) {
+        return run.judgement().checksWithLostWrites().stream().findFirst().map(check -> check.check() + " needs "
+                + Units.count(check.lostWriteCount(), "lost write") + " to explain it. The store's guarantees allow that; "
+                + "to count such runs, write lostWrites: allow in the policy");
+    }
+
     private static Optional<String> doubt(RecordedRun run) {
         Judgement judgement = run.judgement();
         if (judgement.checks().isEmpty()) {
             return Optional.of("no check gave a verdict on it");
+        }
+        if (judgement.run().containsKey(Judge.RECORDED_WITH)) {
+            return Optional.of("it was checked against other guarantees than its scenario states");
         }
         Optional<CheckResult> unknown = judgement.checks().stream().filter(WeighedRun::isUnknown).findFirst();
         if (unknown.isPresent()) {
@@ -84,6 +95,10 @@ record WeighedRun(RecordedRun run, Verdict verdict, List<Violation> violations, 
                 .map(CheckResult::check).toList();
     }
 
+    boolean proved(String check) {
+        return run.judgement().checks().stream().anyMatch(result -> result.check().equalsIgnoreCase(check) && result.proved());
+    }
+
     /** Returns the checks that applied to the run, and that its scenario turned off. */
     List<String> unlistedChecks() {
         return run.judgement().skipped().stream().filter(skipped -> skipped.reason().equals(CheckSelection.NOT_LISTED))
@@ -113,7 +128,7 @@ record WeighedRun(RecordedRun run, Verdict verdict, List<Violation> violations, 
 
     /** With the reason why it is undecided. */
     Place undecided() {
-        return place(doubt(run).orElse(""));
+        return place(doubt.orElse(""));
     }
 
     Place place(String says) {

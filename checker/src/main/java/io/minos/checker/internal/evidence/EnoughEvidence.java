@@ -62,6 +62,7 @@ public final class EnoughEvidence implements Check {
         boolean readInTheEnd = FinalReads.areDue(history);
         if (readInTheEnd) finalReads(history, ruling);
         ruling.fact("answered", ok);
+        ruling.proved();
         return ruling.result(Quantity.of(ok, "answered operation") + duringFaults + (readInTheEnd ? ", and final reads of all changes from every node" : ""));
     }
 

@@ -76,6 +76,9 @@ public final class AvailabilityCheck implements Check {
     private static void judge(Measure measure, long limitMillis, List<Case> cases, Ruling ruling) {
         for (Case each : cases) if (each.absence().exceeds(limitMillis)) breach(measure, limitMillis, each, ruling);
         List<Case> judged = cases.stream().filter(each -> each.absence().ended() || each.absence().exceeds(limitMillis)).toList();
+        // An outage whose end was not seen may have gone on beyond the limit.
+        if (judged.size() == cases.size()) ruling.proved();
+        else ruling.noAnomalyFound();
         judged.stream().mapToLong(each -> each.absence().millis()).max().ifPresentOrElse(
                 most -> ruling.fact(measure.text() + "MillisMax", most),
                 () -> ruling.doubt("nothing to measure for the limit " + measure.text() + ": " + Words.of(measure).unseen()));

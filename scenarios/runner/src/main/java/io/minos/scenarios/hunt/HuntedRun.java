@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason why the run is not VALID
  * @param violations the most telling first
  * @param weakerGuarantees how the store's guarantees fall short of the strongest ones; empty if they do not
- * @param excused whether it has violations that these guarantees allow
+ * @param excused whether it has violations or lost writes that these guarantees allow
  */
 record HuntedRun(long seed, Ending ending, String cause, String reason, List<SeenViolation> violations,
         RunFeatures features, String weakerGuarantees, boolean excused) {
@@ -48,7 +48,8 @@ record HuntedRun(long seed, Ending ending, String cause, String reason, List<See
                 undecided.filter(check -> !judgement.failed()).map(CheckResult::reason).orElse(judgement.reason()),
                 violations.stream().sorted((one, other) -> Integer.compareUnsigned(order.indexOf(one.fingerprint()),
                         order.indexOf(other.fingerprint()))).toList(), features,
-                String.valueOf(judgement.run().getOrDefault(Judge.WEAKER_PROMISES, "")), judgement.run().containsKey(Judge.EXCUSED_VIOLATIONS));
+                String.valueOf(judgement.run().getOrDefault(Judge.WEAKER_PROMISES, "")),
+                judgement.run().containsKey(Judge.EXCUSED_VIOLATIONS) || !judgement.checksWithLostWrites().isEmpty());
     }
 
     private static Stream<SeenViolation> seen(Violation violation, Judgement judgement) {

@@ -38,6 +38,8 @@ public final class PolicyFile {
     private static final String SCENARIOS = "scenarios";
     private static final String TARGETS = "targets";
     private static final String CHECKS = "checks";
+    private static final String PROVED = "proved";
+    private static final String LOST_WRITES = "lostWrites";
     private static final String LIMITS = "limits";
     private static final String PERFORMANCE = "performance";
     private static final String BASELINE = "baseline";
@@ -47,8 +49,8 @@ public final class PolicyFile {
     private static final String WAIVERS = "waivers";
 
     private static final List<String> TOP = Stream.of(
-            List.of(SCENARIOS, TARGETS, MAX_AGE, MIN_DURATION, CHECKS, CoverageDemand.RULE, HuntDemand.RULE),
-            Amount.texts(), List.of("unknown", LIMITS, PERFORMANCE, BUGS, WAIVERS)).flatMap(List::stream).toList();
+            List.of(SCENARIOS, TARGETS, MAX_AGE, MIN_DURATION, CHECKS, PROVED, CoverageDemand.RULE, HuntDemand.RULE),
+            Amount.texts(), List.of("unknown", LOST_WRITES, LIMITS, PERFORMANCE, BUGS, WAIVERS)).flatMap(List::stream).toList();
     private static final List<String> HUNT = List.of("runs", "load", "unknown");
     private static final List<String> WAIVER = List.of("fingerprint", "reason", "owner", "until", "matching");
 
@@ -76,14 +78,31 @@ public final class PolicyFile {
             top.optional(amount.text(), COUNT, PolicyFile::count).ifPresent(count -> least.put(amount, count));
         }
         Map<String, Integer> scenarios = pinned(top, SCENARIOS);
-        return new Policy(file, scenarios, pinned(top, TARGETS), checks(top), least,
+        return new Policy(file, scenarios, pinned(top, TARGETS), checks(top, CHECKS), least,
                 top.optional("unknown", "a whole number such as 2", Integer::parseUnsignedInt).orElse(0),
                 limits(top.section(LIMITS, Measure.texts())),
                 top.has(PERFORMANCE) ? performance(top.mapping(PERFORMANCE, Stream.concat(Stream.of(BASELINE), Speed.texts().stream()).toList())) : null,
                 top.has(BUGS) ? bugs(top.mapping(BUGS, List.of(ONE_RUN_IN, CONFIDENCE))) : null,
                 top.list(WAIVERS, element -> waiver(Fields.of(element.file(), element.path(), element.node(), WAIVER))),
                 runLimits(top, scenarios.keySet()), CoverageDemands.read(top),
-                top.has(HuntDemand.RULE) ? hunt(top.mapping(HuntDemand.RULE, HUNT)) : HuntDemand.NONE);
+                top.has(HuntDemand.RULE) ? hunt(top.mapping(HuntDemand.RULE, HUNT)) : HuntDemand.NONE,
+                proved(top), allowsLostWrites(top));
+    }
+
+    private static List<String> proved(Fields top) {
+        if (top.has(PROVED) && !top.isList(PROVED)) {
+            throw top.complaint(PROVED, "must be a list of checks, as in [linearizable-register]");
+        }
+        return List.copyOf(checks(top, PROVED).keySet());
+    }
+
+    private static boolean allowsLostWrites(Fields top) {
+        requireValue(top, LOST_WRITES);
+        return top.optional(LOST_WRITES, "allow or unknown", text -> switch (text) {
+            case "allow" -> true;
+            case "unknown" -> false;
+            default -> throw new IllegalArgumentException(text);
+        }).orElse(false);
     }
 
     private static HuntDemand hunt(Fields fields) {
@@ -164,11 +183,11 @@ public final class PolicyFile {
         return Stream.concat(CheckRegistry.names().stream(), ModelSpec.names().stream()).distinct().sorted().toList();
     }
 
-    private static Map<String, Integer> checks(Fields top) {
-        Map<String, Integer> checks = runs(top, CHECKS);
+    private static Map<String, Integer> checks(Fields top, String field) {
+        Map<String, Integer> checks = runs(top, field);
         checks.keySet().forEach(check -> {
             if (checkNames().stream().noneMatch(check::equalsIgnoreCase)) {
-                throw top.unknown(CHECKS, check, checkNames());
+                throw top.unknown(field, check, checkNames());
             }
         });
         return checks;

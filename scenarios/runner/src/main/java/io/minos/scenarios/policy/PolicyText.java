@@ -42,13 +42,14 @@ public final class PolicyText {
         yaml.mapping(PolicyFile.MIN_DURATION, lengths);
         yaml.comment("Checks that must have come to a verdict.");
         yaml.field("checks", List.copyOf(policy.checks().keySet()));
+        yaml.comment("To demand that a check passes by a proof in every run: proved: [linearizable-register]");
         if (!policy.coverage().isEmpty()) {
             yaml.comment("What the store must have answered. Also: {answered: Txn.*, times: 10, under: [kill]}");
             yaml.field(CoverageDemand.RULE, policy.coverage().stream().map(CoverageDemand::subject).toList());
         }
         yaml.comment("At least so much in all counted runs together: half of what these runs have.");
         policy.least().forEach((amount, count) -> yaml.field(amount.text(), count));
-        yaml.comment("Runs that may be UNKNOWN.");
+        yaml.comment("Runs that may be UNKNOWN. A run that lost writes is one of them, unless you write lostWrites: allow");
         yaml.field("unknown", policy.unknown());
         Map<String, String> limits = new LinkedHashMap<>();
         policy.limits().forEach((measure, limit) -> limits.put(measure.text(), YamlText.duration(limit)));

@@ -107,7 +107,8 @@ public final class SegmentJudge {
         Segment segment = whole.add(history, judgement);
         console.accept(String.format(Locale.ROOT, "segment %d of %d is %s (%s so far): %s%s", number, whole.planned(),
                 segment.verdict(), whole.soFar(), segment.reason(),
-                judgement.run().containsKey(Judge.EXCUSED_VIOLATIONS) ? " It has violations that the store's guarantees allow." : ""));
+                judgement.run().containsKey(Judge.EXCUSED_VIOLATIONS) ? " It has violations that the store's guarantees allow."
+                        : judgement.checksWithLostWrites().isEmpty() ? "" : " It lost writes, which the store's guarantees allow."));
         try {
             write(directory, judgement, logs);
         } catch (IOException | UncheckedIOException e) {

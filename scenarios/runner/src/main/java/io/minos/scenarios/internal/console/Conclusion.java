@@ -38,7 +38,7 @@ public final class Conclusion {
         Repetitions said = new Repetitions(headline);
         out.println();
         for (CheckResult check : judgement.checks()) {
-            out.printf(Locale.ROOT, "  %-8s %-22s %s%n", check.verdict(), check.check(), PlainText.line(check.verdict() == Verdict.VALID ? check.reason() : said.once(check.reason(), check.check())));
+            out.printf(Locale.ROOT, "  %-8s %-22s %s%n", check.verdict(), check.check(), PlainText.line(check.verdict() == Verdict.VALID ? check.passedAndReason() : said.once(check.reason(), check.check())));
             check.anomalies().stream().limit(1).forEach(anomaly -> print(out, anomaly, check, said));
         }
         judgement.skipped().forEach(check -> out.printf(Locale.ROOT, "  %-8s %-22s %s%n", "skipped", check.check(), PlainText.line(check.reason())));
