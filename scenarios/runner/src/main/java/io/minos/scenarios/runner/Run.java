@@ -187,13 +187,22 @@ public final class Run {
      * @param directory where it is, with the nodes' logs, if there are any
      */
     public static Judgement judge(Path directory, Path file, Map<String, Supplier<Stream<String>>> logs, Judge judge) {
-        if (HistoryReader.run(file).filter(MaelstromHistory::isDescribedBy).isPresent()) {
-            return MaelstromJudge.judge(HistoryReader.read(file).events(), judge);
-        }
-        HistoryReader.run(file).filter(run -> run.has(Recording.RECORDED_AS)).ifPresent(run -> {
+        return judge(directory, history(directory, file), logs, judge);
+    }
+
+    /** Reads the history of a run. It refuses the copy that reports keep of another tool's history. */
+    public static History history(Path directory, Path file) {
+        HistoryReader.run(file).filter(run -> run.has(Recording.RECORDED_AS) && !MaelstromHistory.isDescribedBy(run)).ifPresent(run -> {
             throw new HarnessFailure(directory + " has a history that another tool recorded: check it again with " + run.path("command").asText());
         });
-        History history = HistoryReader.read(file);
+        return HistoryReader.read(file);
+    }
+
+    /** Judges a history that has been read, and writes nothing. */
+    public static Judgement judge(Path directory, History history, Map<String, Supplier<Stream<String>>> logs, Judge judge) {
+        if (MaelstromHistory.isDescribedBy(history.run())) {
+            return MaelstromJudge.judge(history.events(), judge);
+        }
         boolean expectsLogs = !logs.isEmpty() || Files.isDirectory(directory.resolve(RunLogs.NODES));
         return judge.judgeRun(history, expectsLogs ? CheckContext.expectingLogs(history, logs) : CheckContext.withLogs(logs));
     }

@@ -15,6 +15,7 @@ import io.minos.checker.judge.Judge;
 import io.minos.checker.judge.ModelSpec;
 import io.minos.checker.linear.Engine;
 import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Verdict;
 import io.minos.reports.ForeignHistory;
 import io.minos.reports.Reports;
 import io.minos.reports.RunFacts;
@@ -24,31 +25,25 @@ import io.minos.scenarios.internal.console.Conclusion;
 import io.minos.scenarios.internal.console.FailureLog;
 import io.minos.scenarios.internal.console.PlainText;
 import io.minos.scenarios.internal.run.Destination;
-import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.maelstrom.run.MaelstromHistory;
 import io.minos.scenarios.maelstrom.run.MaelstromJudge;
 import io.minos.scenarios.runner.ProgressPrinter;
-import io.minos.scenarios.runner.Run;
 import io.minos.scenarios.runner.Workers;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -59,12 +54,13 @@ import picocli.CommandLine.Parameters;
         description = {
             "Checks recorded histories against a consistency model.",
             "It reads Jepsen histories (EDN, JSON or log files) and Minos's own format, plain or gzipped. Minos's "
-                    + "format does not need --model."
+                    + "format does not need --model. The command line of elle-cli works too."
         },
         footer = {
             "  minos check history.edn --model cas-register",
             "  minos check history.jsonl     # Minos's format: the same checks as in a run",
             "  minos check store/latest      # a Minos, Maelstrom or etcd robustness run",
+            "  minos check runs/mine --consistency-model causal    # a run at another level",
             "  minos check store/*/history.edn.gz --model list-append",
             "  minos check history.edn --model register --out report    # write HTML reports",
             "  minos check jepsen.log --model cas-register --cross-check knossos \\",
@@ -84,7 +80,7 @@ public final class CheckCommand extends Subcommand {
     @Option(names = "--models", description = "List the models and their operations.")
     private boolean list;
 
-    @Option(names = "--format", paramLabel = "F",
+    @Option(names = {"--format", "-f"}, paramLabel = "F",
             description = "Input format: edn, json, jepsen-log or minos (default: detected from the file).")
     private @Nullable String format;
 
@@ -104,7 +100,13 @@ public final class CheckCommand extends Subcommand {
     private SubjectOptions subject;
 
     @Mixin
+    private GuaranteeOptions guarantees;
+
+    @Mixin
     private JudgeOptions options;
+
+    @Mixin
+    private ElleOptions elle;
 
     @Override
     public Integer call() throws Exception {
@@ -115,10 +117,15 @@ public final class CheckCommand extends Subcommand {
         if (to != null) {
             return rewritten(to);
         }
+        json |= elle.verbose();
+        if (out != null && elle.directory().isPresent()) {
+            throw new ScenarioException("give --out or --directory, not both");
+        }
         boolean whole = areWhole();
         Map<Path, ModelSpec> specs = new LinkedHashMap<>();
         if (!whole) {
-            files.forEach(file -> specs.put(file, subject.spec(declared(file), options)));
+            files.forEach(file -> specs.put(file, subject.spec(declared(file), guarantees, options)));
+            specs.values().stream().filter(ModelSpec::hasConsistencyModels).forEach(each -> elle.requireForbiddenBy(each.consistency()));
         }
         Set<String> models = specs.values().stream().map(ModelSpec::model).collect(Collectors.toSet());
         String name = models.size() == 1 ? models.iterator().next() : "";
@@ -136,7 +143,7 @@ public final class CheckCommand extends Subcommand {
             }
         }
         CheckText text = new CheckText(checked, name, options.engineName());
-        terminal().print(json ? text.json() : text.total());
+        terminal().print(json ? text.json(elle.verbose()) : text.total());
         terminal().flush();
         return text.exitCode();
     }
@@ -145,8 +152,9 @@ public final class CheckCommand extends Subcommand {
     private boolean areWhole() {
         try {
             Format given = given();
-            return subject.isEmpty() && !options.namesEngine() && !files.isEmpty()
-                    && files.stream().allMatch(file -> (given == null ? HistoryFile.format(file) : given) == Format.MINOS);
+            return subject.isEmpty() && !options.namesEngine() && !elle.namesAnomalies() && !files.isEmpty()
+                    && files.stream().allMatch(file -> (given == null ? HistoryFile.format(file) : given) == Format.MINOS)
+                    && (guarantees.isEmpty() || files.stream().allMatch(file -> maelstromRun(HistoryFile.in(file)).isEmpty()));
         } catch (HarnessFailure e) {
             throw new ScenarioException(e.getMessage());
         }
@@ -204,7 +212,7 @@ public final class CheckCommand extends Subcommand {
     }
 
     private Function<Path, CheckedFile> byAll() {
-        Judge judge = options.judge(new ForkJoinPool(options.jobs()));
+        Judge judge = options.judge(new ForkJoinPool(options.jobs())).requiringProofs(options.proofs(Optional.empty()));
         return file -> whole(file, judge);
     }
 
@@ -212,20 +220,18 @@ public final class CheckCommand extends Subcommand {
     private CheckedFile whole(Path path, Judge judge) {
         PrintWriter terminal = terminal();
         try {
-            Path file = HistoryFile.in(path);
-            Path directory = file.toAbsolutePath().getParent();
-            Map<String, Supplier<Stream<String>>> logs = RunLogs.in(directory);
-            Judgement judgement = Run.judge(directory, file, logs, judge);
+            RunHistory run = new RunHistory(path, guarantees);
+            Path file = run.file();
+            Judgement judgement = run.judge(judge);
             if (!json) {
                 if (files.size() > 1) {
                     terminal.println(file);
                 }
                 Conclusion.print(terminal, judgement);
             }
-            if (out != null) {
+            if (isReported(judgement)) {
                 Path report = destination(path);
-                Files.copy(file, report.resolve(Reports.HISTORY));
-                Run.report(report, judgement, logs);
+                run.report(report, judgement);
                 reported(report);
             }
             return CheckedFile.whole(file, judgement);
@@ -236,9 +242,13 @@ public final class CheckCommand extends Subcommand {
         }
     }
 
+    private boolean isReported(Judgement judgement) {
+        return out != null || elle.directory().isPresent() && judgement.verdict() != Verdict.VALID;
+    }
+
     private Path destination(Path file) {
-        Path directory = Objects.requireNonNull(out);
-        return files.size() == 1 ? Destination.empty(directory) : Destination.fresh(directory, String.valueOf(file.getFileName()));
+        Path directory = out != null ? out : elle.directory().orElseThrow();
+        return out != null && files.size() == 1 ? Destination.empty(directory) : Destination.fresh(directory, String.valueOf(file.getFileName()));
     }
 
     private Function<Path, CheckedFile> byModel(Map<Path, ModelSpec> specs, Workers workers) {
@@ -253,8 +263,9 @@ public final class CheckCommand extends Subcommand {
         try {
             Recording recording = model.prepare(read(file));
             History history = recording.history(Map.of("file", file.toString(), "command", again()));
-            Judgement judgement = judge.judge(history, List.of(checker.apply(recording)));
-            if (out != null) {
+            Check check = checker.apply(recording);
+            Judgement judgement = judge.requiringProofs(options.proofs(Optional.of(check.name()))).judge(history, List.of(check));
+            if (isReported(judgement)) {
                 Path report = destination(file);
                 HistoryWriter.write(report.resolve(Reports.HISTORY), history.events());
                 Reports.write(report, judgement, new ForeignHistory(recording, model.orders(recording)));

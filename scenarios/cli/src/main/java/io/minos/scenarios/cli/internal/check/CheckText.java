@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.Caveats;
 import io.minos.reports.internal.ViolationHeadline;
 import io.minos.reports.text.AnomalyText;
 import io.minos.scenarios.internal.console.ExitCodes;
@@ -44,7 +45,10 @@ record CheckText(List<CheckedFile> files, String model, String engine) {
         if (result == null) {
             return lines;
         }
-        lines.add(String.format(Locale.ROOT, "%-8s %s  %s (%,d ms)", checked.verdict(), PlainText.line(checked.file()), PlainText.line(result.reason()), result.millis()));
+        lines.add(String.format(Locale.ROOT, "%-8s %s  %s (%,d ms)", checked.verdict(), PlainText.line(checked.file()), PlainText.line(result.passedAndReason()), result.millis()));
+        if (result.lostWriteCount() > 0) {
+            lines.add("         note: " + PlainText.line(Caveats.lostWrites(result)));
+        }
         result.anomalies().stream().limit(1).forEach(first -> lines.add("         " + PlainText.line(ViolationHeadline.of(result, first).sentence())));
         if (checked.disputed()) {
             lines.add("         one of the two engines is wrong: please report it, with the file");
@@ -83,8 +87,12 @@ record CheckText(List<CheckedFile> files, String model, String engine) {
         return files.size() + " files: " + verdicts + (wrong == 0 ? "" : ", " + wrong + " not readable") + System.lineSeparator();
     }
 
-    String json() {
+    /** @param likeElle whether to add elle-cli's field, which is true, false or "unknown" */
+    String json(boolean likeElle) {
         Map<String, Object> all = new LinkedHashMap<>();
+        if (likeElle) {
+            all.put("valid?", exitCode() == Verdict.VALID.exitCode() ? true : exitCode() == Verdict.INVALID.exitCode() ? false : "unknown");
+        }
         if (!model.isEmpty()) {
             all.put("model", model);
         }

@@ -2,6 +2,7 @@ package io.minos.scenarios.cli.internal.check;
 
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.judge.Judge;
+import io.minos.checker.judge.ModelSpec;
 import io.minos.checker.knossos.Knossos;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.linear.Engine;
@@ -11,19 +12,28 @@ import io.minos.checker.linear.Wgl;
 import io.minos.checker.linear.justintime.JustInTime;
 import io.minos.checker.linear.zones.UniqueValues;
 import io.minos.checker.model.Model;
+import io.minos.checker.registry.CheckRegistry;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.Sizes;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Stack;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** By which engines, and how much they may spend. */
 final class JudgeOptions {
     private static final List<String> ENGINES = List.of("auto", "wgl", "justintime", "zones", "knossos", "knossos-linear");
     private static final String AUTO = "auto";
+    private static final String OF_THE_MODEL = "*";
+    private static final int TIME_LIMIT_MILLIS = 60_000;
 
     @Option(names = "--engine", paramLabel = "E", defaultValue = AUTO,
             description = "Linearizability checker: auto, wgl, justintime, zones (requires unique written values), "
@@ -38,10 +48,15 @@ final class JudgeOptions {
             description = "Class path of Knossos, Clojure and their dependencies: JARs, source directories or DIR/*.")
     private String knossosClassPath;
 
-    @Option(names = "--time-limit", paramLabel = "TIME", defaultValue = "60s",
+    @Option(names = "--time-limit", paramLabel = "TIME",
             description = "Stop a check after this time and report UNKNOWN. The limit applies to each check of each "
-                    + "file (default: ${DEFAULT-VALUE}).")
-    private String timeLimit;
+                    + "file (default: 60s).")
+    private @Nullable String timeLimit;
+
+    @Option(names = {"--cycle-search-timeout", "-s"}, paramLabel = "MS",
+            description = "As in elle-cli. Minos limits the whole check and not each search, so this raises the "
+                    + "default of --time-limit if it is longer.")
+    private int searchMillis;
 
     @Option(names = "--memory", paramLabel = "SIZE",
             description = "Approximate limit for the search caches of all jobs together, such as 512MiB. A search "
@@ -52,6 +67,37 @@ final class JudgeOptions {
     @Option(names = {"--jobs", "--keys-in-parallel"}, paramLabel = "J",
             description = "Number of keys or checks to process in parallel (default: the number of cores).")
     private @Nullable Integer jobs;
+
+    @Option(names = "--require-proof", arity = "0..1", split = ",", paramLabel = "CHECK", fallbackValue = OF_THE_MODEL,
+            preprocessor = AttachedValue.class,
+            description = "Report UNKNOWN if the check only finds no anomaly, and does not prove its guarantee. "
+                    + "Without --model, name the checks, as in --require-proof=linearizable-register,list-append.")
+    private List<String> proofs = List.of();
+
+    /** Keeps the option from taking a file that follows it for its value. */
+    static final class AttachedValue implements IParameterPreprocessor {
+        @Override
+        public boolean preprocess(Stack<String> arguments, CommandSpec command, ArgSpec option, Map<String, Object> info) {
+            if (" ".equals(info.get("separator"))) {
+                arguments.push(OF_THE_MODEL);
+            }
+            return false;
+        }
+    }
+
+    /** Returns the checks that must pass by a proof. @param ofModel the name of the only check, if a model is checked */
+    List<String> proofs(Optional<String> ofModel) {
+        return proofs.stream().map(name -> {
+            if (name.equals(OF_THE_MODEL)) {
+                return ofModel.orElseThrow(() -> new ScenarioException(
+                        "a run has many checks; name those that need a proof, as in --require-proof=linearizable-register"));
+            }
+            if (!CheckRegistry.names().contains(name) && !ModelSpec.names().contains(name) && !ofModel.equals(Optional.of(name))) {
+                throw new ScenarioException("--require-proof: there is no check " + name + "; there are " + String.join(", ", CheckRegistry.names()));
+            }
+            return name;
+        }).toList();
+    }
 
     boolean namesEngine() {
         return !engine.equals(AUTO) || crossCheck != null;
@@ -110,7 +156,8 @@ final class JudgeOptions {
 
     /** @param executor where several checks run */
     Judge judge(Executor executor) {
-        return memory == null ? new Judge(executor, Overrides.duration(timeLimit)) : new Judge(executor, Overrides.duration(timeLimit), words(memory));
+        Duration time = timeLimit != null ? Overrides.duration(timeLimit) : Duration.ofMillis(Math.max(TIME_LIMIT_MILLIS, searchMillis));
+        return memory == null ? new Judge(executor, time) : new Judge(executor, time, words(memory));
     }
 
     /** Of one of the searches that go on at a time. */

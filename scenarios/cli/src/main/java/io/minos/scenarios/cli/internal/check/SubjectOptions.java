@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 
 /** What a history's operations were done to, and what it promises. */
 public final class SubjectOptions {
-    @Option(names = "--model", paramLabel = "M",
+    @Option(names = {"--model", "-m"}, paramLabel = "M",
             description = "Model to check the history against; see --models. Not needed for runs of Minos, Maelstrom "
                     + "or etcd's robustness tests.")
     private @Nullable String model;
@@ -27,16 +27,12 @@ public final class SubjectOptions {
                     + "the keys of transactions.")
     private @Nullable String initial;
 
-    @Option(names = {"--consistency-model", "--consistency-models"}, paramLabel = "C",
-            description = "For list-append and rw-register: comma-separated consistency models to check, such as "
-                    + "serializable or snapshot-isolation (default: strict-serializable).")
-    private @Nullable String consistency;
-
-    @Option(names = "--total", paramLabel = "N",
+    @Option(names = {"--total", "--total-amount", "-o"}, paramLabel = "N",
             description = "For bank: the expected sum of all balances (default: the sum that most reads observed).")
     private @Nullable Long total;
 
-    @Option(names = "--overdrafts", description = "For bank: allow negative balances.")
+    @Option(names = {"--overdrafts", "--allow-negative-balances", "-n"},
+            description = "For bank: allow negative balances.")
     private boolean overdrafts;
 
     @Option(names = "--keys", paramLabel = "K",
@@ -51,7 +47,7 @@ public final class SubjectOptions {
 
     /** Whether nothing was said at all. */
     boolean isEmpty() {
-        return model == null && initial == null && consistency == null && total == null && !overdrafts && keys == Recording.Keys.AUTO && refused == null;
+        return model == null && initial == null && total == null && !overdrafts && keys == Recording.Keys.AUTO && refused == null;
     }
 
     boolean namesModel() {
@@ -63,15 +59,18 @@ public final class SubjectOptions {
      *
      * @throws ScenarioException no model was, or none that there is, or with options of another
      */
-    ModelSpec spec(Optional<DeclaredModel> declared, JudgeOptions judge) {
+    ModelSpec spec(Optional<DeclaredModel> declared, GuaranteeOptions guarantees, JudgeOptions judge) {
         String name = model != null ? model : declared.map(DeclaredModel::model).orElseThrow(() -> new ScenarioException(
                 "--model is missing; there are " + String.join(", ", ModelSpec.names()) + "; only a run of Minos, Maelstrom or etcd's robustness tests needs none"));
         if (!ModelSpec.names().contains(ModelSpec.modelOf(name))) {
             throw new ScenarioException("there is no model " + name + "; there are " + String.join(", ", ModelSpec.names()));
         }
+        guarantees.refuseMoreThanLevels();
+        String consistency = guarantees.consistency();
         String models = consistency != null ? consistency : declared.map(DeclaredModel::consistency).orElse(null);
         ModelSpec spec = new ModelSpec(name, initial, consistencyModels("--consistency-model", models), new NamedCheck.Terms(total, overdrafts), keys, refused);
-        refuse("--consistency-model", consistency != null && !spec.hasConsistencyModels(), "list-append and rw-register", name);
+        boolean linearizable = spec.isSearched() && spec.consistency().equals(List.of(ConsistencyModel.STRICT_SERIALIZABLE));
+        refuse("--consistency-model", consistency != null && !spec.hasConsistencyModels() && !linearizable, "list-append and rw-register", name);
         refuse(total != null ? "--total" : "--overdrafts", (total != null || overdrafts) && !name.equals("bank"), "bank", name);
         if (initial != null && spec.initializer().isEmpty()) {
             throw new ScenarioException("--initial is not for " + name + ", which begins as it is");

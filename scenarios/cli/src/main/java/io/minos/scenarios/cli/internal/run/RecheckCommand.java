@@ -7,8 +7,11 @@ import io.minos.reports.LongRunReports;
 import io.minos.reports.Reports;
 import io.minos.scenarios.cli.internal.CheckTimeOption;
 import io.minos.scenarios.cli.internal.StoreCommand;
+import io.minos.scenarios.cli.internal.check.GuaranteeOptions;
+import io.minos.scenarios.cli.internal.check.RunHistory;
 import io.minos.scenarios.internal.console.Conclusion;
 import io.minos.scenarios.internal.console.PlainText;
+import io.minos.scenarios.internal.run.Destination;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.runner.Run;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -18,14 +21,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "recheck",
-        description = "Checks a run's history again and regenerates its reports.",
+        description = {
+            "Checks a run's history again and regenerates its reports.",
+            "With other guarantees than the run's, or with --out, the run's own result and reports stay as they are."
+        },
         footer = {
             "  minos recheck runs/20260101-120000-default-7",
+            "  minos recheck runs/mine --consistency-model snapshot-isolation --out at-si",
             "  minos recheck \"$(ls -td runs/*/ | head -1)\"    # the latest run"
         })
 public final class RecheckCommand extends StoreCommand {
@@ -35,6 +45,12 @@ public final class RecheckCommand extends StoreCommand {
     @Mixin
     private CheckTimeOption checkTime;
 
+    @Mixin
+    private GuaranteeOptions guarantees;
+
+    @Option(names = "--out", paramLabel = "DIR", description = "Write the reports to this new or empty directory.")
+    private @Nullable Path out;
+
     @Override
     protected int perform() throws Exception {
         boolean isLong = LongRunReports.isLongRun(directory);
@@ -42,6 +58,12 @@ public final class RecheckCommand extends StoreCommand {
             throw new ScenarioException("there is no run in " + directory + ": it has no " + Reports.HISTORY);
         }
         try {
+            if (out != null || !guarantees.isEmpty()) {
+                if (isLong) {
+                    throw new ScenarioException("--out and other guarantees do not apply to a long run; give the directory of one of its segments");
+                }
+                return checkBeside();
+            }
             Judgement judgement = isLong ? checkSegments() : Run.judge(directory, RunLogs.in(directory), checkTime.time());
             Conclusion.print(terminal(), judgement, directory);
             if (LongRunReports.isSegment(judgement)) {
@@ -51,6 +73,22 @@ public final class RecheckCommand extends StoreCommand {
         } catch (HarnessFailure e) {
             throw new ScenarioException(e.getMessage()); // the file is wrong, and Minos is not
         }
+    }
+
+    /** A gate reads the run's result, which must stay that of the guarantees that the run stated. */
+    private int checkBeside() throws IOException {
+        RunHistory run = new RunHistory(directory, guarantees);
+        Judge judge = new Judge(ForkJoinPool.commonPool(), checkTime.time()).growing();
+        Path reports = out == null ? null : Destination.empty(out);
+        Judgement judgement = run.judge(judge);
+        if (reports == null) {
+            Conclusion.print(terminal(), judgement);
+            terminal().println("The run's own result and reports are unchanged. To keep this result, add --out DIR.");
+        } else {
+            run.report(reports, judgement);
+            Conclusion.print(terminal(), judgement, reports);
+        }
+        return judgement.exitCode();
     }
 
     private Judgement checkSegments() throws IOException {

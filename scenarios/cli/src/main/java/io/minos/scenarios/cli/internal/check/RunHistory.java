@@ -1,0 +1,48 @@
+package io.minos.scenarios.cli.internal.check;
+
+import io.minos.checker.history.History;
+import io.minos.checker.history.HistoryWriter;
+import io.minos.checker.interop.HistoryFile;
+import io.minos.checker.judge.Judge;
+import io.minos.checker.verdict.Judgement;
+import io.minos.reports.Reports;
+import io.minos.scenarios.logs.RunLogs;
+import io.minos.scenarios.runner.Run;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** A history in Minos's own format, judged as a run is, without a change to the run's directory. */
+public final class RunHistory {
+    private final Path file;
+    private final Path directory;
+    private final History history;
+    private final boolean restated;
+
+    /** @param path a history, or the directory of a run */
+    public RunHistory(Path path, GuaranteeOptions guarantees) {
+        file = HistoryFile.in(path);
+        directory = file.toAbsolutePath().getParent();
+        history = Run.history(directory, file);
+        guarantees.restate(history);
+        restated = !guarantees.isEmpty();
+    }
+
+    Path file() {
+        return file;
+    }
+
+    public Judgement judge(Judge judge) throws IOException {
+        return Run.judge(directory, history, RunLogs.in(directory), judge);
+    }
+
+    /** Writes the reports, and a history that states the guarantees by which it was judged. */
+    public void report(Path out, Judgement judgement) throws IOException {
+        if (restated) {
+            HistoryWriter.write(out.resolve(Reports.HISTORY), history.events());
+        } else {
+            Files.copy(file, out.resolve(Reports.HISTORY));
+        }
+        Run.report(out, judgement, RunLogs.in(directory));
+    }
+}

@@ -1,0 +1,139 @@
+package io.minos.scenarios.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Checks a write skew, which snapshot isolation allows and serializability forbids. */
+class CheckAtLevelTest {
+    private static final String RUN = """
+            {"index":0,"time":0,"process":"runner","type":"info","f":"run","value":{"historyVersion":1,"promises":{"reads":"sequential","isolation":"snapshot-isolation","durable":true,"settleMillis":1000}}}
+            {"index":1,"time":1,"process":"0","type":"invoke","f":"txn","value":{"ops":[["r","x",null],["w","y","1"]]}}
+            {"index":2,"time":2,"process":"1","type":"invoke","f":"txn","value":{"ops":[["r","y",null],["w","x","2"]]}}
+            {"index":3,"time":3,"process":"0","type":"ok","f":"txn","value":{"ops":[["r","x",null],["w","y","1"]]}}
+            {"index":4,"time":4,"process":"1","type":"ok","f":"txn","value":{"ops":[["r","y",null],["w","x","2"]]}}
+            {"index":5,"time":5,"process":"2","type":"invoke","f":"txn","value":{"ops":[["r","x",null],["r","y",null]]}}
+            {"index":6,"time":6,"process":"2","type":"ok","f":"txn","value":{"ops":[["r","x","2"],["r","y","1"]]}}
+            """;
+    private static final String STALE_READ = """
+            {"index":0,"time":0,"process":"runner","type":"info","f":"run","value":{"historyVersion":1}}
+            {"index":1,"time":1,"process":"0","type":"invoke","f":"write","value":{"key":"x","value":"1"}}
+            {"index":2,"time":2,"process":"0","type":"ok","f":"write","value":{"key":"x","value":"1"}}
+            {"index":3,"time":3,"process":"1","type":"invoke","f":"read","value":{"key":"x"}}
+            {"index":4,"time":4,"process":"1","type":"ok","f":"read","value":{"key":"x","kv":null}}
+            {"index":5,"time":5,"process":"1","type":"invoke","f":"read","value":{"key":"x"}}
+            {"index":6,"time":6,"process":"1","type":"ok","f":"read","value":{"key":"x","kv":{"key":"x","value":"1"}}}
+            """;
+    private static final String EDN = """
+            {:process 0 :type :invoke :f :txn :value [[:r :x nil] [:append :y 1]]}
+            {:process 1 :type :invoke :f :txn :value [[:r :y nil] [:append :x 2]]}
+            {:process 0 :type :ok :f :txn :value [[:r :x []] [:append :y 1]]}
+            {:process 1 :type :ok :f :txn :value [[:r :y []] [:append :x 2]]}
+            {:process 2 :type :invoke :f :txn :value [[:r :x nil] [:r :y nil]]}
+            {:process 2 :type :ok :f :txn :value [[:r :x [2]] [:r :y [1]]]}
+            """;
+
+    private String printed = "";
+
+    @TempDir
+    Path directory;
+
+    @BeforeEach
+    void write_the_histories() throws IOException {
+        Files.writeString(Files.createDirectory(directory.resolve("run")).resolve("history.jsonl"), RUN);
+        Files.writeString(directory.resolve("stale.jsonl"), STALE_READ);
+        Files.writeString(directory.resolve("skew.edn"), EDN);
+    }
+
+    /** Runs a command line in which {@code @} stands for the test's directory. */
+    private int minos(String line) {
+        StringWriter text = new StringWriter();
+        PrintWriter out = new PrintWriter(text, true);
+        int code = Main.execute(line.replace("@", directory + "/").split(" "), out, out);
+        printed = text.toString();
+        return code;
+    }
+
+    private JsonNode json() throws IOException {
+        return new ObjectMapper().readTree(printed);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            check @run                                                | 0   | isolation
+            check @run --consistency-model serializable               | 1   | G2-item
+            check @run --consistency-model read-committed,causal      | 0   | transactions are causal
+            check @run --consistency-model prefix,cursor-stability    | 254 | a run is checked at one level
+            recheck @run --consistency-model strict-serializable      | 1   | not the run's own result
+            check @stale.jsonl                                        | 1   | linearizable-register
+            check @stale.jsonl --reads sequential --settle 1m         | 0   | reads are sequential
+            check @stale.jsonl --reads sequential --durable false     | 0   | acknowledged writes may be lost
+            check @stale.jsonl --reads fresh                          | 254 | allowed are linearizable, sequential
+            check @stale.jsonl --consistency-model serializable       | 254 | the history has none
+            check @stale.jsonl --model register --reads eventual      | 254 | without --model
+            check --require-proof @run                                | 254 | --require-proof=linearizable-register
+            check @run --require-proof=isolatoin                      | 254 | there is no check isolatoin
+            check @run --require-proof=evidence                       | 0   | proved:
+            check @run --require-proof=evidence,watch                 | 2   | a proof is required
+            """)
+    void a_run_is_checked_against_the_guarantees_of_the_command_line(String line, int code, String words) {
+        assertThat(minos(line)).as(printed).isEqualTo(code);
+        assertThat(printed).contains(words);
+    }
+
+    @Test
+    void a_recheck_at_another_level_leaves_the_result_of_the_run_alone() throws IOException {
+        assertThat(minos("recheck @run")).isZero();
+        String result = Files.readString(directory.resolve("run/result.json"));
+
+        assertThat(minos("recheck @run --consistency-model serializable")).isEqualTo(1);
+        assertThat(minos("recheck @run --consistency-model serializable --out @other")).isEqualTo(1);
+
+        assertThat(directory.resolve("run/result.json")).hasContent(result);
+        assertThat(directory.resolve("run/history.jsonl")).hasContent(RUN);
+        assertThat(directory.resolve("other/result.json")).content().contains("\"recordedWith\"", "snapshot-isolation");
+        assertThat(minos("recheck @other")).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            -m list-append -f edn -c snapshot-isolation -s 1000 -p svg -t 5000 -b 65536 | 0   | VALID
+            -m list-append -c serializable --plot-format png --cycle-search-timeout 1   | 1   | INVALID
+            -m list-append -c snapshot-isolation -a G0,G1,G-single-item,GSIb,internal   | 0   | VALID
+            -m list-append -c serializable --anomalies G2,write-skew,lost-update        | 1   | INVALID
+            -m list-append -c snapshot-isolation --anomalies G0,G2                      | 254 | add repeatable-read
+            -m list-append -c serializable --anomalies G1c-realtime                     | 254 | add strong-read-committed
+            -m list-append --anomalies G7                                               | 254 | no anomaly of this name
+            -m list-append --allow-negative-balances                                    | 254 | is for bank
+            """)
+    void the_options_of_elle_cli_are_honoured_or_refused(String options, int code, String words) {
+        assertThat(minos("check " + options + " @skew.edn")).as(printed).isEqualTo(code);
+        assertThat(printed).contains(words);
+    }
+
+    @Test
+    void as_in_elle_cli_verbose_prints_json_and_the_directory_gets_only_violations() throws IOException {
+        String line = "check --model list-append --verbose --directory @results @skew.edn --consistency-models ";
+
+        assertThat(minos(line + "snapshot-isolation")).isZero();
+        assertThat(json().get("valid?").booleanValue()).isTrue();
+        assertThat(directory.resolve("results")).doesNotExist();
+
+        assertThat(minos(line + "serializable")).isEqualTo(1);
+        assertThat(minos(line + "serializable")).isEqualTo(1);
+        assertThat(json().get("valid?").toString()).isEqualTo("false");
+        assertThat(directory.resolve("results/skew.edn/report.html")).exists();
+        assertThat(directory.resolve("results/skew.edn-2/report.html")).exists();
+    }
+}
