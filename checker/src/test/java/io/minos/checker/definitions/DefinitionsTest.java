@@ -90,7 +90,7 @@ class DefinitionsTest {
 
     private List<Compared> compare(GuaranteeCell cell, int histories) {
         var random = new SplittableRandom(Long.getLong("minos.seed", 1) << 32 ^ cell.toString().hashCode());
-        return Stream.generate(() -> cell.drawAtTheBoundary(random)).flatMap(List::stream).limit(histories)
+        return Stream.generate(() -> cell.draw(random)).flatMap(List::stream).limit(histories)
                 .map(history -> compare(cell, history)).toList();
     }
 

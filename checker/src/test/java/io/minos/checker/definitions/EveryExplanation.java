@@ -56,6 +56,11 @@ final class EveryExplanation {
             } else {
                 txns.add(txn);
             }
+            if (txn.f().equals("delete") && !txn.writes() && level.isOfEachKey()) {
+                // A delete that found nothing may still leave a tombstone for the other replicas.
+                txns.add(new SmallTxn(txn.process(), "delete", Ending.INFO, txn.end(), txn.end(),
+                        List.of(new Step(Verb.WRITE, txn.steps().get(0).key(), List.of()))));
+            }
         }
         txns.sort(Comparator.comparing(SmallTxn::writes));
         acknowledged = those(SmallTxn::ok);
@@ -86,12 +91,13 @@ final class EveryExplanation {
                 if (explained || losesNothingByCommittingNow(t, committed)) return explained;
             }
         }
-        return undo(committed);
+        return !history.durable() && undo(committed);
     }
 
-    /** The only shortcut. A reader changes no state, so it gains by waiting only if it binds a session or an undo. */
+    /** A reader changes no state, so it gains by waiting only if it binds a session or an undo. */
     private boolean losesNothingByCommittingNow(int t, int committed) {
-        return !txns.get(t).writes() && !(level.isTransitive() && level.respects() != Respects.NOTHING)
+        return !txns.get(t).writes()
+                && !(level.isTransitive() && IntStream.of(predecessors).anyMatch(before -> has(before, t)))
                 && history.faults().stream().allMatch(fault -> !precedes(fault, t) || isOver(fault, committed));
     }
 
@@ -102,16 +108,18 @@ final class EveryExplanation {
     private boolean undo(int committed) {
         for (int t : now().live()) {
             SmallTxn txn = txns.get(t);
-            for (SmallFault fault : history.faults()) {
-                if (!history.mayUndo(fault, txn) || isOver(fault, committed)) continue;
-                if ((those(other -> other.ok() && other.end() < fault.injected()) & ~committed) != 0) continue;
-                List<Integer> live = new ArrayList<>(now().live());
-                live.remove(Integer.valueOf(t));
-                push(t, fault, live, withTheirPast(conflicting(txn)));
-                boolean explained = extend(committed);
-                order.remove(order.size() - 1);
-                if (explained) return true;
-            }
+            // Of the faults that can undo it now, the one that ends last demands the least of what follows.
+            SmallFault fault = history.faults().stream()
+                    .filter(any -> history.mayUndo(any, txn) && !isOver(any, committed))
+                    .filter(any -> (those(other -> other.ok() && other.end() < any.injected()) & ~committed) == 0)
+                    .max(Comparator.comparingInt(SmallFault::healed)).orElse(null);
+            if (fault == null) continue;
+            List<Integer> live = new ArrayList<>(now().live());
+            live.remove(Integer.valueOf(t));
+            push(t, fault, live, withTheirPast(conflicting(txn)));
+            boolean explained = extend(committed);
+            order.remove(order.size() - 1);
+            if (explained) return true;
         }
         return false;
     }

@@ -29,6 +29,7 @@ import java.util.SplittableRandom;
 record GuaranteeCell(SmallWorkload workload, Reads reads, ConsistencyModel isolation, LossKind loss) {
     private static final Judge JUDGE = new Judge(Runnable::run, Duration.ofSeconds(60));
     private static final int MUTATIONS_MAX = 12;
+    private static final int DRAWS_MAX = 24;
 
     enum LossKind { DURABLE, NO_FAULT, ONE_FAULT, SEVERAL_FAULTS }
 
@@ -66,23 +67,48 @@ record GuaranteeCell(SmallWorkload workload, Reads reads, ConsistencyModel isola
     }
 
     boolean isLegal(SmallHistory history) {
-        return workload == SmallWorkload.COUNTER && level().isOfEachKey() ? EverySubset.exists(history)
-                : EveryExplanation.exists(history, level());
+        return isLegal(history, level());
+    }
+
+    private boolean isLegal(SmallHistory history, LevelRow level) {
+        return workload == SmallWorkload.COUNTER && level.isOfEachKey() ? EverySubset.exists(history)
+                : EveryExplanation.exists(history, level);
+    }
+
+    /**
+     * Returns one or two histories. For a while it looks for a history on which this cell and a similar one disagree,
+     * because most impossible histories are impossible at every level.
+     */
+    List<SmallHistory> draw(SplittableRandom random) {
+        boolean loses = loss == LossKind.ONE_FAULT || loss == LossKind.SEVERAL_FAULTS;
+        LevelRow rival = workload.followsReads() ? LevelRow.of(pickReads(random)) : level().neighbour(random);
+        List<SmallHistory> drawn = List.of();
+        for (int i = 0; drawn.isEmpty() || i < (loses || workload.followsReads() ? DRAWS_MAX / 8 : DRAWS_MAX); i++) {
+            drawn = drawAtTheBoundary(random);
+            if (drawn.stream().anyMatch(history -> isLegal(history) != (loses ? isLegal(history.withFaults(List.of()))
+                    : isLegal(history, rival)))) {
+                break;
+            }
+        }
+        return drawn;
+    }
+
+    private static Reads pickReads(SplittableRandom random) {
+        return Reads.values()[random.nextInt(Reads.values().length)];
     }
 
     /**
      * Draws a history and, if it is legal, changes one response after another until it is not. Returns the last legal
      * history and the first impossible one, as far as there are any, so most pairs differ in one response.
      */
-    List<SmallHistory> drawAtTheBoundary(SplittableRandom random) {
+    private List<SmallHistory> drawAtTheBoundary(SplittableRandom random) {
         int faults = switch (loss) {
             case DURABLE -> workload.isImported() ? 0 : random.nextInt(4) / 3;
             case NO_FAULT -> 0;
             case ONE_FAULT -> 1;
             case SEVERAL_FAULTS -> 2 + random.nextInt(4) / 3;
         };
-        Reads plainReads = workload.followsReads() || random.nextInt(3) > 0 ? reads
-                : Reads.values()[random.nextInt(Reads.values().length)];
+        Reads plainReads = workload.followsReads() || random.nextInt(3) > 0 ? reads : pickReads(random);
         SloppyStore store = new SloppyStore(random, workload, plainReads, loss == LossKind.DURABLE, faults);
         SmallHistory legal = store.history();
         if (!isLegal(legal)) return random.nextInt(3) == 0 ? List.of(legal) : List.of();

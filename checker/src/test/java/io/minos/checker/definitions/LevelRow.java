@@ -2,6 +2,9 @@ package io.minos.checker.definitions;
 
 import io.minos.checker.check.Guarantees.Reads;
 import io.minos.checker.txn.ConsistencyModel;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /** A guarantee as its definition states it: what a read must see, and which order the commits respect. */
 record LevelRow(Rule rule, Respects respects) {
@@ -45,6 +48,18 @@ record LevelRow(Rule rule, Respects respects) {
             case "repeatable-read", "serializable" -> Rule.SERIAL;
             default -> throw new AssertionError("The level " + name + " has no definition; add it to LevelRow.");
         }, respects);
+    }
+
+    /** Returns a row for transactions that differs a little from this one. */
+    LevelRow neighbour(SplittableRandom random) {
+        LevelRow other = this;
+        List<Rule> rules = Stream.of(Rule.values()).filter(any -> !new LevelRow(any, respects).isOfEachKey()).toList();
+        while (other.equals(this)) {
+            int index = Math.max(0, Math.min(rules.size() - 1, rules.indexOf(rule) + random.nextInt(-2, 3)));
+            other = random.nextInt(4) > 0 ? new LevelRow(rules.get(index), respects)
+                    : new LevelRow(rule, Respects.values()[random.nextInt(Respects.values().length)]);
+        }
+        return other;
     }
 
     boolean isAtLeast(Rule other) {

@@ -20,6 +20,8 @@ final class SloppyStore {
     private final SmallWorkload workload;
     private final int keys;
     private final boolean repeatsValues;
+    /** Whether few things go wrong but the views, so that anomalies of four or five transactions get their chance. */
+    private final boolean plain;
     private final List<SmallTxn> txns = new ArrayList<>();
     /** The transactions in the order in which the store applies them, also those that it does not keep. */
     private final List<Integer> log;
@@ -33,7 +35,8 @@ final class SloppyStore {
     SloppyStore(SplittableRandom random, SmallWorkload workload, Reads reads, boolean durable, int faults) {
         this.random = random;
         this.workload = workload;
-        keys = switch (workload) {
+        plain = !workload.followsReads() && oneIn(2);
+        keys = plain ? 2 : switch (workload) {
             case SET -> EveryExplanation.KEYS;
             case COUNTER -> 1 + random.nextInt(5) / 4;
             case REGISTER -> 1 + random.nextInt(2);
@@ -45,7 +48,7 @@ final class SloppyStore {
             txns.add(new SmallTxn(40, "open-accounts", Ending.OK, 1400, 1401,
                     IntStream.range(0, keys).mapToObj(key -> new Step(Verb.WRITE, key, List.of(3))).toList()));
         }
-        int end = invoke(3 + random.nextInt(4), faults > 0 && !durable ? 3 : 4);
+        int end = invoke(plain ? 4 + random.nextInt(2) : 3 + random.nextInt(4), faults > 0 && !durable ? 3 : 4);
         int settle = oneIn(3) ? 22 : 1002;
         List<SmallFault> windows = new ArrayList<>();
         for (int i = 0; i < faults; i++) {
@@ -65,7 +68,7 @@ final class SloppyStore {
             if (txns.get(t).ending() == Ending.FAIL || (!txns.get(t).ok() && oneIn(3))) aborted |= 1 << t;
             if (faults > 0 && oneIn(isOpening(t) ? 20 : 3)) lost |= 1 << t;
         }
-        log.forEach(t -> answer(t, oneIn(3) ? sloppyView(t) : view(t), true));
+        log.forEach(t -> answer(t, oneIn(plain ? 2 : 3) ? sloppyView(t) : view(t), true));
     }
 
     SmallHistory history() {
@@ -75,12 +78,12 @@ final class SloppyStore {
     /** Answers one transaction, or one of its reads, from another state. */
     void mutate() {
         int t = random.nextInt(txns.size());
-        answer(t, sloppyView(t), oneIn(2));
+        answer(t, sloppyView(t), plain || oneIn(2));
     }
 
     /** Returns the time at which the last operation ends. */
     private int invoke(int count, int writersMax) {
-        int[] process = IntStream.range(0, 2 + random.nextInt(3)).toArray();
+        int[] process = IntStream.range(0, (plain ? 4 : 2) + random.nextInt(3)).toArray();
         int[] busyUntil = new int[process.length];
         int now = 1500;
         boolean concurrent = oneIn(2);
@@ -88,9 +91,10 @@ final class SloppyStore {
             int client = random.nextInt(process.length);
             now = Math.max(now, busyUntil[client] / 10 * 10) + 10;
             busyUntil[client] = now + 1 + (concurrent || oneIn(5) ? 10 * random.nextInt(5) : 0);
-            Ending ending = oneIn(7) ? Ending.INFO : oneIn(12) ? Ending.FAIL : Ending.OK;
+            Ending ending = plain && !oneIn(4) ? Ending.OK : oneIn(7) ? Ending.INFO : oneIn(12) ? Ending.FAIL : Ending.OK;
             long writers = txns.stream().filter(txn -> txn.writes() && txn.start() > 1500).count();
-            boolean writes = writers < writersMax && (writers == 0 || random.nextInt(count) >= i - 1) && !oneIn(4);
+            boolean writes = writers < writersMax
+                    && (plain ? writers < 2 || oneIn(3) : (writers == 0 || random.nextInt(count) >= i - 1) && !oneIn(4));
             List<Step> steps = new ArrayList<>();
             String f = request(writes, (int) writers, steps);
             txns.add(new SmallTxn(process[client], f, writes || oneIn(4) ? ending : Ending.OK, now, busyUntil[client],
@@ -147,6 +151,13 @@ final class SloppyStore {
                 return "transfer";
             }
             default -> {
+                if (plain) {
+                    if (!writes || oneIn(4)) readAll("txn", steps);
+                    else if (oneIn(3)) steps.add(read(random.nextInt(keys)));
+                    if (writes) steps.add(write(writers % keys, false));
+                    if (writes && oneIn(5)) steps.add(write((writers + 1) % keys, false));
+                    return workload.read();
+                }
                 int length = 1 + random.nextInt(3) + random.nextInt(2);
                 int surely = writes ? random.nextInt(length) : -1;
                 for (int i = 0; i < length; i++) {
@@ -203,10 +214,19 @@ final class SloppyStore {
             if (step.writes() || (!wholly && at != only)) continue;
             List<Integer> value = EveryExplanation.after(valueOf(step.key(), view), EveryExplanation.ownWrites(txn, at));
             if (!wholly && oneIn(10)) value = damaged(value, step.key(), view);
-            if (step.verb() == Verb.READ) steps.set(at, new Step(Verb.READ, step.key(), value));
+            if (step.verb() == Verb.READ && !txn.f().equals("delete")) {
+                steps.set(at, new Step(Verb.READ, step.key(), value));
+            }
             if (step.verb() == Verb.COVERS && txn.ok() && (!step.accepts(value) ? !oneIn(3) : oneIn(12))) {
                 steps = List.of(new Step(Verb.LACKS, step.key(), step.value()));
             }
+        }
+        if (txn.f().matches("write|delete") && txn.ok() && steps.size() == 1 && txn.writes() && oneIn(6)) {
+            // A write returns the value that it replaced, and a delete whether it found one.
+            Step write = steps.get(0);
+            Step read = new Step(Verb.READ, write.key(), valueOf(write.key(), view));
+            steps = txn.f().equals("write") ? List.of(read, write) : read.value().isEmpty() ? List.of(read)
+                    : List.of(new Step(Verb.DIFFERS, write.key(), List.of()), write);
         }
         if (txn.f().equals("cas") && txn.ok() && steps.size() == 2 && oneIn(5)) {
             // A refusal returns the current value, or shows only that it was not the expected one.

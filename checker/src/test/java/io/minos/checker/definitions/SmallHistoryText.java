@@ -150,8 +150,9 @@ final class SmallHistoryText {
         String succeeded = ",'succeeded':" + txn.writes();
         return switch (txn.f()) {
             case "read" -> key + (answered ? ",'kv':" + kv(first) : "");
-            case "write", "add" -> key + ",'value':" + text(first);
-            case "delete" -> key;
+            case "write", "add" -> key + ",'value':" + text(last)
+                    + (answered && !first.writes() ? ",'prev':" + kv(first) : "");
+            case "delete" -> key + (answered && !first.writes() ? ",'deleted':" + (txn.writes() ? 1 : 0) : "");
             case "cas" -> txn.writes() || first.verb() == Verb.DIFFERS
                     ? key + ",'expect':" + text(first) + ",'value':" + (txn.writes() ? text(last) : "'refused'")
                             + (answered ? succeeded : "")
