@@ -229,7 +229,7 @@ class OwnClientWeakGuaranteesTest extends OwnClientFixture {
         assertOnly("counter", Verdict.UNKNOWN, "no final read");
 
         counter(50);
-        assertOnly("counter", Verdict.INVALID, "read 50, which no combination");
+        assertOnly("counter", Verdict.INVALID, "read 50 in c, which no combination");
     }
 
     @Test

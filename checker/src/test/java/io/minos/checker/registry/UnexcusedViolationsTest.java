@@ -115,7 +115,8 @@ final class UnexcusedViolationsTest {
         withoutDurability();
         perform(F.COUNTER_ADD, new ObjectAction.CounterAdd("c", 3), new ObjectAction.CounterAdd("c", 3));
         perform(F.COUNTER_READ, new ObjectAction.CounterRead("c", null), new ObjectAction.CounterRead("c", 0L));
-        assertThat(result("counter")).isEmpty();
+        assertThat(kinds("counter")).isEmpty();
+        assertThat(result("counter").orElseThrow().facts()).containsEntry("lostWriteCount", 1);
 
         perform(F.COUNTER_READ, new ObjectAction.CounterRead("c", null), new ObjectAction.CounterRead("c", impossible));
         assertThat(kinds("counter")).containsExactly("never-added");

@@ -31,7 +31,7 @@ public final class Bank implements Promise {
     /** So many transfers do not cancel out between all reads by chance. */
     private static final int UNSEEN_MIN = 10;
 
-    /** The accounts that were opened, or that transfers name. */
+    /** The accounts that transfers name. */
     private final Set<String> used = new HashSet<>();
     /** The acknowledged transfers that moved money. */
     private final List<Long> transfers = new ArrayList<>();
@@ -44,12 +44,6 @@ public final class Bank implements Promise {
         this.reads = recording.each(this::read);
         this.expected = expected;
         this.overdrafts = overdrafts;
-    }
-
-    /** Returns this bank with accounts that are known to exist, however few reads have them. */
-    Bank opened(List<String> accounts) {
-        used.addAll(accounts);
-        return this;
     }
 
     private @Nullable Read read(Recorded operation) {
@@ -107,7 +101,7 @@ public final class Bank implements Promise {
         }
     }
 
-    /** An account exists if it was opened, a transfer names it, or at least half of the reads have it. */
+    /** An account exists if a transfer names it, or at least half of the reads have it. */
     private void findUnknownAccounts(Ruling ruling) {
         Map<String, Integer> readsWith = new HashMap<>();
         for (Read read : reads) for (String account : read.balances().keySet()) readsWith.merge(account, 1, Integer::sum);

@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.function.LongBinaryOperator;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -33,11 +32,12 @@ public final class Counter implements Promise {
 
     @Override
     public String judge(Ruling ruling) {
-        LongBinaryOperator lowest = least();
+        Sums certainUp = Sums.of(additions, Addition::returned, 1);
+        Sums perhapsDown = Sums.of(additions, Addition::invoked, -1);
         Sums certainDown = Sums.of(additions, Addition::returned, -1);
         Sums perhapsUp = Sums.of(additions, Addition::invoked, 1);
         for (Reading read : readings) {
-            long least = lowest.applyAsLong(read.invoked(), read.returned());
+            long least = certainUp.before(read.invoked()) + perhapsDown.before(read.returned());
             long most = perhapsUp.before(read.returned()) + certainDown.before(read.invoked());
             if (read.value() >= least && read.value() <= most) continue;
             String possible = least == most ? "only " + least + " was possible" : least + " to " + most + " were possible";
@@ -48,15 +48,8 @@ public final class Counter implements Promise {
         return Quantity.of(readings.size(), "read") + " of " + Quantity.of(additions.size(), "addition") + ", each within its bounds";
     }
 
-    /** Returns the lowest value that the counter can have had between two events. */
-    public LongBinaryOperator least() {
-        Sums certainUp = Sums.of(additions, Addition::returned, 1);
-        Sums perhapsDown = Sums.of(additions, Addition::invoked, -1);
-        return (from, to) -> certainUp.before(from) + perhapsDown.before(to);
-    }
-
     /** How much had been added by a moment, of one sign. */
-    record Sums(NavigableMap<Long, Long> byTime) {
+    private record Sums(NavigableMap<Long, Long> byTime) {
         static Sums of(List<Addition> additions, ToLongFunction<Addition> time, int sign) {
             NavigableMap<Long, Long> sums = new TreeMap<>();
             long sum = 0;

@@ -1,40 +1,37 @@
 package io.minos.checker.internal.workload.counter;
 
-import io.minos.checker.check.Guarantees.Reads;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.workload.Promise;
 import io.minos.checker.interop.FinalReadSelection;
 import io.minos.checker.interop.Recorded;
 import io.minos.checker.interop.Recording;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Each final read is the sum of all that certainly was added, and of some of what perhaps was. {@link StaleCounter} checks the
- * earlier reads.
+ * Each final read is the sum of all that certainly was added, and of some of what perhaps was. An earlier read is the sum of some of
+ * the additions that were requested before its response.
  */
 public final class EventualCounter implements Promise {
     /** Of sums that are possible: twenty additions of unknown outcome, each of another size. */
-    public static final int SUMS_MAX = 1 << 20;
+    private static final int SUMS_MAX = 1 << 20;
+    /** With more possible sums than this, few values within the bounds are impossible. */
+    private static final int EARLIER_SUMS_MAX = 256;
     private static final int SHOWN_MAX = 5;
 
     private final List<Addition> additions;
     private final List<Reading> readings;
     private final FinalReadSelection finals;
-    private final StaleCounter earlier;
 
     public EventualCounter(Recording recording) {
-        this(recording, FinalReadSelection.of(recording, true), Reads.EVENTUAL);
-    }
-
-    EventualCounter(Recording recording, FinalReadSelection finals, Reads level) {
         additions = Addition.of(recording);
         readings = Reading.of(recording);
-        this.finals = finals;
-        earlier = new StaleCounter(recording, "", 0, level);
+        finals = FinalReadSelection.of(recording, true);
     }
 
     @Override
@@ -48,7 +45,7 @@ public final class EventualCounter implements Promise {
         last.stream().filter(read -> read.value() != last.get(0).value()).findFirst().ifPresent(other -> ruling.doubt(
                 "the final reads disagree: #" + last.get(0).operation() + " saw " + last.get(0).value() + " and #"
                 + other.operation() + " saw " + other.value()));
-        earlier.judge(readings.stream().filter(read -> !indices.contains(read.operation())).toList(), ruling);
+        judgeEarlier(readings.stream().filter(read -> !indices.contains(read.operation())).toList(), ruling);
         return Quantity.of(last.size(), "final read") + " of " + Quantity.of(additions.size(), "addition") + ", each the sum";
     }
 
@@ -61,8 +58,32 @@ public final class EventualCounter implements Promise {
                 null, List.of(read.operation()), List.of());
     }
 
+    private void judgeEarlier(List<Reading> earlier, Ruling ruling) {
+        List<Addition> requested = additions.stream().sorted(Comparator.comparingLong(Addition::invoked)).toList();
+        Set<Long> sums = new HashSet<>(Set.of(0L));
+        long least = 0;
+        long most = 0;
+        int next = 0;
+        for (Reading read : earlier.stream().sorted(Comparator.comparingLong(Reading::returned)).toList()) {
+            while (next < requested.size() && requested.get(next).invoked() < read.returned()) {
+                long amount = requested.get(next++).amount();
+                least += Math.min(0, amount);
+                most += Math.max(0, amount);
+                if (sums.size() <= EARLIER_SUMS_MAX) List.copyOf(sums).forEach(sum -> sums.add(sum + amount));
+            }
+            String saw = "#" + read.operation() + " read " + read.value();
+            if (read.value() < least || read.value() > most) {
+                ruling.anomaly("out-of-bounds", saw + ", where the additions requested by then allow " + least + " to "
+                        + most + ".", null, List.of(read.operation()), List.of());
+            } else if (sums.size() <= EARLIER_SUMS_MAX && !sums.contains(read.value())) {
+                ruling.anomaly("impossible-sum", saw + ", which no combination of the additions requested by then gives.",
+                        null, List.of(read.operation()), List.of());
+            }
+        }
+    }
+
     /** Stops at more than {@link #SUMS_MAX}. */
-    public static TreeSet<Long> possibleSums(List<Addition> additions) {
+    private static TreeSet<Long> possibleSums(List<Addition> additions) {
         TreeSet<Long> sums = new TreeSet<>(List.of(additions.stream().filter(Addition::certain).mapToLong(Addition::amount).sum()));
         for (Addition addition : additions) {
             if (addition.certain() || sums.size() > SUMS_MAX) continue;

@@ -1,0 +1,19 @@
+package io.minos.checker.internal.workload.ledger;
+
+import io.minos.checker.verdict.Anomaly;
+import java.util.List;
+
+/** What is known of a {@link Ledger} at one level. */
+sealed interface LedgerFinding {
+    /**
+     * @param lost the indices of the writes that the explanation undoes
+     * @param proved whether the explanation was replayed, or is a direct comparison
+     * @param inRealTime whether it respects real time, so that it agrees with such explanations of other ledgers
+     */
+    record Explained(List<Long> lost, boolean proved, boolean inRealTime) implements LedgerFinding {}
+
+    record Refuted(List<Anomaly> anomalies) implements LedgerFinding {}
+
+    /** The search reached its limit. */
+    record Undecided() implements LedgerFinding {}
+}

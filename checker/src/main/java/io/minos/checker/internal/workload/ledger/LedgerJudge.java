@@ -1,0 +1,177 @@
+package io.minos.checker.internal.workload.ledger;
+
+import io.minos.checker.check.Ruling;
+import io.minos.checker.history.F;
+import io.minos.checker.history.History;
+import io.minos.checker.history.ObjectAction;
+import io.minos.checker.history.Operation;
+import io.minos.checker.internal.facts.LossWindows;
+import io.minos.checker.internal.facts.SettledReads;
+import io.minos.checker.internal.workload.ledger.LedgerFinding.Explained;
+import io.minos.checker.internal.workload.ledger.LedgerFinding.Refuted;
+import io.minos.checker.internal.workload.ledger.LedgerFinding.Undecided;
+import io.minos.checker.internal.workload.ledger.LedgerLevel.View;
+import io.minos.checker.internal.workload.ledger.LedgerSearch.RealTime;
+import io.minos.checker.internal.workload.objects.WorkloadOperations;
+import io.minos.checker.internal.workload.objects.WorkloadOperations.Performed;
+import io.minos.checker.linear.Budget;
+import io.minos.checker.verdict.Anomaly;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Judges the counters or the banks of a run at one level. Each gets sound bounds and then a bounded search, first
+ * without losses. One whose search gives up passes on its bounds alone, and the result says so.
+ */
+public final class LedgerJudge {
+    /** A search that is slow rarely ends at all, so the searches get only a part of the check's time. */
+    private static final int TIME_DIVISOR = 2;
+
+    private final Set<Long> markedReads;
+    private final Set<Long> finalReads;
+    private final LossWindows windows;
+    private final LedgerLevel level;
+    private final Ruling ruling;
+    private final Budget budget;
+    private final Set<Long> lost = new HashSet<>();
+    private final List<Ledger> ledgers = new ArrayList<>();
+    private long undecided;
+    private boolean inRealTime = true;
+    private boolean lossUnexplained;
+
+    public LedgerJudge(WorkloadOperations operations, History history, LedgerLevel level, Ruling ruling, Budget budget) {
+        List<Operation> requests = operations.all().stream().map(LedgerJudge::refusalAsRead).toList();
+        markedReads = indices(requests, read -> read.f().equals(F.FINAL_READ));
+        // In real-time order, the windows alone say when an undo can come.
+        finalReads = indices(requests, SettledReads.finalAmong(requests, history)
+                .and(read -> !level.realTime() || markedReads.contains(read.index())));
+        windows = LossWindows.of(history);
+        this.level = level;
+        this.ruling = ruling;
+        this.budget = budget.share(TIME_DIVISOR);
+    }
+
+    private static Operation refusalAsRead(Operation one) {
+        return one.action() instanceof ObjectAction.Transfer transfer && !transfer.writes()
+                ? new Operation(one.index(), one.completed(), one.invokedNanos(), one.completedNanos(), one.process(),
+                        one.node(), one.f(), one.outcome(), new ObjectAction.Balances(transfer.keys()), null, null)
+                : one;
+    }
+
+    /** @param operations all those of one counter, or of one bank with its opening first */
+    public void judge(List<Performed> operations) {
+        Ledger ledger;
+        try {
+            ledger = Ledger.of(operations, finalReads, windows);
+        } catch (ArithmeticException e) {
+            ruling.doubt("the amounts of " + operations.get(0).action().firstKey() + " exceed 64 bits");
+            return;
+        }
+        LedgerFinding finding = null;
+        if (!level.realTime() && lacksFinalRead(ledger)) {
+            // A read that is marked as final and came too early will do, unless only that makes it wrong.
+            Ledger marked = Ledger.of(operations, markedReads, windows);
+            finding = lacksFinalRead(marked) ? null : decide(marked);
+            if (finding == null || finding instanceof Refuted) {
+                ruling.doubt("no final read of " + (ledger.ofAccounts() ? "the balances" : ledger.keys().get(0))
+                        + " came after the store had to settle");
+            } else {
+                ledger = marked;
+            }
+        }
+        if (finding == null || finding instanceof Refuted) finding = decide(ledger);
+        ledgers.add(ledger);
+        inRealTime &= finding instanceof Explained explained && explained.inRealTime();
+        if (finding instanceof Undecided) undecided++;
+        record(finding);
+    }
+
+    private static Set<Long> indices(List<Operation> operations, Predicate<Operation> chosen) {
+        return operations.stream().filter(chosen).map(Operation::index).collect(Collectors.toSet());
+    }
+
+    /** Without real-time order only a final read of all keys shows a lost write. */
+    private static boolean lacksFinalRead(Ledger ledger) {
+        return ledger.postings().stream().anyMatch(one -> one.writes() && one.operation().ok()) && ledger.postings().stream()
+                .noneMatch(read -> read.isFinal() && read.conditions().size() == ledger.keys().size());
+    }
+
+    private void record(LedgerFinding finding) {
+        if (finding instanceof Refuted refuted) refuted.anomalies().forEach(ruling::anomaly);
+        if (finding instanceof Explained explained) lost.addAll(explained.lost());
+        if (finding instanceof Explained explained && explained.proved()) ruling.proved();
+        else ruling.noAnomalyFound();
+    }
+
+    /** A loss is claimed only if the history has no explanation without one. */
+    private LedgerFinding decide(Ledger ledger) {
+        LedgerFinding finding = decideAsIs(ledger.withoutLosses());
+        if (!(finding instanceof Refuted) || ledger.windows().isEmpty()) return finding;
+        finding = decideAsIs(ledger);
+        lossUnexplained |= finding instanceof Undecided;
+        return finding;
+    }
+
+    private LedgerFinding decideAsIs(Ledger ledger) {
+        List<SumBounds> bounds = SumBounds.of(ledger, level);
+        List<Anomaly> anomalies = anomalies(bounds, SumBounds::outOfBounds);
+        if (!anomalies.isEmpty()) return new Refuted(anomalies);
+        LedgerFinding finding = level.view() == View.ANY_SUBSET ? new Undecided() : search(ledger);
+        if (finding instanceof Explained || (finding instanceof Refuted && level.realTime())) return finding;
+        // These bounds stand in for a search that gave up, and are easier to read than the end of one that failed.
+        anomalies = anomalies(bounds, one -> one.withinBounds(budget));
+        if (!anomalies.isEmpty()) return new Refuted(anomalies);
+        return level.view() == View.ANY_SUBSET ? bounds.get(0).chooseLosses(budget) : finding;
+    }
+
+    private static List<Anomaly> anomalies(List<SumBounds> bounds, Function<SumBounds, List<Anomaly>> find) {
+        return bounds.stream().flatMap(one -> find.apply(one).stream())
+                .sorted(Comparator.comparing(anomaly -> anomaly.operations().get(anomaly.operations().size() - 1))).toList();
+    }
+
+    /** Snapshots satisfy every level with an order, and what reads key by key cannot explain violates each. */
+    private LedgerFinding search(Ledger ledger) {
+        LedgerFinding finding = searchOrders(ledger, level);
+        if (finding instanceof Explained || level.view() == View.SNAPSHOT) return finding;
+        finding = searchOrders(ledger.keyByKey(), new LedgerLevel(level.name(), View.PER_KEY, false, false));
+        return finding instanceof Refuted || level.view() == View.PER_KEY ? finding : new ViewSearch(ledger, level, budget).decide();
+    }
+
+    /** Most stores keep more of real time than they guarantee, and such an order is found much sooner. */
+    private LedgerFinding searchOrders(Ledger ledger, LedgerLevel at) {
+        for (RealTime realTime : at.realTime() ? List.<RealTime>of() : List.of(RealTime.ALL, RealTime.WRITES)) {
+            LedgerFinding finding = LedgerSearch.decide(ledger, at, realTime, budget);
+            if (finding instanceof Explained) return finding;
+        }
+        return LedgerSearch.decide(ledger, at, RealTime.NONE, budget);
+    }
+
+    /** Judges all objects together where a client's order ties them, and returns what to add to the reason of a VALID. */
+    public String finish() {
+        String apart = "";
+        if (level.session() && level.view() != View.ANY_SUBSET && !inRealTime && ledgers.size() > 1 && undecided == 0
+                && !ruling.hasAnomalies()) {
+            Ledger joint = Ledger.joined(ledgers);
+            LedgerFinding finding = search(joint.withoutLosses());
+            if (finding instanceof Refuted && !joint.windows().isEmpty()) finding = search(joint);
+            if (finding instanceof Undecided) apart = ", each by itself";
+            else lost.clear();
+            record(finding);
+        }
+        ruling.lost(lost);
+        if (ledgers.isEmpty()) return "";
+        if (level.realTime()) ruling.fact("linearizable", ledgers.size() - undecided);
+        ruling.fact("boundsOnly", undecided);
+        if (undecided > 0) {
+            return "; the search for an explanation gave up on " + undecided + " of " + ledgers.size()
+                    + ", for which only the bounds are checked" + (lossUnexplained ? ", and which show a loss" : "");
+        }
+        return "; " + (level.realTime() ? "linearizable" : level.name()) + apart + (lost.isEmpty() ? "" : ", with lost writes");
+    }
+}
