@@ -1,5 +1,6 @@
 package io.minos.checker.txn;
 
+import io.minos.checker.txn.internal.TxnSink;
 /**
  * Transactions, in order of invocation, as columns: a million of them take some tens of megabytes. Each is a row of micro
  * operations, which are numbered through the whole history. Keys, values and processes are small numbers; {@link Names}
@@ -74,16 +75,39 @@ public final class Txns {
         return ids.length;
     }
 
+    /** Returns what a person calls the keys, values and processes. */
+    public Names names() {
+        return names;
+    }
+
+    /** Hands all transactions to a check of Minos. Other programs need not call it. */
+    public void copyTo(TxnSink sink) {
+        int[][] versions = new int[lists.count()][];
+        for (int list = 0; list < versions.length; list++) {
+            versions[list] = new int[lists.list(list).size() + 1];
+            for (int i = 1; i < versions[list].length; i++) {
+                versions[list][i] = sink.version(lists.key(list), versions[list][i - 1], lists.list(list).get(i - 1));
+            }
+        }
+        for (int txn = 0; txn < size(); txn++) {
+            sink.begin(ids[txn], processes[txn], invoked[txn], returned[txn], ok(txn), outcome(txn) == Outcome.FAIL);
+            for (int micro = first[txn]; micro < first[txn + 1]; micro++) {
+                switch (kind(micro)) {
+                    case APPEND -> sink.append(keys[micro], values[micro]);
+                    case READ_LIST -> sink.readList(keys[micro], versions[listOf[micro]][values[micro]]);
+                    case WRITE -> sink.write(keys[micro], values[micro]);
+                    case READ -> sink.read(keys[micro], values[micro]);
+                }
+            }
+        }
+    }
+
     int micros() {
         return kinds.length;
     }
 
     int keyCount() {
         return keyCount;
-    }
-
-    Names names() {
-        return names;
     }
 
     Lists lists() {

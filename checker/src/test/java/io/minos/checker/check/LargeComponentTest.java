@@ -52,7 +52,7 @@ class LargeComponentTest {
 
     @Test
     @Tag("long")
-    void a_search_for_a_forbidden_cycle_that_gives_up_is_unknown() {
+    void an_order_decides_where_the_search_for_a_forbidden_cycle_gives_up() {
         // Each transaction is in a long fork. Only a search through all later ones shows that it is in no G-single.
         StringJoiner line = new StringJoiner(" | ");
         for (int i = 0; i < LENGTH; i++) {
@@ -63,8 +63,7 @@ class LargeComponentTest {
 
         CheckResult result = check(line.toString(), ConsistencyModel.CONSISTENT_VIEW);
 
-        assertThat(result.verdict()).isEqualTo(Verdict.UNKNOWN);
-        assertThat(result.reason()).contains("the search for cycles of the kind G-single reached its limit");
+        assertThat(result.facts()).containsEntry(Ruling.PASSED, Ruling.PROVED);
         assertThat(check(line.toString(), ConsistencyModel.READ_COMMITTED).verdict()).isEqualTo(Verdict.VALID);
     }
 }

@@ -29,7 +29,7 @@ class ConsistencyModelTest {
             G2_ITEM;                repeatable-read
             G0_PROCESS;             strong-session-read-uncommitted
             G1C_PROCESS;            strong-session-read-committed
-            G_SINGLE_PROCESS;       strong-session-snapshot-isolation
+            G_SINGLE_PROCESS;       strong-session-parallel-snapshot-isolation
             G2_ITEM_PROCESS;        strong-session-serializable
             G0_REALTIME;            strong-read-uncommitted
             G1C_REALTIME;           strong-read-committed

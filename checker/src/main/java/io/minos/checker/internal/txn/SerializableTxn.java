@@ -6,6 +6,7 @@ import io.minos.checker.history.Action;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.facts.LossWindows;
 import io.minos.checker.internal.facts.Workloads;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.txn.Options;
@@ -42,7 +43,13 @@ public final class SerializableTxn implements Check {
     }
 
     @Override
+    public boolean modelsLosses() {
+        return true;
+    }
+
+    @Override
     public CheckResult check(History history, Budget budget) {
+        if (!LossWindows.of(history).isEmpty()) return Isolation.check(name(), history, budget);
         Ruling ruling = new Ruling(name(), "Transactions are strictly serializable: their dependencies and their real-time order form no cycle.", history);
         Optional<Txns> txns = TxnColumns.of(Workloads.of(history).txns(), budget);
         if (txns.isEmpty()) {
@@ -51,7 +58,9 @@ public final class SerializableTxn implements Check {
         }
         TxnReport report = TxnAnalysis.of(txns.get(), Options.NOTHING_GRANTED, budget);
         report.anomalies().forEach(anomaly -> tell(anomaly, ruling));
-        tell(report, ruling);
+        doubt(report, ruling);
+        tell(report, true, ruling);
+        ruling.noAnomalyFound();
         long dependencies = report.dependencies().values().stream().mapToLong(Long::longValue).sum();
         return ruling.result(Quantity.of(report.transactions(), "transaction") + " and " + (dependencies == 1 ? "1 dependency" : dependencies + " dependencies") + ", without contradiction");
     }
@@ -62,15 +71,19 @@ public final class SerializableTxn implements Check {
         ruling.anomaly(new Anomaly(anomaly.kind().toString(), anomaly.summary(), anomaly.key(), txns, anomaly.steps()).around(cycle));
     }
 
-    /** What is known of the analysis, anomalies aside. */
-    public static void tell(TxnReport report, Ruling ruling) {
+    /** Says why the analysis alone cannot pass the history. */
+    static void doubt(TxnReport report, Ruling ruling) {
         report.doubts().forEach(ruling::doubt);
-        boolean nothing = report.externalReads() == 0 && report.dependencies().values().stream().allMatch(count -> count == 0);
-        if (report.finished() && nothing) ruling.doubt("no transaction read what another could have written");
         if (!report.finished()) ruling.fact(Ruling.UNFINISHED, report.doubts().get(report.doubts().size() - 1));
+    }
+
+    /** Says what the analysis counted. @param withFindings false if losses explain what it found */
+    static void tell(TxnReport report, boolean withFindings, Ruling ruling) {
+        boolean nothing = report.externalReads() == 0 && report.dependencies().values().stream().allMatch(count -> count == 0);
+        if (nothing && report.doubts().isEmpty()) ruling.doubt("no transaction read what another could have written");
         ruling.fact("transactions", report.transactions());
         report.dependencies().forEach(ruling::fact);
-        if (report.clean()) return;
+        if (report.clean() || !withFindings) return;
         ruling.fact("found", report.counts().entrySet().stream().map(entry -> entry.getKey() + ": " + entry.getValue()).collect(Collectors.joining(", ")));
         ruling.fact("models", report.models());
     }

@@ -6,6 +6,7 @@ import io.minos.checker.history.Operation;
 import io.minos.checker.history.Seen;
 import io.minos.checker.internal.facts.Keys;
 import io.minos.checker.internal.facts.Workloads.Workload;
+import io.minos.checker.internal.isolation.TxnTable;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.txn.Numbering;
 import io.minos.checker.txn.Txns;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,18 +29,35 @@ final class TxnColumns {
     private final TxnsBuilder builder = new TxnsBuilder();
     private boolean begun;
 
-    private TxnColumns(Keys keys) {
+    TxnColumns(Keys keys) {
         this.keys = keys;
     }
 
     /** Empty: time was over before all of them were there. */
     static Optional<Txns> of(Workload txns, Budget budget) {
-        TxnColumns columns = new TxnColumns(txns.keys());
-        for (Operation operation : txns.operations()) {
+        return new TxnColumns(txns.keys()).txns(txns.operations(), budget);
+    }
+
+    Optional<Txns> txns(List<Operation> operations, Budget budget) {
+        for (Operation operation : operations) {
             if (!budget.spend(0)) return Optional.empty();
-            if (!operation.action().serializable()) columns.operation(operation);
+            if (!operation.action().serializable()) operation(operation);
         }
-        return Optional.of(columns.builder.build(columns.numbering));
+        return Optional.of(builder.build(numbering));
+    }
+
+    /** Adds a read or a range after the transactions, as one transaction without a session for each of its keys. */
+    void addKeyByKey(Operation read, boolean isFinal, TxnTable.Builder table) {
+        BiConsumer<String, Seen> add = (key, seen) -> {
+            String value = seen.value();
+            table.begin(read.index(), numbering.ofProcess(read.process()), read.index(), read.completed(), Txns.Outcome.OK);
+            table.read(numbering.ofKey(key), value == null ? Txns.NIL : numbering.ofValue(value));
+            table.outsideSession();
+            if (isFinal) table.finalRead();
+        };
+        if (!read.ok()) return;
+        if (read.action() instanceof Action.Read one && one.seen() != null) add.accept(one.key(), one.seen());
+        if (read.action() instanceof Action.Range range && range.kvs() != null) forEachKey(range.prefix(), range.kvs(), add);
     }
 
     private void operation(Operation operation) {
@@ -56,7 +75,7 @@ final class TxnColumns {
         } else if (action instanceof Action.Cas cas) {
             cas(operation, cas);
         } else if (action instanceof Action.Range range && range.kvs() != null) {
-            range(operation, range.prefix(), range.kvs());
+            forEachKey(range.prefix(), range.kvs(), (key, seen) -> read(operation, key, seen));
         }
     }
 
@@ -80,12 +99,12 @@ final class TxnColumns {
         write(operation, cas.key(), cas.value());
     }
 
-    private void range(Operation operation, String prefix, List<Kv> kvs) {
+    private void forEachKey(String prefix, List<Kv> kvs, BiConsumer<String, Seen> action) {
         Map<String, Kv> there = new HashMap<>();
         for (Kv kv : kvs) there.put(kv.key(), kv);
         for (String key : keys.under(prefix)) {
             Kv kv = there.get(key);
-            read(operation, key, kv == null ? null : kv.value(), kv == null ? 0 : kv.mod());
+            action.accept(key, kv == null ? Seen.MISSING : new Seen(kv));
         }
     }
 

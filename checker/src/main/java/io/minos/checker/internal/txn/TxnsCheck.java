@@ -5,6 +5,12 @@ import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.facts.LossWindows;
+import io.minos.checker.internal.isolation.Decision;
+import io.minos.checker.internal.isolation.IsolationSearch;
+import io.minos.checker.internal.isolation.TxnTable;
+import io.minos.checker.interop.Format;
+import io.minos.checker.interop.Recorded;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.interop.Transactions;
 import io.minos.checker.linear.Budget;
@@ -16,50 +22,68 @@ import io.minos.checker.txn.TxnAnomaly;
 import io.minos.checker.txn.TxnReport;
 import io.minos.checker.txn.Txns;
 import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Verdict;
+import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
-/** Transactions that were not recorded by us, held against the consistency model that their store promises. */
+/**
+ * Holds transactions against isolation levels. The search for an order decides. The analysis of dependencies runs
+ * first, because it finds all anomalies that have a well-known pattern, and describes them as Elle does.
+ */
 public final class TxnsCheck implements Check {
-    /**
-     * Models that order each key by itself: first by process, then by real time. Each is paired with what remains without that
-     * order. Of one list, the first model that is guaranteed includes the other.
-     */
-    private static final List<List<Map.Entry<ConsistencyModel, ConsistencyModel>>> WITH_ORDER = List.of(
-            List.of(Map.entry(ConsistencyModel.STRONG_SESSION_SERIALIZABLE, ConsistencyModel.SERIALIZABLE),
-                    Map.entry(ConsistencyModel.STRONG_SESSION_SNAPSHOT_ISOLATION, ConsistencyModel.SNAPSHOT_ISOLATION)),
-            List.of(Map.entry(ConsistencyModel.STRICT_SERIALIZABLE, ConsistencyModel.STRONG_SESSION_SERIALIZABLE),
-                    Map.entry(ConsistencyModel.STRONG_SNAPSHOT_ISOLATION, ConsistencyModel.STRONG_SESSION_SNAPSHOT_ISOLATION)));
-
     private static final int EXCUSABLE_MAX = 10_000;
+    private static final String MODELS = "models";
 
     private final String name;
     private final Txns txns;
-    private final List<ConsistencyModel> promised;
-    private final @Nullable Recording recording;
+    private final Supplier<TxnTable> table;
+    private final List<ConsistencyModel> levels;
 
-    /** Against strict serializability. @param name of the model: {@code list-append} */
+    /** Checks strict serializability. @param name of the model, such as {@code list-append} */
     public TxnsCheck(String name, Txns txns) {
         this(name, txns, ConsistencyModel.STRICT_SERIALIZABLE);
     }
 
-    public TxnsCheck(String name, Txns txns, ConsistencyModel promised) {
-        this(name, txns, List.of(promised), null);
+    public TxnsCheck(String name, Txns txns, ConsistencyModel level) {
+        this(name, txns, () -> TxnTable.Builder.of(txns, id -> false).build(), List.of(level));
     }
 
-    /** Against all of these models. @throws HarnessFailure one line with the place of an operation that is no such transaction */
-    public TxnsCheck(String name, Recording recording, Transactions.Kind kind, List<ConsistencyModel> promised) {
-        this(name, Transactions.of(recording, kind), promised, recording);
+    /** @throws io.minos.checker.history.HarnessFailure one line with the place of an operation that is no such transaction */
+    public TxnsCheck(String name, Recording recording, Transactions.Kind kind, List<ConsistencyModel> levels) {
+        this(name, Transactions.of(recording, kind), recording, levels);
     }
 
-    private TxnsCheck(String name, Txns txns, List<ConsistencyModel> promised, @Nullable Recording recording) {
+    private TxnsCheck(String name, Txns txns, Recording recording, List<ConsistencyModel> levels) {
+        this(name, txns, () -> tableOf(txns, recording), levels);
+    }
+
+    /** @param table the same transactions, with what only the search can use, such as the final reads */
+    TxnsCheck(String name, Txns txns, Supplier<TxnTable> table, List<ConsistencyModel> levels) {
         this.name = name;
         this.txns = txns;
-        this.promised = promised;
-        this.recording = recording;
+        this.table = table;
+        this.levels = levels;
+    }
+
+    private static TxnTable tableOf(Txns txns, Recording recording) {
+        Set<Long> marked = recording.operations().stream().filter(Recorded::finalPhase).map(Recorded::index)
+                .collect(Collectors.toSet());
+        TxnTable.Builder table = TxnTable.Builder.of(txns, marked::contains);
+        // The order of a history that was written by hand, or merged from several logs, may mean nothing.
+        if (recording.nodes().isEmpty() && recording.format() != Format.MINOS) table.untimed();
+        return table.build();
+    }
+
+    /** Returns the check of the same transactions at other levels. */
+    public TxnsCheck at(List<ConsistencyModel> others) {
+        return new TxnsCheck(name, txns, table, others);
     }
 
     @Override
@@ -68,71 +92,114 @@ public final class TxnsCheck implements Check {
     }
 
     @Override
+    public boolean modelsLosses() {
+        return true;
+    }
+
+    @Override
     public CheckResult check(History history, Budget budget) {
-        String models = promised.stream().map(Object::toString).collect(Collectors.joining(" and "));
-        Ruling ruling = new Ruling(name, "The transactions' reads and writes are consistent with a store that is " + models + ".", history);
-        TxnReport report = Guarantees.of(history).allowsExcuses() ? explainAll(budget, ruling)
-                : TxnAnalysis.of(txns, Options.NOTHING_GRANTED, budget);
-        SerializableTxn.tell(report, ruling);
-        List<TxnAnomaly> breaches = report.anomalies().stream().filter(anomaly -> forbidden(anomaly.kind())).toList();
-        breaches.forEach(breach -> SerializableTxn.tell(breach, ruling));
-        if (breaches.isEmpty()) doubtUndecided(report, this::forbidden, ruling);
-        if (breaches.isEmpty() && !byOrder(ruling, budget) && recording != null) {
-            new ImpossibleReads(recording, forbidden(Phenomenon.G1A), ruling).judge();
-            // Elle's table, which the report follows, lets weak levels pass such reads.
-            if (ruling.hasAnomalies()) ruling.fact("models", "The store violated " + models + ".");
+        LossWindows windows = LossWindows.of(history);
+        return judge(history, analyze(history, budget), level -> IsolationSearch.decide(table.get(), level, windows, budget));
+    }
+
+    /** Checks every level. A proof also serves the weaker levels, and a violation the stronger ones. */
+    public Map<ConsistencyModel, CheckResult> levels(History history, Budget budget) {
+        TxnReport report = analyze(history, budget.share(2));
+        TxnTable all = table.get();
+        Map<ConsistencyModel, Decision> decisions = new EnumMap<>(ConsistencyModel.class);
+        Map<ConsistencyModel, CheckResult> results = new EnumMap<>(ConsistencyModel.class);
+        Function<ConsistencyModel, Decision> search = level -> decisions.entrySet().stream()
+                .filter(known -> known.getKey().contains(level) && known.getValue() instanceof Decision.Proved proof && proof.lost().isEmpty())
+                .map(Map.Entry::getValue).findFirst()
+                .orElseGet(() -> IsolationSearch.decide(all, level, LossWindows.of(history), budget.share(4)));
+        for (ConsistencyModel level : Stream.of(ConsistencyModel.values()).sorted(Comparator.reverseOrder()).toList()) {
+            results.put(level, at(List.of(level)).judge(history, report, one -> {
+                decisions.put(one, search.apply(one));
+                return decisions.get(one);
+            }));
         }
-        String allowed = report.anomalies().stream().map(TxnAnomaly::kind).filter(kind -> !forbidden(kind)).map(Object::toString).distinct().collect(Collectors.joining(", "));
-        String dependencies = Quantity.of(report.transactions(), "transaction") + ", " + models;
-        return ruling.result(dependencies + (allowed.isEmpty() ? "" : ", which allows the observed " + allowed));
+        results.replaceAll((level, result) -> result.verdict() == Verdict.INVALID ? result : results.entrySet().stream()
+                .filter(weaker -> level.contains(weaker.getKey()) && weaker.getValue().verdict() == Verdict.INVALID)
+                .map(Map.Entry::getValue).findFirst().orElse(result));
+        return results;
     }
 
     /** Only an anomaly that is explained can be compared with the faults that may excuse it. */
-    private TxnReport explainAll(Budget budget, Ruling ruling) {
-        TxnReport report = TxnAnalysis.of(txns, Options.NOTHING_GRANTED, budget, EXCUSABLE_MAX);
+    private TxnReport analyze(History history, Budget budget) {
+        return mayBeExcused(history) ? TxnAnalysis.of(txns, Options.NOTHING_GRANTED, budget, EXCUSABLE_MAX)
+                : TxnAnalysis.of(txns, Options.NOTHING_GRANTED, budget);
+    }
+
+    private static boolean mayBeExcused(History history) {
+        return !Guarantees.of(history).faults().equals(Guarantees.Coverage.ALL);
+    }
+
+    private CheckResult judge(History history, TxnReport report, Function<ConsistencyModel, Decision> search) {
+        String models = levels.stream().map(Object::toString).collect(Collectors.joining(" and "));
+        var ruling = new Ruling(name, "The transactions' reads and writes are consistent with a store that is " + models + ".", history);
+        String subject = Quantity.of(report.transactions(), "transaction") + ", " + models;
+        // A loss may explain what the analysis finds, and only the search knows.
+        boolean mayLose = !LossWindows.of(history).isEmpty();
+        if (!mayLose && report.counts().keySet().stream().anyMatch(this::forbidden)) return described(report, history, ruling);
+        boolean proved = true;
+        boolean lost = false;
+        for (ConsistencyModel level : levels) {
+            Decision decision = search.apply(level);
+            if (decision instanceof Decision.Refuted refuted) {
+                ruling.anomaly(refuted.anomaly());
+                SerializableTxn.tell(report, true, ruling);
+                ruling.fact(MODELS, modelsAfter(report, refuted.anomaly().kind(), level));
+                return ruling.result("");
+            } else if (decision instanceof Decision.Proved proof) {
+                ruling.lost(proof.lost());
+                lost |= !proof.lost().isEmpty();
+            } else if (decision instanceof Decision.Undecided undecided) {
+                proved = false;
+                fallBack(report, level, mayLose, undecided.reason(), ruling);
+            }
+        }
+        SerializableTxn.tell(report, !lost, ruling);
+        if (!proved) return ruling.result(subject);
+        ruling.proved();
+        if (lost) return ruling.result(subject + ", with losses that the faults explain");
+        // The order shows that the levels allow whatever the analysis found.
+        String allowed = report.anomalies().stream().filter(anomaly -> !anomaly.byRevisions()).map(TxnAnomaly::kind)
+                .filter(kind -> !forbidden(kind)).map(Object::toString).distinct().collect(Collectors.joining(", "));
+        return ruling.result(subject + (allowed.isEmpty() ? "" : ", which allows the observed " + allowed));
+    }
+
+    /** Says which levels the search's anomaly and those of the analysis rule out together. */
+    private static String modelsAfter(TxnReport report, String kind, ConsistencyModel level) {
+        return Stream.of(Phenomenon.values()).filter(one -> one.toString().equals(kind) && level.forbids(one)).findFirst().map(found -> {
+            Map<Phenomenon, Long> counts = new EnumMap<>(Map.of(found, 1L));
+            counts.putAll(report.counts());
+            return new TxnReport(List.of(), counts, counts.keySet(), List.of(), true, 0, 0, Map.of()).models();
+        }).orElse("The store violated " + level + ".");
+    }
+
+    private CheckResult described(TxnReport report, History history, Ruling ruling) {
+        SerializableTxn.doubt(report, ruling);
+        SerializableTxn.tell(report, true, ruling);
+        report.anomalies().stream().filter(anomaly -> forbidden(anomaly.kind())).forEach(one -> SerializableTxn.tell(one, ruling));
         report.counts().forEach((kind, count) -> {
-            if (count >= EXCUSABLE_MAX && forbidden(kind)) {
+            if (count >= EXCUSABLE_MAX && forbidden(kind) && mayBeExcused(history)) {
                 ruling.unfinished("only the first " + EXCUSABLE_MAX + " anomalies of the kind " + kind + " were examined");
             }
         });
-        return report;
+        return ruling.result("");
     }
 
-    /** Cycles that the model allows were found, and a forbidden one may be hidden among them. */
-    private static void doubtUndecided(TxnReport report, Predicate<Phenomenon> forbidden, Ruling ruling) {
-        report.undecided().stream().filter(forbidden).findFirst().ifPresent(kind ->
+    /** Without a decision, the absence of cycles is a pass only at a level that cycles define. */
+    private static void fallBack(TxnReport report, ConsistencyModel level, boolean mayLose, String reason, Ruling ruling) {
+        SerializableTxn.doubt(report, ruling);
+        report.undecided().stream().filter(level::forbids).findFirst().ifPresent(kind ->
                 ruling.doubt("the search for cycles of the kind " + kind + " reached its limit of steps"));
+        if (report.doubts().isEmpty() && (mayLose || !level.forbids(Phenomenon.G_SINGLE))) ruling.unfinished(reason);
+        ruling.fact("search", reason);
+        ruling.noAnomalyFound();
     }
 
     private boolean forbidden(Phenomenon phenomenon) {
-        return promised.stream().anyMatch(model -> model.forbids(phenomenon));
-    }
-
-    /**
-     * In which order a register was written may follow only from the promise that each process, or everybody, sees it change in that order.
-     * What contradicts the order contradicts the promise, and nothing weaker.
-     *
-     * @return whether it found a violation
-     */
-    private boolean byOrder(Ruling ruling, Budget budget) {
-        List<Map.Entry<ConsistencyModel, ConsistencyModel>> guaranteed = WITH_ORDER.stream().flatMap(models -> models.stream()
-                .filter(model -> promised.stream().anyMatch(one -> one.contains(model.getKey()))).limit(1)).toList();
-        for (Map.Entry<ConsistencyModel, ConsistencyModel> model : guaranteed) {
-            TxnReport report = TxnAnalysis.of(txns, model.getKey().grants(), budget);
-            List<TxnAnomaly> found = breaches(report, model.getKey());
-            found.forEach(breach -> SerializableTxn.tell(breach, ruling));
-            if (found.isEmpty()) {
-                if (!report.finished()) ruling.unfinished(report.doubts().get(report.doubts().size() - 1));
-                doubtUndecided(report, model.getKey()::forbids, ruling);
-                continue;
-            }
-            ruling.fact("models", "The store violated " + model.getKey() + "; this does not rule out " + model.getValue() + ".");
-            return true;
-        }
-        return false;
-    }
-
-    private static List<TxnAnomaly> breaches(TxnReport report, ConsistencyModel model) {
-        return report.anomalies().stream().filter(anomaly -> model.forbids(anomaly.kind())).toList();
+        return levels.stream().anyMatch(level -> level.forbids(phenomenon));
     }
 }

@@ -42,9 +42,10 @@ class TxnsCheckTest {
 
     @Test
     void it_says_what_was_kept_and_what_was_not() {
-        assertThat(judged("0 x=1 | 0 x=2 | 0 x?1", "strict-serializable").facts()).containsEntry("models", "The store violated strong-session-serializable; this does not rule out serializable.");
+        assertThat(judged("0 x=1 | 0 x=2 | 0 x?1", "strict-serializable").facts()).containsEntry("models",
+                "The store violated strong-session-parallel-snapshot-isolation; this does not rule out serializable, strong-session-prefix, strong-read-committed.");
         assertThat(judged("0 x=1 | 0 x=2 | 1 x?1", "strict-serializable").facts())
-                .containsEntry("models", "The store violated strict-serializable; this does not rule out strong-session-serializable.");
+                .containsEntry("models", "The store violated strong-snapshot-isolation; this does not rule out strong-session-serializable, strong-read-committed.");
         assertThat(judged("(0 x+1 y?[] | 1 y+1 x?[] | 0)", "snapshot-isolation").reason()).isEqualTo("2 transactions, snapshot-isolation, which allows the observed G2-item");
     }
 }

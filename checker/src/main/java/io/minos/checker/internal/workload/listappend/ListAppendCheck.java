@@ -7,6 +7,8 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.StoredValues;
+import io.minos.checker.internal.facts.LossWindows;
+import io.minos.checker.internal.facts.SettledReads;
 import io.minos.checker.internal.txn.TxnsCheck;
 import io.minos.checker.internal.workload.objects.WorkloadCheck;
 import io.minos.checker.internal.workload.objects.WorkloadOperations;
@@ -26,15 +28,39 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
- * Judges the workload {@code list-append} in the manner of Elle, against the isolation level that the store promises.
- * A level without real-time order lets any read miss an append, so the final reads are compared with the appends too.
+ * Judges the workload {@code list-append} against the isolation level that the store guarantees. If the final reads
+ * lack appends, the result lists every one of them.
  */
 public final class ListAppendCheck extends WorkloadCheck {
+    private static final String NAME = "list-append";
+
     public ListAppendCheck() {
-        super("list-append", "Transactions on lists have the guaranteed isolation level, and no append is lost.",
+        super(NAME, "Transactions on lists have the guaranteed isolation level, and no append is lost.",
                 ObjectAction.ListTxn.class);
+    }
+
+    /** Returns the check of a run's lists at the guaranteed level, whether or not the run is evidence enough. */
+    public static TxnsCheck of(History history) {
+        var operations = new WorkloadOperations(history, NAME, ObjectAction.ListTxn.class::isInstance);
+        return isolation(operations.performed(txn -> List.of(listTxn(txn))), history);
+    }
+
+    private static TxnsCheck isolation(List<Performed> performed, History history) {
+        Predicate<Operation> isSettled = SettledReads.finalAmong(performed.stream().map(Performed::operation).toList(), history);
+        List<Recorded> txns = performed.stream().filter(one -> one.action() instanceof ObjectAction.ListTxn)
+                .map(one -> new Performed(one.operation(), one.action(), one.isFinalRead() || isSettled.test(one.operation())))
+                .map(one -> one.recorded("txn", null, micros(one, false), micros(one, true))).toList();
+        List<String> nodes = txns.stream().map(Recorded::node).filter(Objects::nonNull).distinct().toList();
+        return new TxnsCheck(NAME, WorkloadOperations.recording(txns, nodes), Transactions.Kind.LISTS,
+                List.of(Guarantees.of(history).isolation()));
+    }
+
+    @Override
+    public boolean modelsLosses() {
+        return true;
     }
 
     @Override
@@ -42,16 +68,13 @@ public final class ListAppendCheck extends WorkloadCheck {
         Guarantees guarantees = Guarantees.of(history);
         if (!updatesAreAtomic(operations, guarantees, ruling)) return ruling.result("");
         List<Performed> performed = operations.performed(txn -> List.of(listTxn(txn)));
-        List<Recorded> txns = performed.stream().filter(one -> one.action() instanceof ObjectAction.ListTxn)
-                .map(one -> one.recorded("txn", null, micros(one, false), micros(one, true))).toList();
-        List<String> nodes = txns.stream().map(Recorded::node).filter(Objects::nonNull).distinct().toList();
-        CheckResult isolation = new TxnsCheck(name(), WorkloadOperations.recording(txns, nodes),
-                Transactions.Kind.LISTS, List.of(guarantees.isolation())).check(history, budget);
-        if (isolation.verdict() == Verdict.INVALID && !guarantees.allowsExcuses()) return isolation;
-        compareFinalReads(performed, ruling);
+        CheckResult isolation = isolation(performed, history).check(history, budget);
         if (isolation.verdict() == Verdict.INVALID) {
+            // The search shows one contradiction, and a fault that the guarantees exclude may excuse just that one.
+            boolean onlyShowsLoss = isolation.anomalies().get(0).kind().equals("lost");
+            if (LossWindows.of(history).isEmpty() && (onlyShowsLoss || guarantees.allowsExcuses())) compareFinalReads(performed, ruling);
             if (!ruling.hasAnomalies()) return isolation;
-            ruling.include(isolation);
+            if (!onlyShowsLoss) ruling.include(isolation);
             return ruling.result("");
         }
         requireWrites(performed, ObjectAction.ListTxn.class, "appending transaction", ruling);

@@ -50,7 +50,7 @@ public final class WorkloadOperations {
     private final Predicate<Operation> settled;
 
     /** @param own tells the operations that a store performs itself for this workload */
-    WorkloadOperations(History history, String kind, Predicate<Action> own) {
+    public WorkloadOperations(History history, String kind, Predicate<Action> own) {
         List<String> prefixes = prefixes(history, kind);
         planned = !prefixes.isEmpty();
         operations = history.operations(Action.Txn.class, ObjectAction.class, Action.Range.class).stream()

@@ -1,0 +1,89 @@
+package io.minos.checker.internal.isolation;
+
+import io.minos.checker.internal.facts.LossWindows;
+import io.minos.checker.internal.isolation.ReadSources.ImpossibleRead;
+import io.minos.checker.internal.isolation.ReadSources.Undecidable;
+import io.minos.checker.linear.Budget;
+import io.minos.checker.txn.ConsistencyModel;
+import java.util.Arrays;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether a history satisfies an isolation level. The solver proposes an order, the replay answers with the
+ * constraints that the order violates, and they repeat that until an order passes or the constraints contradict each
+ * other.
+ */
+public final class IsolationSearch {
+    /** The steps that may go into finding losses that the explanation does not need. */
+    private static final long PRUNING_STEPS = 30_000_000;
+
+    final OrderEvents events;
+    private final OrderSolver solver;
+    private final StepMeter meter;
+    private final int @Nullable [] order;
+
+    /** Searches. @throws ImpossibleRead, Undecidable and StepMeter.Exhausted as their names say */
+    IsolationSearch(TxnTable table, IsolationRules rules, LossWindows windows, StepMeter meter) {
+        this.meter = meter;
+        events = new OrderEvents(table, rules, windows, meter);
+        solver = new OrderSolver(events.constraints, events.priorities(),
+                event -> events.kind(event) == OrderEvents.Kind.LOSS, meter);
+        int[] candidate = solver.solve();
+        while (candidate != null && !new OrderReplay(events, candidate, meter).run()) candidate = solver.solve();
+        order = candidate;
+    }
+
+    /** The search allows losses only if no order without them exists. */
+    public static Decision decide(TxnTable table, ConsistencyModel level, LossWindows windows, Budget budget) {
+        IsolationRules rules = IsolationRules.of(level);
+        if (!windows.isEmpty()) {
+            try {
+                var meter = new StepMeter(budget.share(2));
+                var search = new IsolationSearch(table, rules, LossWindows.NONE, meter);
+                if (search.order != null) return search.proof(search.order, LossWindows.NONE);
+            } catch (ImpossibleRead | Undecidable | StepMeter.Exhausted e) {
+                // The search with losses decides.
+            }
+        }
+        try {
+            var search = new IsolationSearch(table, rules, windows, new StepMeter(budget.share(1)));
+            return search.order != null ? search.proof(search.withFewerLosses(search.order), windows)
+                    : new Decision.Refuted(new CoreShrinker(search, windows).explain(level));
+        } catch (ImpossibleRead e) {
+            return new Decision.Refuted(ContradictionText.of(table, e));
+        } catch (Undecidable e) {
+            return new Decision.Undecided(e.getMessage());
+        } catch (StepMeter.Exhausted e) {
+            return new Decision.Undecided("the search for an order ran out of time or memory");
+        }
+    }
+
+    boolean isRefuted() {
+        return order == null;
+    }
+
+    /** Returns the constraints that contradict each other, if the history {@link #isRefuted}. */
+    int[] core() {
+        return solver.core();
+    }
+
+    private Decision proof(int[] explanation, LossWindows windows) {
+        OrderCertificate certificate = new OrderReplay(events, explanation, meter).certificate();
+        OrderVerifier.verify(events.table, events.rules, windows, certificate, meter);
+        return new Decision.Proved(IntStream.range(0, events.table.size())
+                .filter(txn -> certificate.losses[txn] != OrderCertificate.NEVER).mapToObj(events.table::id).distinct().toList());
+    }
+
+    /** The solver may leave a loss behind that a later move has made needless. */
+    private int[] withFewerLosses(int[] found) {
+        int[] best = found;
+        int[] losses = Arrays.stream(found).takeWhile(event -> event != events.end)
+                .filter(event -> events.kind(event) == OrderEvents.Kind.LOSS).limit(PRUNING_STEPS / found.length / 8).toArray();
+        for (int loss : losses) {
+            int[] without = IntStream.concat(Arrays.stream(best).filter(event -> event != loss), IntStream.of(loss)).toArray();
+            if (new OrderReplay(events, without, meter).run()) best = without;
+        }
+        return best;
+    }
+}

@@ -1,0 +1,253 @@
+package io.minos.checker.internal.isolation;
+
+import static io.minos.checker.internal.isolation.OrderCertificate.NEVER;
+
+import io.minos.checker.internal.facts.LossWindows;
+import io.minos.checker.internal.isolation.IsolationRules.Order;
+import io.minos.checker.internal.isolation.IsolationRules.Reads;
+import io.minos.checker.internal.isolation.TxnTable.Micro;
+import io.minos.checker.linear.PairMap;
+import io.minos.checker.txn.Txns;
+import io.minos.checker.txn.internal.TxnSink;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replays an {@link OrderCertificate} against the transactions and the definition of a level. It searches for nothing
+ * and uses nothing that the search has derived, so a proof rests on this class and {@link VisibilityVerifier} alone.
+ * Only the dirty reads of registers have no place in an order, and {@link ReadSources} compares them with the writes.
+ */
+final class OrderVerifier {
+    /** The state of a key after a commit. A list's version is -1 if no read shows it. */
+    static final class KeyState {
+        final int txn;
+        final int value;
+        final long lastInvoked;
+        final @Nullable KeyState before;
+        int node = -1;
+
+        KeyState(int txn, int value, long lastInvoked, @Nullable KeyState before) {
+            this.txn = txn;
+            this.value = value;
+            this.lastInvoked = lastInvoked;
+            this.before = before;
+        }
+    }
+
+    private final TxnTable table;
+    private final IsolationRules rules;
+    private final OrderCertificate order;
+    private final StepMeter meter;
+    private final @Nullable KeyState[] states;
+    private final @Nullable KeyState[] observed;
+    private final int[] lastCommits;
+    private final int[] owners;
+    private final PairMap acknowledgedAppends = new PairMap(0);
+
+    private OrderVerifier(TxnTable table, IsolationRules rules, OrderCertificate order, StepMeter meter) {
+        this.table = table;
+        this.rules = rules;
+        this.order = order;
+        this.meter = meter;
+        states = new KeyState[table.keyCount()];
+        observed = new KeyState[table.micros()];
+        lastCommits = IntList.none(table.keyCount());
+        owners = new int[table.micros()];
+        txns().forEach(txn -> Arrays.fill(owners, table.firstMicro(txn), table.endMicro(txn), txn));
+        txns().filter(txn -> table.ok(txn) && rules.reads() == Reads.DIRTY).flatMap(this::micros)
+                .filter(micro -> table.kind(micro) == Micro.APPEND)
+                .forEach(append -> acknowledgedAppends.put(table.key(append), table.value(append), append));
+    }
+
+    /** @throws IllegalStateException if the order does not explain the history, which is a bug of the search */
+    static void verify(TxnTable table, IsolationRules rules, LossWindows windows, OrderCertificate order, StepMeter meter) {
+        var verifier = new OrderVerifier(table, rules, order, meter);
+        verifier.checkOrders();
+        verifier.checkLosses(windows);
+        int[] commits = verifier.replay();
+        if (rules.hasVisibility()) new VisibilityVerifier(table, rules, order, meter).verify(commits, verifier.observed);
+    }
+
+    static void check(boolean holds, TxnTable table, int txn, String what) {
+        if (!holds) throw new IllegalStateException("The verifier rejects the order: #" + table.id(txn) + " " + what);
+    }
+
+    private IntStream txns() {
+        return IntStream.range(0, table.size());
+    }
+
+    private IntStream micros(int txn) {
+        return IntStream.range(table.firstMicro(txn), table.endMicro(txn));
+    }
+
+    private int start(int txn) {
+        return rules.hasSnapshots() ? order.snapshots[txn] : order.commits[txn];
+    }
+
+    private void checkOrders() {
+        long[] completions = txns().filter(table::ok).mapToLong(table::completed).sorted().distinct().toArray();
+        int[] latestCommits = IntList.none(completions.length + 1);
+        txns().filter(table::ok).forEach(txn -> {
+            int at = Arrays.binarySearch(completions, table.completed(txn)) + 1;
+            latestCommits[at] = Math.max(latestCommits[at], order.commits[txn]);
+        });
+        for (int i = 1; i < latestCommits.length; i++) latestCommits[i] = Math.max(latestCommits[i], latestCommits[i - 1]);
+        int[] sessions = new int[table.size()];
+        int lastChange = txns().map(txn -> Math.max(order.losses[txn] == NEVER ? -1 : order.losses[txn],
+                table.ok(txn) && table.writes(txn) ? order.commits[txn] : -1)).max().orElse(-1);
+        for (int txn = 0; txn < table.size(); txn++) {
+            boolean commits = order.commits[txn] != NEVER;
+            check(commits ? !table.failed(txn) : !table.ok(txn), table, txn, "has another outcome");
+            if (!commits) continue;
+            int found = Arrays.binarySearch(completions, table.invoked(txn));
+            check(rules.order() != Order.REAL_TIME || latestCommits[found < 0 ? ~found : found] < start(txn), table, txn,
+                    "violates real time");
+            check(rules.order() == Order.NONE || table.predecessor(txn) < 0 || sessions[table.predecessor(txn)] < start(txn),
+                    table, txn, "violates its session");
+            sessions[txn] = Math.max(order.commits[txn], table.sibling(txn) < 0 ? -1 : sessions[table.sibling(txn)]);
+            check(rules.reads() != Reads.SERIAL || start(txn) + 1 == order.commits[txn], table, txn, "is not serial");
+            check(!table.isFinalRead(txn) || micros(txn).allMatch(read -> order.points[read] > lastChange), table, txn,
+                    "is not final");
+        }
+    }
+
+    private void checkLosses(LossWindows windows) {
+        boolean[] allowed = new boolean[table.size()];
+        for (LossWindows.Window window : windows.all()) {
+            int after = txns().filter(txn -> table.completed(txn) < window.from())
+                    .flatMap(txn -> IntStream.concat(IntStream.of(order.commits[txn]), micros(txn).map(read -> order.points[read])))
+                    .max().orElse(-1);
+            int before = txns().filter(txn -> rules.order() == Order.REAL_TIME && table.invoked(txn) > window.to())
+                    .map(this::start).min().orElse(NEVER);
+            txns().forEach(txn -> allowed[txn] |= (table.ok(txn) ? table.completed(txn) : table.invoked(txn)) <= window.to()
+                    && Math.max(after, order.commits[txn]) < order.losses[txn] && order.losses[txn] < before);
+        }
+        txns().forEach(txn -> check(order.losses[txn] == NEVER || allowed[txn], table, txn, "is lost without a fault"));
+    }
+
+    /** Returns the transactions in the order of their commits. */
+    private int[] replay() {
+        int[] changes = IntList.none(order.endTime);
+        int[] firstReads = IntList.none(order.endTime);
+        int[] nextReads = new int[table.micros()];
+        txns().forEach(txn -> IntStream.of(order.commits[txn], order.losses[txn]).filter(time -> time != NEVER).forEach(time -> {
+            check(changes[time] < 0 && time % 2 == 1, table, txn, "has no time of its own");
+            changes[time] = txn;
+        }));
+        for (int read = 0; read < table.micros(); read++) {
+            if (order.points[read] < 0) continue;
+            nextReads[read] = firstReads[order.points[read]];
+            firstReads[order.points[read]] = read;
+        }
+        var commits = new IntList();
+        for (int time = 0; time < order.endTime; time++) {
+            meter.steps(4);
+            for (int read = firstReads[time]; read >= 0; read = nextReads[read]) observed[read] = states[table.key(read)];
+            int txn = changes[time];
+            if (txn >= 0 && time == order.losses[txn]) {
+                micros(txn).filter(micro -> table.kind(micro).writes()).forEach(write -> undo(txn, table.key(write)));
+            } else if (txn >= 0) {
+                commit(txn);
+                commits.add(txn);
+            }
+        }
+        // A dirty read may follow its own commit, so the values are compared at the end.
+        for (int micro = 0; micro < table.micros(); micro++) {
+            if (!table.kind(micro).writes() && order.commits[owners[micro]] != NEVER) checkRead(owners[micro], micro);
+        }
+        return commits.toArray();
+    }
+
+    private boolean isDirty(int txn) {
+        return rules.reads() == Reads.DIRTY && !table.isFinalRead(txn);
+    }
+
+    private void commit(int txn) {
+        for (int micro = table.firstMicro(txn); micro < table.endMicro(txn); micro++) {
+            int key = table.key(micro);
+            if (table.kind(micro).writes()) {
+                check(!rules.hasSnapshots() || !rules.writersConflict() || lastCommits[key] < start(txn), table, txn,
+                        "overlaps another writer");
+            } else if (order.points[micro] >= 0 && !isDirty(txn)) {
+                boolean guarded = lastWrite(txn, key, micro) >= 0
+                        || (rules.hasStableCursors() && lastWrite(txn, key, table.endMicro(txn)) >= 0);
+                check(!guarded || lastCommits[key] < order.points[micro], table, txn, "loses an update");
+            }
+        }
+        for (int micro = table.firstMicro(txn); micro < table.endMicro(txn); micro++) {
+            int key = table.key(micro);
+            if (!table.kind(micro).writes() || lastCommits[key] == order.commits[txn]) continue;
+            states[key] = apply(txn, key, states[key]);
+            lastCommits[key] = order.commits[txn];
+        }
+    }
+
+    private int lastWrite(int txn, int key, int before) {
+        int micro = before - 1;
+        while (micro >= table.firstMicro(txn) && !(table.kind(micro).writes() && table.key(micro) == key)) micro--;
+        return micro < table.firstMicro(txn) ? -1 : micro;
+    }
+
+    private KeyState apply(int txn, int key, @Nullable KeyState before) {
+        int last = lastWrite(txn, key, table.endMicro(txn));
+        if (table.kind(last) == Micro.WRITE) return new KeyState(txn, table.value(last), table.invoked(txn), before);
+        return new KeyState(txn, withAppends(before, txn, key, table.endMicro(txn)),
+                Math.max(table.invoked(txn), before == null ? Long.MIN_VALUE : before.lastInvoked), before);
+    }
+
+    private int withAppends(@Nullable KeyState state, int txn, int key, int before) {
+        int version = state == null ? TxnSink.EMPTY : state.value;
+        for (int micro = table.firstMicro(txn); micro < before && version >= 0; micro++) {
+            if (table.kind(micro) == Micro.APPEND && table.key(micro) == key) version = table.child(key, version, table.value(micro));
+        }
+        return version;
+    }
+
+    private void undo(int txn, int key) {
+        var later = new IntList();
+        KeyState state = states[key];
+        for (; state != null && order.commits[state.txn] >= order.commits[txn]; state = state.before) {
+            if (state.txn != txn) later.add(state.txn);
+        }
+        meter.steps(later.size());
+        while (!later.isEmpty()) state = apply(later.removeLast(), key, state);
+        states[key] = state;
+    }
+
+    private void checkRead(int txn, int read) {
+        int key = table.key(read);
+        KeyState state = observed[read];
+        boolean ofList = table.kind(read) == Micro.READ_LIST;
+        if (isDirty(txn)) {
+            check(!ofList || isDirtyPrefix(table.elements(table.value(read)), key, state), table, txn, "reads another list");
+            return;
+        }
+        int own = lastWrite(txn, key, read);
+        int value = ofList ? withAppends(state, txn, key, read) : own >= 0 ? table.value(own) : state == null ? Txns.NIL : state.value;
+        check((value == table.value(read)) != (table.kind(read) == Micro.READ_OTHER_THAN), table, txn, "reads another value");
+        if (own >= 0 && !ofList) return;
+        int point = order.points[read];
+        check(point >= 0 && point < order.commits[txn] && (!rules.hasSnapshots() || point == start(txn)), table, txn,
+                "reads at the wrong time");
+        check(state == null || !table.isTimed() || state.lastInvoked <= table.completed(txn), table, txn, "reads the future");
+    }
+
+    /** Returns whether the acknowledged elements of the list begin the acknowledged elements of the state. */
+    private boolean isDirtyPrefix(List<Integer> elements, int key, @Nullable KeyState state) {
+        List<Integer> expected = new ArrayList<>();
+        for (KeyState at = state; at != null; at = at.before) {
+            if (table.ok(at.txn)) expected.addAll(0, appends(at.txn, key));
+        }
+        meter.steps(elements.size());
+        List<Integer> shown = elements.stream().filter(element -> acknowledgedAppends.get(key, element) >= 0).toList();
+        return shown.size() <= expected.size() && shown.equals(expected.subList(0, shown.size()));
+    }
+
+    private List<Integer> appends(int txn, int key) {
+        return micros(txn).filter(micro -> table.kind(micro) == Micro.APPEND && table.key(micro) == key).map(table::value)
+                .boxed().toList();
+    }
+}

@@ -1,0 +1,330 @@
+package io.minos.checker.internal.isolation;
+
+import io.minos.checker.linear.PairMap;
+import io.minos.checker.txn.Names;
+import io.minos.checker.txn.Txns;
+import io.minos.checker.txn.Txns.Outcome;
+import io.minos.checker.txn.internal.TxnSink;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
+
+/**
+ * The transactions that the search explains, as columns. Micro-operations are numbered through the whole table. The
+ * lists that were read form a tree of versions, each of which is its parent with one more element.
+ */
+public final class TxnTable {
+    enum Micro {
+        READ, READ_OTHER_THAN, READ_LIST, WRITE, APPEND;
+
+        boolean writes() {
+            return this == WRITE || this == APPEND;
+        }
+    }
+
+    private static final Micro[] MICROS = Micro.values();
+
+    private final Names names;
+    private long[] ids = new long[8];
+    private long[] invoked = new long[8];
+    private long[] completed = new long[8];
+    private final IntList processes = new IntList();
+    private final IntList firstMicros = new IntList();
+    private final BitSet ok = new BitSet();
+    private final BitSet failed = new BitSet();
+    private final BitSet leaves = new BitSet();
+    private final BitSet besides = new BitSet();
+    private final BitSet loners = new BitSet();
+    private final IntList predecessors = new IntList();
+    private final IntList siblings = new IntList();
+    private final BitSet finalReads = new BitSet();
+    private final IntList kinds = new IntList();
+    private final IntList keys = new IntList();
+    private final IntList values = new IntList();
+    private final IntList parents = new IntList();
+    private final IntList elements = new IntList();
+    private final IntList versionKeys = new IntList();
+    private final PairMap children = new PairMap(0);
+    private int keyCount;
+    private int processCount;
+    private boolean timed = true;
+
+    private TxnTable(Names names) {
+        this.names = names;
+        parents.add(-1);
+        elements.add(-1);
+        versionKeys.add(-1);
+    }
+
+    /** Takes each process's transactions in their order. A builder serves one thread, once. */
+    public static final class Builder implements TxnSink {
+        private final TxnTable table;
+
+        public Builder(Names names) {
+            table = new TxnTable(names);
+        }
+
+        /**
+         * Returns a builder that has these transactions already. One that is marked is a final read if it only reads,
+         * and began after the last acknowledged write.
+         */
+        public static Builder of(Txns txns, LongPredicate isMarkedFinal) {
+            var builder = new Builder(txns.names());
+            txns.copyTo(builder);
+            TxnTable table = builder.table;
+            long lastWrite = IntStream.range(0, table.size()).filter(txn -> table.ok(txn) && table.writes(txn))
+                    .mapToLong(table::completed).max().orElse(Long.MIN_VALUE);
+            for (int txn = 0; txn < table.size(); txn++) {
+                table.finalReads.set(txn, table.invoked(txn) > lastWrite && table.ok(txn) && isMarkedFinal.test(table.id(txn)));
+            }
+            return builder;
+        }
+
+        /**
+         * @param id the name of the operation in the history, which may be split into several transactions
+         * @param invoked the index of an event, as is {@code completed}, which counts only if the outcome is ok
+         */
+        public void begin(long id, int process, long invoked, long completed, Outcome outcome) {
+            begin(id, process, invoked, completed, outcome == Outcome.OK, outcome == Outcome.FAIL);
+        }
+
+        @Override
+        public void begin(long id, int process, long invoked, long completed, boolean ok, boolean failed) {
+            int txn = table.processes.add(process);
+            if (txn == table.ids.length) {
+                table.ids = Arrays.copyOf(table.ids, 2 * txn);
+                table.invoked = Arrays.copyOf(table.invoked, 2 * txn);
+                table.completed = Arrays.copyOf(table.completed, 2 * txn);
+            }
+            table.ids[txn] = id;
+            table.invoked[txn] = invoked;
+            table.completed[txn] = ok ? completed : Txns.NEVER;
+            table.ok.set(txn, ok);
+            table.failed.set(txn, failed);
+            table.firstMicros.add(table.kinds.size());
+            table.processCount = Math.max(table.processCount, process + 1);
+        }
+
+        /** In an indeterminate transaction, a read is a condition: it holds if the transaction commits. */
+        @Override
+        public void read(int key, int value) {
+            add(Micro.READ, key, value);
+        }
+
+        /** Adds a comparison that failed, and did not show the value. */
+        public void readOtherThan(int key, int value) {
+            add(Micro.READ_OTHER_THAN, key, value);
+        }
+
+        /** Writing {@link Txns#NIL} deletes the key. */
+        @Override
+        public void write(int key, int value) {
+            add(Micro.WRITE, key, value);
+        }
+
+        @Override
+        public void append(int key, int element) {
+            add(Micro.APPEND, key, element);
+        }
+
+        @Override
+        public int version(int key, int version, int element) {
+            int child = table.child(key, version, element);
+            if (child >= 0) return child;
+            table.elements.add(element);
+            table.versionKeys.add(key);
+            table.children.put(version == EMPTY ? ~key : version, element, table.parents.size());
+            return table.parents.add(version);
+        }
+
+        @Override
+        public void readList(int key, int version) {
+            add(Micro.READ_LIST, key, version);
+        }
+
+        /** States that the transaction follows its process's earlier ones, but that later ones need not follow it. */
+        public void leaf() {
+            table.leaves.set(table.size() - 1);
+        }
+
+        /**
+         * States that the transaction and its process's previous one are unordered, like the keys of a range that is
+         * not atomic. Both follow what came before them, and the next transaction follows both.
+         */
+        public void beside() {
+            table.besides.set(table.size() - 1);
+        }
+
+        /** States that the transaction has no place in its process's order. */
+        public void outsideSession() {
+            table.loners.set(table.size() - 1);
+        }
+
+        /** States that the transaction only reads, and follows every acknowledged write and every loss. */
+        public void finalRead() {
+            table.finalReads.set(table.size() - 1);
+        }
+
+        /** States that the order of different processes' events may mean nothing, so a read may precede its write. */
+        public void untimed() {
+            table.timed = false;
+        }
+
+        void add(Micro kind, int key, int value) {
+            table.kinds.add(kind.ordinal());
+            table.keys.add(key);
+            table.values.add(value);
+            table.keyCount = Math.max(table.keyCount, key + 1);
+        }
+
+        public TxnTable build() {
+            int[] last = IntList.none(table.processCount);
+            int[] beforeGroup = IntList.none(table.processCount);
+            for (int txn = 0; txn < table.size(); txn++) {
+                int process = table.process(txn);
+                if (!table.besides.get(txn) && !table.loners.get(txn)) beforeGroup[process] = last[process];
+                table.predecessors.add(table.loners.get(txn) ? -1 : beforeGroup[process]);
+                table.siblings.add(last[process] == beforeGroup[process] ? -1 : last[process]);
+                if (table.ok(txn) && !table.leaves.get(txn) && !table.loners.get(txn)) last[process] = txn;
+            }
+            return table;
+        }
+    }
+
+    Names names() {
+        return names;
+    }
+
+    int size() {
+        return processes.size();
+    }
+
+    int micros() {
+        return kinds.size();
+    }
+
+    int keyCount() {
+        return keyCount;
+    }
+
+    boolean isTimed() {
+        return timed;
+    }
+
+    long id(int txn) {
+        return ids[txn];
+    }
+
+    int process(int txn) {
+        return processes.get(txn);
+    }
+
+    long invoked(int txn) {
+        return invoked[txn];
+    }
+
+    /** Returns {@link Txns#NEVER} unless the transaction is ok. */
+    long completed(int txn) {
+        return completed[txn];
+    }
+
+    boolean ok(int txn) {
+        return ok.get(txn);
+    }
+
+    boolean failed(int txn) {
+        return failed.get(txn);
+    }
+
+    boolean isLeaf(int txn) {
+        return leaves.get(txn);
+    }
+
+    boolean isOutsideSession(int txn) {
+        return loners.get(txn);
+    }
+
+    /** Returns the last of the transactions that directly precede this one in its session, or -1. */
+    int predecessor(int txn) {
+        return predecessors.get(txn);
+    }
+
+    /** Returns the next of the transactions that precede another together with this one, or -1. */
+    int sibling(int predecessor) {
+        return siblings.get(predecessor);
+    }
+
+    boolean writes(int txn) {
+        for (int micro = firstMicro(txn); micro < endMicro(txn); micro++) if (kind(micro).writes()) return true;
+        return false;
+    }
+
+    boolean isFinalRead(int txn) {
+        return finalReads.get(txn);
+    }
+
+    int firstMicro(int txn) {
+        return firstMicros.get(txn);
+    }
+
+    int endMicro(int txn) {
+        return txn + 1 < size() ? firstMicros.get(txn + 1) : micros();
+    }
+
+    /** Returns the transaction of a micro-operation, by a binary search. */
+    int owner(int micro) {
+        int low = 0;
+        int high = size() - 1;
+        while (low < high) {
+            int middle = (low + high + 1) >>> 1;
+            if (firstMicro(middle) <= micro) low = middle;
+            else high = middle - 1;
+        }
+        return low;
+    }
+
+    Micro kind(int micro) {
+        return MICROS[kinds.get(micro)];
+    }
+
+    int key(int micro) {
+        return keys.get(micro);
+    }
+
+    /** Returns what was written, appended, read or compared. A read of a list has a version. */
+    int value(int micro) {
+        return values.get(micro);
+    }
+
+    int versions() {
+        return parents.size();
+    }
+
+    int parent(int version) {
+        return parents.get(version);
+    }
+
+    int lastElement(int version) {
+        return elements.get(version);
+    }
+
+    int versionKey(int version) {
+        return versionKeys.get(version);
+    }
+
+    /** Returns the version with one more element, or -1 if no read shows it. */
+    int child(int key, int version, int element) {
+        return children.get(version == TxnSink.EMPTY ? ~key : version, element);
+    }
+
+    List<Integer> elements(int version) {
+        List<Integer> list = new ArrayList<>();
+        for (int at = version; at != TxnSink.EMPTY; at = parent(at)) list.add(lastElement(at));
+        Collections.reverse(list);
+        return list;
+    }
+}
