@@ -91,6 +91,8 @@ class ManualCommandsTest {
             "history\\.json\\b", "DIR/registers.json",
             "jepsen\\.log", "DIR/jepsen.log",
             "--out (report|verdict)", "--out DIR/$1",
+            "--out runs/weaker", "--out DIR/weaker",
+            "--directory results", "--directory DIR/results",
             "--log events\\.log", "--log DIR/events.log",
             "--out comparison", "--out DIR/comparison",
             "compare runs/old runs/new", "compare DIR/judged DIR/judged",
@@ -116,6 +118,10 @@ class ManualCommandsTest {
                     {"index":2,"time":2,"process":"0","type":"ok","f":"write","value":{"key":"r/1","value":"v1"}}
                     {"index":3,"time":3,"process":"0","type":"invoke","f":"read","value":{"key":"r/1"}}
                     {"index":4,"time":4,"process":"0","type":"ok","f":"read","value":{"key":"r/1","kv":{"key":"r/1","value":"v1"}}}
+                    {"index":5,"time":5,"process":"0","type":"invoke","f":"txn","value":{"ops":[["w","t/1","v2"]]}}
+                    {"index":6,"time":6,"process":"0","type":"ok","f":"txn","value":{"ops":[["w","t/1","v2"]]}}
+                    {"index":7,"time":7,"process":"0","type":"invoke","f":"txn","value":{"ops":[["r","t/1",null]]}}
+                    {"index":8,"time":8,"process":"0","type":"ok","f":"txn","value":{"ops":[["r","t/1","v2"]]}}
                     """);
 
     /** By a word of a command, the program without which Minos refuses that command. */

@@ -4,10 +4,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.Guarantees.Reads;
 import io.minos.checker.history.Action;
+import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.ObjectAction;
+import io.minos.checker.internal.workload.PlannedWorkloads;
 import io.minos.checker.judge.Judge;
+import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.txn.ConsistencyModel;
+import io.minos.checker.txn.Phenomenon;
 import io.minos.scenarios.maelstrom.run.MaelstromHistory;
 import io.minos.scenarios.maelstrom.run.MaelstromJudge;
 import io.minos.scenarios.scenario.Overrides;
@@ -15,6 +19,7 @@ import io.minos.scenarios.scenario.ScenarioException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -86,6 +91,20 @@ public final class GuaranteeOptions {
                 : stated.isolation();
         new Guarantees(wanted, isolation, Objects.requireNonNullElse(durable, stated.durable()), stated.faults(),
                 settle == null ? stated.settle() : Overrides.durationOrZero(settle), true).writeTo(run);
+        if (!isolation.forbids(Phenomenon.LOST_UPDATE)) skipGuardedUpdates(history, run);
+    }
+
+    /**
+     * Lists and counters that Minos built from reads and writes have no meaning at a level that may lose updates. The
+     * check {@code isolation} still judges their transactions, as registers.
+     */
+    private static void skipGuardedUpdates(History history, ObjectNode run) {
+        List<String> guarded = history.operations(Action.Txn.class).stream().filter(txn -> txn.f().equals(F.GUARDED_TXN))
+                .map(txn -> txn.action().firstKey()).distinct().toList();
+        run.path(PlannedWorkloads.PREFIXES).properties().stream()
+                .filter(workload -> guarded.stream().anyMatch(key -> key.startsWith(workload.getKey())))
+                .map(workload -> workload.getValue().asText()).filter(Set.of("list-append", "counter")::contains)
+                .toList().forEach(check -> run.withArrayProperty(CheckSelection.NOT_JUDGED).add(check));
     }
 
     /** A VALID would otherwise seem to say something about the level. */
