@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.minos.checker.txn.ConsistencyModel;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks a write skew, which snapshot isolation allows and serializability forbids. */
 class CheckAtLevelTest {
@@ -35,6 +37,15 @@ class CheckAtLevelTest {
             {"index":5,"time":5,"process":"1","type":"invoke","f":"read","value":{"key":"x"}}
             {"index":6,"time":6,"process":"1","type":"ok","f":"read","value":{"key":"x","kv":{"key":"x","value":"1"}}}
             """;
+    private static final String LISTS = """
+            {"index":0,"time":0,"process":"runner","type":"info","f":"run","value":{"historyVersion":1}}
+            {"index":1,"time":1,"process":"0","type":"invoke","f":"list-txn","value":{"ops":[{"key":"x"},{"key":"y","append":"1"}]}}
+            {"index":2,"time":2,"process":"1","type":"invoke","f":"list-txn","value":{"ops":[{"key":"y"},{"key":"x","append":"2"}]}}
+            {"index":3,"time":3,"process":"0","type":"ok","f":"list-txn","value":{"ops":[{"key":"x"},{"key":"y","append":"1"}],"lists":[{"elements":[]}]}}
+            {"index":4,"time":4,"process":"1","type":"ok","f":"list-txn","value":{"ops":[{"key":"y"},{"key":"x","append":"2"}],"lists":[{"elements":[]}]}}
+            {"index":5,"time":5,"process":"2","type":"invoke","f":"list-txn","value":{"ops":[{"key":"x"},{"key":"y"}]}}
+            {"index":6,"time":6,"process":"2","type":"ok","f":"list-txn","value":{"ops":[{"key":"x"},{"key":"y"}],"lists":[{"elements":["2"]},{"elements":["1"]}]}}
+            """;
     private static final String EDN = """
             {:process 0 :type :invoke :f :txn :value [[:r :x nil] [:append :y 1]]}
             {:process 1 :type :invoke :f :txn :value [[:r :y nil] [:append :x 2]]}
@@ -53,6 +64,7 @@ class CheckAtLevelTest {
     void write_the_histories() throws IOException {
         Files.writeString(Files.createDirectory(directory.resolve("run")).resolve("history.jsonl"), RUN);
         Files.writeString(directory.resolve("stale.jsonl"), STALE_READ);
+        Files.writeString(directory.resolve("lists.jsonl"), LISTS);
         Files.writeString(directory.resolve("skew.edn"), EDN);
     }
 
@@ -82,6 +94,12 @@ class CheckAtLevelTest {
             check @stale.jsonl --reads fresh                          | 254 | allowed are linearizable, sequential
             check @stale.jsonl --consistency-model serializable       | 254 | the history has none
             check @stale.jsonl --model register --reads eventual      | 254 | without --model
+            check @lists.jsonl -m list-append                         | 1   | G2-item
+            check @lists.jsonl -m list-append -c snapshot-isolation   | 0   | proved: 3 transactions
+            check @run -m rw-register                                 | 1   | G2-item
+            check -m rw-register -c causal --require-proof @run       | 0   | proved: 3 transactions
+            levels @stale.jsonl                                       | 254 | has no transactions
+            levels @run --model list-append                           | 254 | has no transactions of list-append
             check --require-proof @run                                | 254 | --require-proof=linearizable-register
             check @run --require-proof=isolatoin                      | 254 | there is no check isolatoin
             check @run --require-proof=evidence                       | 0   | proved:
@@ -90,6 +108,28 @@ class CheckAtLevelTest {
     void a_run_is_checked_against_the_guarantees_of_the_command_line(String line, int code, String words) {
         assertThat(minos(line)).as(printed).isEqualTo(code);
         assertThat(printed).contains(words);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"run", "lists.jsonl", "skew.edn"})
+    void levels_names_the_strongest_level_that_holds_and_the_weakest_that_does_not(String file) throws IOException {
+        assertThat(minos("levels @" + file)).as(printed).isZero();
+        assertThat(printed).containsPattern("\n  snapshot-isolation +proved +proved +proved\\R")
+                .containsPattern("\n  serializable( +violated: G2-item){3}\\R")
+                .contains("Strongest levels that hold: strong-snapshot-isolation (proved)", "Violated: repeatable-read. T1 ");
+
+        assertThat(minos("levels --json @" + file)).isZero();
+        assertThat(json().get("strongestSatisfied")).hasToString("[\"strong-snapshot-isolation\"]");
+        assertThat(json().get("levels")).hasSize(ConsistencyModel.values().length).first()
+                .hasToString("{\"level\":\"read-uncommitted\",\"verdict\":\"valid\",\"passed\":\"proved\"}");
+    }
+
+    @Test
+    void a_history_without_evidence_leaves_every_level_undecided() throws IOException {
+        Files.writeString(directory.resolve("silent.edn"), EDN.lines().findFirst().orElseThrow());
+
+        assertThat(minos("levels @silent.edn")).as(printed).isEqualTo(2);
+        assertThat(printed).contains("Strongest levels that hold: none", "Undecided: ").doesNotContain("proved");
     }
 
     @Test

@@ -97,6 +97,7 @@ class ManualCommandsTest {
             "--out comparison", "--out DIR/comparison",
             "compare runs/old runs/new", "compare DIR/judged DIR/judged",
             "recheck runs/mine|recheck DIRECTORY", "recheck DIR/run",
+            "levels runs/mine", "levels DIR/run",
             "^gate (.*)runs", "gate $1DIR/judged",
             "^gate policy\\.yaml", "gate DIR/policy.yaml",
             "--out gate", "--out DIR/gate");

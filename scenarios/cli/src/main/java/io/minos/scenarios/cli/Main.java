@@ -2,6 +2,7 @@ package io.minos.scenarios.cli;
 
 import io.minos.scenarios.cli.internal.bench.BenchCommand;
 import io.minos.scenarios.cli.internal.check.CheckCommand;
+import io.minos.scenarios.cli.internal.check.LevelsCommand;
 import io.minos.scenarios.cli.internal.maelstrom.MaelstromCommand;
 import io.minos.scenarios.cli.internal.results.CompareCommand;
 import io.minos.scenarios.cli.internal.results.GateCommand;
@@ -42,7 +43,7 @@ import picocli.CommandLine.Spec;
 @Command(name = "minos",
         mixinStandardHelpOptions = true,
         versionProvider = Main.MinosVersion.class,
-        subcommands = {RunCommand.class, CampaignCommand.class, HuntCommand.class, SimCommand.class, ScenariosCommand.class, FaultsCommand.class, TargetsCommand.class, InitCommand.class, DoctorCommand.class, MergeCommand.class, RecheckCommand.class, ShrinkRunCommand.class, CheckCommand.class, MaelstromCommand.class, CompareCommand.class, GateCommand.class, ServeCommand.class, BenchCommand.class, CommandLine.HelpCommand.class},
+        subcommands = {RunCommand.class, CampaignCommand.class, HuntCommand.class, SimCommand.class, ScenariosCommand.class, FaultsCommand.class, TargetsCommand.class, InitCommand.class, DoctorCommand.class, MergeCommand.class, RecheckCommand.class, ShrinkRunCommand.class, CheckCommand.class, LevelsCommand.class, MaelstromCommand.class, CompareCommand.class, GateCommand.class, ServeCommand.class, BenchCommand.class, CommandLine.HelpCommand.class},
         synopsisSubcommandLabel = "COMMAND",
         description = "Runs a workload against a cluster, injects faults, and checks the recorded history for "
                 + "consistency violations.",

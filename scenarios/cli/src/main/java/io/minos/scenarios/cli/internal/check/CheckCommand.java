@@ -6,6 +6,7 @@ import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.HistoryWriter;
+import io.minos.checker.internal.levels.LevelTable;
 import io.minos.checker.interop.DeclaredModel;
 import io.minos.checker.interop.Export;
 import io.minos.checker.interop.Format;
@@ -178,9 +179,13 @@ public final class CheckCommand extends Subcommand {
         return HistoryFile.format(file) == Format.MINOS ? HistoryReader.run(file).filter(MaelstromHistory::isDescribedBy) : Optional.empty();
     }
 
-    private Recording read(Path path) {
+    /** Returns whether Minos recorded this history with its own workloads. */
+    static boolean isOwnRun(Path file) {
+        return HistoryFile.format(file) == Format.MINOS && maelstromRun(file).isEmpty();
+    }
+
+    static Recording read(Path path, @Nullable Format given) {
         Path file = HistoryFile.in(path);
-        Format given = given();
         boolean maelstrom = (given == null || given == Format.MINOS) && maelstromRun(file).isPresent();
         return maelstrom ? MaelstromHistory.of(file.toString(), HistoryReader.read(file).events()).recording() : HistoryFile.read(file, given);
     }
@@ -201,7 +206,7 @@ public final class CheckCommand extends Subcommand {
             throw new ScenarioException("--to writes one history: give one FILE");
         }
         try {
-            Recording recording = read(files.get(0));
+            Recording recording = read(files.get(0), given());
             recording.remarks().forEach(remark -> spec.commandLine().getErr().println("minos: " + recording.file() + ": " + remark));
             Export.write(recording, WRITTEN.get(format), terminal());
             terminal().flush();
@@ -261,7 +266,9 @@ public final class CheckCommand extends Subcommand {
 
     private CheckedFile judged(Path file, ModelSpec model, Judge judge, Function<Recording, Check> checker) {
         try {
-            Recording recording = model.prepare(read(file));
+            Optional<CheckedFile> ofRun = transactionsOfRun(file, model, judge);
+            if (ofRun.isPresent()) return ofRun.get();
+            Recording recording = model.prepare(read(file, given()));
             History history = recording.history(Map.of("file", file.toString(), "command", again()));
             Check check = checker.apply(recording);
             Judgement judgement = judge.requiringProofs(options.proofs(Optional.of(check.name()))).judge(history, List.of(check));
@@ -277,6 +284,23 @@ public final class CheckCommand extends Subcommand {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** A run's own checks know what a recording lacks: its lists, its final reads, and what its faults may have undone. */
+    private Optional<CheckedFile> transactionsOfRun(Path path, ModelSpec model, Judge judge) throws IOException {
+        Path file = HistoryFile.in(path);
+        boolean readAsRun = given() == null || given() == Format.MINOS;
+        if (!model.hasConsistencyModels() || model.initial() != null || !readAsRun || !isOwnRun(file)) return Optional.empty();
+        RunHistory run = new RunHistory(file);
+        Optional<Check> check = LevelTable.transactionsOf(run.history(), model.model()).map(all -> all.at(model.consistency()));
+        if (check.isEmpty()) return Optional.empty();
+        Judgement judgement = judge.requiringProofs(options.proofs(Optional.of(check.get().name()))).judge(run.history(), List.of(check.get()));
+        if (isReported(judgement)) {
+            Path report = destination(path);
+            run.report(report, judgement);
+            reported(report);
+        }
+        return Optional.of(CheckedFile.ofTransactions(file, judgement));
     }
 
     private void reported(Path directory) {

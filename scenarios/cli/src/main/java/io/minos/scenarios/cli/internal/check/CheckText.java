@@ -99,6 +99,10 @@ record CheckText(List<CheckedFile> files, String model, String engine) {
         all.put("engine", engine);
         all.put("exitCode", exitCode());
         all.put("files", files);
+        return json(all);
+    }
+
+    static String json(Object all) {
         try {
             return JSON.writeValueAsString(all) + System.lineSeparator();
         } catch (JsonProcessingException e) {

@@ -35,6 +35,13 @@ record CheckedFile(String file, @Nullable String format, @Nullable Verdict verdi
         return new CheckedFile(file.toString(), Format.MINOS.toString(), judgement.verdict(), null, null, null, judgement.checks());
     }
 
+    /** One of our own, judged by the check of its transactions alone. */
+    static CheckedFile ofTransactions(Path file, Judgement judgement) {
+        CheckResult result = judgement.checks().get(0);
+        List<String> remarks = result.verdict() == judgement.verdict() ? null : List.of(judgement.reason());
+        return new CheckedFile(file.toString(), Format.MINOS.toString(), judgement.verdict(), result, null, remarks, null);
+    }
+
     static CheckedFile wrong(String file, String error) {
         return new CheckedFile(file, null, null, null, error, null, null);
     }

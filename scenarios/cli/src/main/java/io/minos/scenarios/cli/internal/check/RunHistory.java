@@ -28,6 +28,15 @@ public final class RunHistory {
         restated = !guarantees.isEmpty();
     }
 
+    /** Reads a history that keeps the guarantees of its run. */
+    RunHistory(Path path) {
+        this(path, new GuaranteeOptions());
+    }
+
+    History history() {
+        return history;
+    }
+
     Path file() {
         return file;
     }

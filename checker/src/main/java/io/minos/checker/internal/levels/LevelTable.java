@@ -1,0 +1,90 @@
+package io.minos.checker.internal.levels;
+
+import io.minos.checker.history.Action;
+import io.minos.checker.history.History;
+import io.minos.checker.internal.txn.Isolation;
+import io.minos.checker.internal.txn.TxnsCheck;
+import io.minos.checker.internal.workload.listappend.ListAppendCheck;
+import io.minos.checker.interop.Recording;
+import io.minos.checker.interop.Transactions;
+import io.minos.checker.judge.ModelSpec;
+import io.minos.checker.linear.Budget;
+import io.minos.checker.txn.ConsistencyModel;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Verdict;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
+
+/** The result of a history's transactions at every isolation level, in the order of {@link ConsistencyModel}. */
+public record LevelTable(Map<ConsistencyModel, CheckResult> results) {
+    public static final String LISTS = "list-append";
+    public static final String REGISTERS = "rw-register";
+
+    private static final BinaryOperator<CheckResult> WORSE = BinaryOperator.maxBy(
+            Comparator.comparing(CheckResult::verdict).thenComparing(result -> !result.proved())
+                    .thenComparingLong(CheckResult::lostWriteCount));
+
+    public LevelTable {
+        results = Collections.unmodifiableMap(new EnumMap<>(results));
+    }
+
+    /** Returns the check of a run's transactions of one model; empty if the run has none. */
+    public static Optional<TxnsCheck> transactionsOf(History run, String model) {
+        if (model.equals(LISTS)) {
+            return new ListAppendCheck().concerns(run) ? Optional.of(ListAppendCheck.of(run)) : Optional.empty();
+        }
+        return run.operations(Action.Txn.class).isEmpty() ? Optional.empty() : Optional.of(Isolation.of(run));
+    }
+
+    /** Decides the levels of a run of Minos. A level holds if it holds for each of these sets of transactions. */
+    public static LevelTable of(History run, List<TxnsCheck> transactions, Budget budget) {
+        Map<ConsistencyModel, CheckResult> results = new EnumMap<>(ConsistencyModel.class);
+        for (int i = 0; i < transactions.size(); i++) {
+            transactions.get(i).levels(run, budget.share(transactions.size() - i))
+                    .forEach((level, result) -> results.merge(level, result, WORSE));
+        }
+        return new LevelTable(results);
+    }
+
+    /** Decides the levels of another tool's history, which the model has prepared. */
+    public static LevelTable of(Recording recording, ModelSpec model, Budget budget) {
+        History history = recording.history();
+        // The rules that all models share, about malformed responses and missing evidence, hold at every level.
+        CheckResult weakest = new ModelSpec(model.model(), model.initial(), List.of(ConsistencyModel.READ_UNCOMMITTED),
+                model.terms(), model.keys(), model.refused()).check(recording).check(history, budget.share(2));
+        Map<ConsistencyModel, CheckResult> results = new EnumMap<>(ConsistencyModel.class);
+        if (weakest.verdict() != Verdict.INVALID) {
+            Transactions.Kind kind = model.model().equals(LISTS) ? Transactions.Kind.LISTS : Transactions.Kind.REGISTERS;
+            results.putAll(new TxnsCheck(model.model(), recording, kind, model.consistency()).levels(history, budget));
+        }
+        if (weakest.verdict() != Verdict.VALID) {
+            Stream.of(ConsistencyModel.values()).forEach(level -> results.merge(level, weakest, WORSE));
+        }
+        return new LevelTable(results);
+    }
+
+    /** Returns the levels that hold and that no other such level includes. */
+    public List<ConsistencyModel> strongestSatisfied() {
+        List<ConsistencyModel> all = with(Verdict.VALID);
+        return all.stream().filter(level -> all.stream().noneMatch(other -> other != level && other.contains(level)))
+                .toList();
+    }
+
+    /** Returns the levels that are violated and that include no other such level. */
+    public List<ConsistencyModel> weakestViolated() {
+        List<ConsistencyModel> all = with(Verdict.INVALID);
+        return all.stream().filter(level -> all.stream().noneMatch(other -> other != level && level.contains(other)))
+                .toList();
+    }
+
+    public List<ConsistencyModel> with(Verdict verdict) {
+        return results.entrySet().stream().filter(entry -> entry.getValue().verdict() == verdict)
+                .map(Map.Entry::getKey).toList();
+    }
+}

@@ -1,0 +1,106 @@
+package io.minos.scenarios.cli.internal.check;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.internal.levels.LevelTable;
+import io.minos.checker.txn.ConsistencyModel;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Verdict;
+import io.minos.reports.Caveats;
+import io.minos.scenarios.internal.console.PlainText;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/**
+ * What {@code levels} prints.
+ *
+ * @param models of the transactions that were checked
+ * @param remarks what the reader should know about the file
+ */
+record LevelsText(String file, List<String> models, LevelTable table, List<String> remarks) {
+    private static final List<String> COLUMNS = List.of("by itself", "with session order", "with real time");
+    private static final int COLUMN_GAP = 3;
+
+    /** Returns a table with a row for each level and its variants, and then the conclusions. */
+    List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        lines.add(PlainText.line(file) + ": transactions of " + String.join(" and ", models));
+        remarks.forEach(remark -> lines.add("note: " + PlainText.line(remark)));
+        lines.add("");
+        lines.addAll(grid());
+        lines.add("");
+        List<ConsistencyModel> strongest = table.strongestSatisfied();
+        lines.add("Strongest levels that hold: " + (strongest.isEmpty() ? "none" : strongest.stream()
+                .map(level -> level + " (" + cell(result(level)) + ")").collect(Collectors.joining(", "))));
+        strongest.stream().map(this::result).filter(result -> result.lostWriteCount() > 0).limit(1)
+                .forEach(result -> lines.add(PlainText.line(Caveats.lostWrites(result))));
+        Map<String, List<String>> byReason = new LinkedHashMap<>();
+        table.weakestViolated().forEach(level ->
+                byReason.computeIfAbsent(result(level).reason(), first -> new ArrayList<>()).add(level.toString()));
+        byReason.forEach((reason, levels) ->
+                lines.add("Violated: " + String.join(", ", levels) + ". " + PlainText.line(reason)));
+        table.with(Verdict.UNKNOWN).stream().limit(1)
+                .forEach(level -> lines.add("Undecided: " + level + ": " + PlainText.line(result(level).reason())));
+        return lines;
+    }
+
+    private CheckResult result(ConsistencyModel level) {
+        return Objects.requireNonNull(table.results().get(level));
+    }
+
+    private List<String> grid() {
+        Map<String, List<String>> rows = new LinkedHashMap<>(Map.of("level", COLUMNS));
+        table.results().forEach((level, result) -> rows
+                .computeIfAbsent(row(level), first -> new ArrayList<>(List.of("", "", "")))
+                .set(column(level), cell(result)));
+        int nameWidth = rows.keySet().stream().mapToInt(String::length).max().orElse(0) + COLUMN_GAP;
+        int cellWidth = rows.values().stream().flatMap(List::stream).mapToInt(String::length).max().orElse(0)
+                + COLUMN_GAP;
+        return rows.entrySet().stream().map(row -> ("  " + padded(row.getKey(), nameWidth) + row.getValue().stream()
+                .map(cell -> padded(cell, cellWidth)).collect(Collectors.joining())).stripTrailing()).toList();
+    }
+
+    private static String padded(String text, int width) {
+        return text + " ".repeat(width - text.length());
+    }
+
+    private static String row(ConsistencyModel level) {
+        String name = level.toString().replaceFirst("^(strong-session|strong|strict)-", "");
+        return name.startsWith("causal") ? "causal-cerone, causal" : name;
+    }
+
+    private static int column(ConsistencyModel level) {
+        if (level == ConsistencyModel.CAUSAL || level.toString().startsWith("strong-session-")) return 1;
+        return level.toString().matches("(strong|strict)-.*") ? 2 : 0;
+    }
+
+    private static String cell(CheckResult result) {
+        return switch (result.verdict()) {
+            case VALID -> result.passed() + (result.lostWriteCount() > 0 ? ", with losses" : "");
+            case INVALID -> "violated: " + result.anomalies().get(0).kind();
+            case UNKNOWN -> "undecided";
+        };
+    }
+
+    ObjectNode json() {
+        ObjectNode all = JsonNodeFactory.instance.objectNode().put("file", file).putPOJO("models", models);
+        if (!remarks.isEmpty()) all.putPOJO("remarks", remarks);
+        all.putPOJO("strongestSatisfied", table.strongestSatisfied().stream().map(Object::toString).toList());
+        all.putPOJO("weakestViolated", table.weakestViolated().stream().map(Object::toString).toList());
+        ArrayNode levels = all.putArray("levels");
+        table.results().forEach((level, result) -> {
+            ObjectNode one = levels.addObject().put("level", level.toString()).putPOJO("verdict", result.verdict());
+            if (result.verdict() == Verdict.VALID) one.put("passed", result.passed());
+            else one.put("reason", result.reason());
+            if (result.lostWriteCount() > 0) one.put("lostWriteCount", result.lostWriteCount());
+            result.anomalies().stream().limit(1)
+                    .forEach(first -> one.put("anomaly", first.kind()).putPOJO("operations", first.operations()));
+        });
+        return all;
+    }
+}
