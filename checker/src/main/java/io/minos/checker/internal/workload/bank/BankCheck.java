@@ -121,8 +121,8 @@ public final class BankCheck extends WorkloadCheck {
     }
 
     /** Returns what is wrong with one read by itself. */
-    private static List<Anomaly> judge(Operation operation, ObjectAction.Balances read, ObjectAction.OpenAccounts opened,
-            LedgerLevel level, LossWindows windows) {
+    private static List<Anomaly> judge(Operation operation, ObjectAction.Balances read,
+            ObjectAction.OpenAccounts opened, LedgerLevel level, LossWindows windows) {
         List<Anomaly> anomalies = new ArrayList<>();
         List<Long> index = List.of(operation.index());
         List<String> steps = List.of(operation.describe() + ".");
@@ -131,7 +131,8 @@ public final class BankCheck extends WorkloadCheck {
         boolean neverNegative = opened.balance() >= 0
                 && windows.all().stream().noneMatch(window -> window.from() <= operation.completed());
         List<ObjectAction.Balance> shown = Objects.requireNonNull(read.balances());
-        BigInteger sum = shown.stream().map(one -> BigInteger.valueOf(one.balance())).reduce(BigInteger.ZERO, BigInteger::add);
+        BigInteger sum =
+                shown.stream().map(one -> BigInteger.valueOf(one.balance())).reduce(BigInteger.ZERO, BigInteger::add);
         boolean whole = shown.stream().map(ObjectAction.Balance::account).toList().containsAll(opened.keys());
         int excess = sum.compareTo(total(opened));
         if (level.keepsTotals() && (whole ? excess != 0 : neverNegative && excess > 0)) {

@@ -34,7 +34,8 @@ record Ledger(List<String> keys, boolean ofAccounts, List<Posting> postings, Los
      * @throws ArithmeticException if a sum of the changes may exceed 64 bits
      */
     static Ledger of(List<Performed> operations, Set<Long> finalReads, LossWindows windows) {
-        List<String> keys = operations.stream().flatMap(one -> one.action().keys().stream()).distinct().sorted().toList();
+        List<String> keys =
+                operations.stream().flatMap(one -> one.action().keys().stream()).distinct().sorted().toList();
         Map<String, Integer> numbers = new TreeMap<>();
         keys.forEach(key -> numbers.put(key, numbers.size()));
         List<Posting> postings = new ArrayList<>();
@@ -115,7 +116,9 @@ record Ledger(List<String> keys, boolean ofAccounts, List<Posting> postings, Los
     /** Returns the last event of all windows that have begun by this event, or -1. Writes until then may be undone. */
     long losableUntil(long event) {
         long until = -1;
-        for (LossWindows.Window window : windows.all()) if (window.from() <= event) until = Math.max(until, window.to());
+        for (LossWindows.Window window : windows.all()) {
+            if (window.from() <= event) until = Math.max(until, window.to());
+        }
         return until;
     }
 

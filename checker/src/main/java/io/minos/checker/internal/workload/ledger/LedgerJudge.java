@@ -17,6 +17,7 @@ import io.minos.checker.internal.workload.objects.WorkloadOperations.Performed;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.Anomaly;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -43,9 +44,9 @@ public final class LedgerJudge {
     private final List<Ledger> ledgers = new ArrayList<>();
     private long undecided;
     private boolean inRealTime = true;
-    private boolean lossUnexplained;
 
-    public LedgerJudge(WorkloadOperations operations, History history, LedgerLevel level, Ruling ruling, Budget budget) {
+    public LedgerJudge(WorkloadOperations operations, History history, LedgerLevel level, Ruling ruling,
+            Budget budget) {
         List<Operation> requests = operations.all().stream().map(LedgerJudge::refusalAsRead).toList();
         markedReads = indices(requests, read -> read.f().equals(F.FINAL_READ));
         // In real-time order, the windows alone say when an undo can come.
@@ -98,8 +99,9 @@ public final class LedgerJudge {
 
     /** Without real-time order only a final read of all keys shows a lost write. */
     private static boolean lacksFinalRead(Ledger ledger) {
-        return ledger.postings().stream().anyMatch(one -> one.writes() && one.operation().ok()) && ledger.postings().stream()
-                .noneMatch(read -> read.isFinal() && read.conditions().size() == ledger.keys().size());
+        return ledger.postings().stream().anyMatch(one -> one.writes() && one.operation().ok())
+                && ledger.postings().stream()
+                        .noneMatch(read -> read.isFinal() && read.conditions().size() == ledger.keys().size());
     }
 
     private void record(LedgerFinding finding) {
@@ -114,8 +116,15 @@ public final class LedgerJudge {
         LedgerFinding finding = decideAsIs(ledger.withoutLosses());
         if (!(finding instanceof Refuted) || ledger.windows().isEmpty()) return finding;
         finding = decideAsIs(ledger);
-        lossUnexplained |= finding instanceof Undecided;
+        if (finding instanceof Undecided) noteUnidentifiedLoss(ledger);
         return finding;
+    }
+
+    /** The loss is certain, so a gate must learn of it. The writes that other searches identify replace these facts. */
+    private void noteUnidentifiedLoss(Ledger ledger) {
+        ruling.fact(Ruling.LOST_WRITE_COUNT, 1);
+        ruling.fact(Ruling.LOST_WRITES,
+                List.of("at least one write to " + ledger.keys().get(0) + ", which the search did not identify"));
     }
 
     private LedgerFinding decideAsIs(Ledger ledger) {
@@ -132,7 +141,7 @@ public final class LedgerJudge {
 
     private static List<Anomaly> anomalies(List<SumBounds> bounds, Function<SumBounds, List<Anomaly>> find) {
         return bounds.stream().flatMap(one -> find.apply(one).stream())
-                .sorted(Comparator.comparing(anomaly -> anomaly.operations().get(anomaly.operations().size() - 1))).toList();
+                .sorted(Comparator.comparing(anomaly -> Collections.max(anomaly.operations()))).toList();
     }
 
     /** Snapshots satisfy every level with an order, and what reads key by key cannot explain violates each. */
@@ -140,7 +149,8 @@ public final class LedgerJudge {
         LedgerFinding finding = searchOrders(ledger, level);
         if (finding instanceof Explained || level.view() == View.SNAPSHOT) return finding;
         finding = searchOrders(ledger.keyByKey(), new LedgerLevel(level.name(), View.PER_KEY, false, false));
-        return finding instanceof Refuted || level.view() == View.PER_KEY ? finding : new ViewSearch(ledger, level, budget).decide();
+        return finding instanceof Refuted || level.view() == View.PER_KEY ? finding
+                : new ViewSearch(ledger, level, budget).decide();
     }
 
     /** Most stores keep more of real time than they guarantee, and such an order is found much sooner. */
@@ -152,14 +162,14 @@ public final class LedgerJudge {
         return LedgerSearch.decide(ledger, at, RealTime.NONE, budget);
     }
 
-    /** Judges all objects together where a client's order ties them, and returns what to add to the reason of a VALID. */
+    /** Judges all objects together if a client's order ties them. Returns what to add to the reason of a VALID. */
     public String finish() {
         String apart = "";
         if (level.session() && level.view() != View.ANY_SUBSET && !inRealTime && ledgers.size() > 1 && undecided == 0
                 && !ruling.hasAnomalies()) {
             Ledger joint = Ledger.joined(ledgers);
-            LedgerFinding finding = search(joint.withoutLosses());
-            if (finding instanceof Refuted && !joint.windows().isEmpty()) finding = search(joint);
+            LedgerFinding finding = search(lost.isEmpty() ? joint.withoutLosses() : joint);
+            if (finding instanceof Refuted && lost.isEmpty() && !joint.windows().isEmpty()) finding = search(joint);
             if (finding instanceof Undecided) apart = ", each by itself";
             else lost.clear();
             record(finding);
@@ -170,8 +180,9 @@ public final class LedgerJudge {
         ruling.fact("boundsOnly", undecided);
         if (undecided > 0) {
             return "; the search for an explanation gave up on " + undecided + " of " + ledgers.size()
-                    + ", for which only the bounds are checked" + (lossUnexplained ? ", and which show a loss" : "");
+                    + ", for which only the bounds are checked";
         }
-        return "; " + (level.realTime() ? "linearizable" : level.name()) + apart + (lost.isEmpty() ? "" : ", with lost writes");
+        return "; " + (level.realTime() ? "linearizable" : level.name()) + apart
+                + (lost.isEmpty() ? "" : ", with lost writes");
     }
 }

@@ -34,8 +34,9 @@ final class LedgerSearch {
             "The writes must have an order in which each read sees what the guaranteed level allows.");
     private static final long WORK_MIN = 3_000_000;
     private static final long WORK_PER_POSTING = 2_000;
-    /** The work, and the words of memory, that a node is charged with. */
+    /** The work, and the words of memory, that a node and a candidate are charged with. */
     private static final int NODE_COST = 30;
+    private static final int CANDIDATE_COST = 10;
     private static final int PRECEDING_SHOWN = 3;
     // A node's score is the number of its acknowledged operations, less these costs.
     /** For each write that it takes to reach the sums of the next read. */
@@ -127,7 +128,8 @@ final class LedgerSearch {
         }
         Map<List<?>, Integer> numbers = new HashMap<>();
         kinds = postings.stream().mapToInt(one -> !one.writes() ? 0
-                : numbers.computeIfAbsent(List.of(one.conditions(), one.changes()), absent -> numbers.size())).toArray();
+                : numbers.computeIfAbsent(List.of(one.conditions(), one.changes()), absent -> numbers.size()))
+                .toArray();
         writesLatestFirst = IntStream.range(0, postings.size()).filter(i -> postings.get(i).writes()).boxed()
                 .sorted(Comparator.comparingLong(i -> -postings.get(i).losableSince())).mapToInt(i -> i).toArray();
         meanAmount = Math.max(1, postings.stream().filter(one -> one.writes() && !one.changes().get(0).opens())
@@ -149,7 +151,7 @@ final class LedgerSearch {
         offer(deadEnd);
         long workMax = WORK_MIN + WORK_PER_POSTING * postings.size();
         while (!queue.isEmpty()) {
-            if (work > workMax || !budget.spend(NODE_COST)) return new LedgerFinding.Undecided();
+            if (work > workMax || !budget.spend(0)) return new LedgerFinding.Undecided();
             Candidate next = queue.remove();
             if (next.optional() != null) {
                 Node child = new Node(next.node());
@@ -168,6 +170,7 @@ final class LedgerSearch {
     /** Places each read that can come next, since it is never better to wait, and queues the node if it is new. */
     private void offer(Node node) {
         work += NODE_COST;
+        budget.spend(NODE_COST + node.state.length);
         int overshot = -1;
         for (int i = node.placed.first(); isInReach(i, node, realTime == RealTime.ALL); i = nextPending(i + 1, node)) {
             Posting read = postings.get(i);
@@ -227,11 +230,12 @@ final class LedgerSearch {
         for (int i : writesLatestFirst) {
             Posting write = postings.get(i);
             work++;
-            if (write.losableSince() > until || tried.get(kinds[i]) || !isPlaced(i, node) || node.placed.undone().get(i)) {
-                continue;
-            }
+            boolean inEffect = isPlaced(i, node) && !node.placed.undone().get(i);
+            if (!inEffect || write.losableSince() > until || tried.get(kinds[i])) continue;
             tried.set(kinds[i]);
-            if (write.changes().stream().noneMatch(change -> node.sealed.get(change.key()))) undos.add(0, new Move(i, true));
+            if (write.changes().stream().noneMatch(change -> node.sealed.get(change.key()))) {
+                undos.add(0, new Move(i, true));
+            }
         }
         undos.forEach(undo -> pushOptional(undo, node, target));
     }
@@ -244,7 +248,8 @@ final class LedgerSearch {
     }
 
     private void push(double score, Node node, @Nullable Move optional, double cost) {
-        work += NODE_COST / 3;
+        work += CANDIDATE_COST;
+        budget.spend(CANDIDATE_COST);
         queue.add(new Candidate(score, candidates++, node, optional, cost));
     }
 
@@ -260,12 +265,14 @@ final class LedgerSearch {
         if (isInRealTime(posting)) node.lastInvoked = Math.max(node.lastInvoked, posting.invoked());
         if (posting.isFinal()) for (Condition one : posting.conditions()) node.sealed = with(node.sealed, one.key());
         if (move.posting() >= acknowledged) {
-            node.placed = new Placed(old.first(), old.ahead(), with(old.committed(), move.posting() - acknowledged), old.undone());
+            BitSet committed = with(old.committed(), move.posting() - acknowledged);
+            node.placed = new Placed(old.first(), old.ahead(), committed, old.undone());
             return;
         }
         BitSet ahead = with(old.ahead(), move.posting() - old.first());
         int passed = ahead.nextClearBit(0);
-        node.placed = new Placed(old.first() + passed, ahead.get(passed, ahead.length()), old.committed(), old.undone());
+        node.placed =
+                new Placed(old.first() + passed, ahead.get(passed, ahead.length()), old.committed(), old.undone());
         node.gain++;
     }
 
@@ -353,10 +360,11 @@ final class LedgerSearch {
     private LedgerFinding explained(Node last) {
         List<Move> order = order(last);
         if (!LedgerVerifier.accepts(ledger, level, order)) {
-            throw new IllegalStateException("The verifier rejects the order that was found for " + ledger.keys().get(0));
+            throw new IllegalStateException("The verifier rejects the order for " + ledger.keys().get(0));
         }
-        return new LedgerFinding.Explained(order.stream().filter(Move::undo).map(move -> postings.get(move.posting()).invoked())
-                .toList(), true, realTime == RealTime.ALL);
+        List<Long> lost =
+                order.stream().filter(Move::undo).map(move -> postings.get(move.posting()).invoked()).toList();
+        return new LedgerFinding.Explained(lost, true, realTime == RealTime.ALL);
     }
 
     /** The operations that completed up to the blocked one have no explanation, whatever came later. */
@@ -365,27 +373,27 @@ final class LedgerSearch {
         Posting culprit = postings.get(blocked);
         Set<Long> involved = new HashSet<>(Set.of(culprit.invoked()));
         List<String> steps = new ArrayList<>();
-        List<Move> related = order.stream().filter(move -> isRelated(postings.get(move.posting()), culprit)).toList();
+        // A much later read may have been placed, because an old state happened to be the one that it saw.
+        List<Move> related =
+                order.stream().filter(move -> postings.get(move.posting()).invoked() < culprit.completed()).toList();
         for (Move move : related.subList(Math.max(0, related.size() - PRECEDING_SHOWN), related.size())) {
             Posting posting = postings.get(move.posting());
             if (!involved.add(posting.invoked()) && !move.undo()) continue;
-            steps.add("In the longest valid order: " + (move.undo() ? "the loss of " : "") + posting.operation().describe() + ".");
+            steps.add("In the longest valid order: " + (move.undo() ? "the loss of " : "")
+                    + posting.operation().describe() + ".");
         }
         String state = ledger.describe(deadEnd.state, culprit);
         steps.add(culprit.operation().describe() + ". It cannot come next, because then " + state + ".");
         String key = ledger.keys().get(culprit.conditions().get(0).key());
         String summary = "No order of the operations on " + key + (ledger.keys().size() == 1 ? ""
                 : ledger.ofAccounts() ? " and the other accounts" : " and the other counters")
-                + (level.realTime() ? " respects real time" : level.session() ? " keeps each client's order" : " is " + level.name())
+                + (level.realTime() ? " respects real time"
+                        : level.session() ? " keeps each client's order" : " is " + level.name())
                 + " and explains their responses up to #" + culprit.invoked()
                 + (ledger.windows().isEmpty() ? "." : ", whichever writes the faults undid.");
         List<Long> operations = involved.stream().sorted().toList();
-        return (level.realTime() ? new Anomaly("nonlinearizable", summary, key, operations, steps)
-                : new Anomaly(NO_ORDER, summary, key, operations, steps)).with(new Impossible(culprit.invoked(), null, state));
-    }
-
-    /** Leaves out the reads that were placed early, because a much older state happened to be theirs. */
-    private static boolean isRelated(Posting posting, Posting culprit) {
-        return posting.invoked() < culprit.completed();
+        Anomaly anomaly = level.realTime() ? new Anomaly("nonlinearizable", summary, key, operations, steps)
+                : new Anomaly(NO_ORDER, summary, key, operations, steps);
+        return anomaly.with(new Impossible(culprit.invoked(), null, state));
     }
 }

@@ -16,7 +16,8 @@ final class LedgerVerifier {
     private LedgerVerifier() {}
 
     static boolean accepts(Ledger ledger, LedgerLevel level, List<Move> order) {
-        return explainsResponses(ledger, order) && keepsOrder(ledger, level, order) && undoesInWindows(ledger, level, order);
+        return explainsResponses(ledger, order) && keepsOrder(ledger, level, order)
+                && undoesInWindows(ledger, level, order);
     }
 
     private static boolean explainsResponses(Ledger ledger, List<Move> order) {
@@ -67,7 +68,8 @@ final class LedgerVerifier {
         long[] firstCompletionAfter = new long[order.size() + 1];
         firstCompletionAfter[order.size()] = Long.MAX_VALUE;
         for (int i = order.size() - 1; i >= 0; i--) {
-            long completed = order.get(i).undo() ? Long.MAX_VALUE : ledger.postings().get(order.get(i).posting()).completed();
+            long completed =
+                    order.get(i).undo() ? Long.MAX_VALUE : ledger.postings().get(order.get(i).posting()).completed();
             firstCompletionAfter[i] = Math.min(completed, firstCompletionAfter[i + 1]);
         }
         long lastInvoked = -1;

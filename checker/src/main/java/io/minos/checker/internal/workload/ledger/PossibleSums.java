@@ -36,7 +36,9 @@ final class PossibleSums {
     }
 
     boolean hasOneWithin(long least, long most) {
-        for (int i = 0; i < runs.length; i += 2) if (fixed + runs[i] <= most && least <= fixed + runs[i + 1]) return true;
+        for (int i = 0; i < runs.length; i += 2) {
+            if (fixed + runs[i] <= most && least <= fixed + runs[i + 1]) return true;
+        }
         return false;
     }
 }

@@ -109,11 +109,12 @@ final class SumBounds {
             long most = bound(read, true);
             if (condition.requiresMissing()) {
                 Posting opened = Objects.requireNonNull(opening).posting();
-                anomalies.add(anomaly("missing-account", "#" + read.posting().invoked() + " did not find the account " + key
-                        + ", which #" + opened.invoked() + " had opened.", opened, read.posting()));
+                anomalies.add(anomaly("missing-account", "#" + read.posting().invoked() + " did not find the account "
+                        + key + ", which #" + opened.invoked() + " had opened.", opened, read.posting()));
             } else if (condition.allowsMissing() && least > condition.most()) {
                 anomalies.add(anomaly("wrong-refusal", "#" + read.posting().invoked() + " was refused a transfer of "
-                        + (condition.most() + 1) + " from " + key + ", which held at least " + least + ".", read.posting()));
+                        + (condition.most() + 1) + " from " + key + ", which held at least " + least + ".",
+                        read.posting()));
             } else if (least > condition.most() || most < condition.least()) {
                 anomalies.add(outside(read, least, most));
             }
@@ -149,18 +150,20 @@ final class SumBounds {
         String despite = lossy ? ", whichever of them the faults undid." : ".";
         if (posting.isFinal() && !level.realTime()) {
             String possible = least == most ? Long.toString(least) : "between " + least + " and " + most;
-            return wrongEnd(read, (ledger.ofAccounts() ? "the transfers leave " : "the sum of all additions is ") + possible + despite);
+            return wrongEnd(read, (ledger.ofAccounts() ? "the transfers leave " : "the sum of all additions is ")
+                    + possible + despite);
         }
         String possible = !level.realTime() ? "the " + noun() + " requested by then"
-                + (level.session() ? ", with all of its own process's," : "") + " allow " + least + " to " + most + despite
+                + (level.session() ? ", with all of its own process's," : "")
+                + " allow " + least + " to " + most + despite
                 : (least == most ? "only " + least + " was possible" : least + " to " + most + " were possible")
                         + (lossy ? ", even with lost " + noun() + "." : ".");
         return anomaly("out-of-bounds", says(read) + ", where " + possible, posting);
     }
 
     private Anomaly wrongEnd(Read read, String possible) {
-        return anomaly(ledger.ofAccounts() ? "wrong-balance" : "wrong-sum", "The final read " + says(read) + ", where " + possible,
-                read.posting());
+        return anomaly(ledger.ofAccounts() ? "wrong-balance" : "wrong-sum",
+                "The final read " + says(read) + ", where " + possible, read.posting());
     }
 
     /** Returns the overdrafts, the reads that go back, and the sums that no combination of the writes gives. */
@@ -188,7 +191,8 @@ final class SumBounds {
     }
 
     private List<Read> finalFirst() {
-        return reads.stream().filter(SumBounds::isExact).sorted(Comparator.comparing(read -> !read.posting().isFinal())).toList();
+        return reads.stream().filter(SumBounds::isExact)
+                .sorted(Comparator.comparing(read -> !read.posting().isFinal())).toList();
     }
 
     /**
@@ -208,12 +212,14 @@ final class SumBounds {
         if (bounds[0] <= value && value <= bounds[1]) return;
         anomalies.add(anomaly("non-monotonic-read", says(later) + ", where the same process had read "
                 + earlier.condition().least() + " in #" + since + " and so must see "
-                + (value < bounds[0] ? "at least " + bounds[0] : "at most " + bounds[1]) + ".", earlier.posting(), later.posting()));
+                + (value < bounds[0] ? "at least " + bounds[0] : "at most " + bounds[1]) + ".",
+                earlier.posting(), later.posting()));
     }
 
     private boolean mustSee(Read read, Write write, Fate fate) {
         Posting posting = write.posting();
-        boolean follows = level.orders(posting, read.posting()) || (read.posting().isFinal() && posting.operation().ok());
+        boolean follows =
+                level.orders(posting, read.posting()) || (read.posting().isFinal() && posting.operation().ok());
         return follows && (fate == Fate.KEPT || posting.completed() > ledger.losableUntil(read.posting().completed()));
     }
 
@@ -240,8 +246,8 @@ final class SumBounds {
     private Anomaly impossible(Read read) {
         return read.posting().isFinal() && !level.realTime()
                 ? wrongEnd(read, "no combination of the " + noun() + " that may be missing gives this sum.")
-                : anomaly("impossible-sum", says(read) + ", which no combination of the " + noun() + " requested by then gives.",
-                        read.posting());
+                : anomaly("impossible-sum", says(read) + ", which no combination of the " + noun()
+                        + " requested by then gives.", read.posting());
     }
 
     /**
@@ -266,11 +272,13 @@ final class SumBounds {
         }
         if (gaveUp(budget)) return new LedgerFinding.Undecided();
         if (next >= 0) {
-            return new LedgerFinding.Explained(losable.stream().filter(write -> fates.get(write) == Fate.LOST).toList(), true, false);
+            return new LedgerFinding.Explained(
+                    losable.stream().filter(write -> fates.get(write) == Fate.LOST).toList(), true, false);
         }
         List<Posting> shown = bound.stream().map(Read::posting).filter(Posting::isFinal).toList();
-        return new LedgerFinding.Refuted(List.of(anomaly("wrong-sum", "No set of lost additions explains both the final read #"
-                + shown.get(0).invoked() + " of " + key + " and its other reads.", shown.toArray(Posting[]::new))));
+        String summary = "No set of lost additions explains both the final read #" + shown.get(0).invoked() + " of "
+                + key + " and its other reads.";
+        return new LedgerFinding.Refuted(List.of(anomaly("wrong-sum", summary, shown.toArray(Posting[]::new))));
     }
 
     private String noun() {

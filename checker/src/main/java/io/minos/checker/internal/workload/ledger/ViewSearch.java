@@ -70,13 +70,14 @@ final class ViewSearch {
         for (int i = 0; i < postings.size(); i++) {
             Posting next = postings.get(i);
             if (has(placed, i)) {
-                if (next.writes() && !has(undone, i) && mayUndo(next, pending) && write(next, true, placed, undone | 1L << i)) {
+                if (next.writes() && !has(undone, i) && mayUndo(next, pending)
+                        && write(next, true, placed, undone | 1L << i)) {
                     return true;
                 }
-            } else if (pending.stream().anyMatch(one -> one.writes() ? level.precedes(one, next) : level.orders(one, next))) {
+            } else if (waits(next, pending)) {
                 continue;
             } else if (next.writes()) {
-                if (next.holds(stateAfter(order.size() - 1)) && write(next, false, placed | 1L << i, undone)) return true;
+                if (next.holds(state()) && write(next, false, placed | 1L << i, undone)) return true;
             } else if ((onlyReadsLeft && next.equals(pending.get(0))) || holdsBackWrites(next)) {
                 // A read that is placed later has more views, so it waits unless a write waits for it.
                 if (read(next, new int[next.conditions().size()], 0, placed | 1L << i, undone)) return true;
@@ -88,6 +89,15 @@ final class ViewSearch {
 
     private static boolean has(long set, int bit) {
         return (set >> bit & 1) != 0;
+    }
+
+    /** A write need not wait for an earlier read of its keys, because the read can choose a point before it. */
+    private boolean waits(Posting next, List<Posting> pending) {
+        return pending.stream().anyMatch(one -> one.writes() ? level.precedes(one, next) : level.orders(one, next));
+    }
+
+    private long[] state() {
+        return stateAfter(order.size() - 1);
     }
 
     private long[] stateAfter(int position) {
@@ -141,12 +151,12 @@ final class ViewSearch {
     }
 
     private long pastOfSession(Posting posting) {
-        return order.stream().filter(step -> !step.undo() && level.orders(step.posting(), posting)).mapToLong(Step::past)
-                .reduce(0, (one, other) -> one | other);
+        return order.stream().filter(step -> !step.undo() && level.orders(step.posting(), posting))
+                .mapToLong(Step::past).reduce(0, (one, other) -> one | other);
     }
 
     private boolean place(Posting posting, boolean undo, long past, long placed, long undone) {
-        order.add(new Step(posting, undo, past | 1L << order.size(), posting.applied(stateAfter(order.size() - 1), undo)));
+        order.add(new Step(posting, undo, past | 1L << order.size(), posting.applied(state(), undo)));
         if (extend(placed, undone)) return true;
         order.remove(order.size() - 1);
         return false;

@@ -37,7 +37,8 @@ final class LedgerHistory {
 
     void event(int process, Event.Type type, ObjectAction action) {
         nanos += 1_000_000;
-        events.add(new Event(events.size(), nanos, Integer.toString(process), null, type, action.f(), action, null, null));
+        events.add(new Event(events.size(), nanos, Integer.toString(process), null, type, action.f(), action,
+                null, null));
     }
 
     /** Adds a fault that is healed at once. */
@@ -88,7 +89,8 @@ final class LedgerHistory {
             case "add", "open" -> request;
             case "read" -> new ObjectAction.CounterRead(key, numbers[0]);
             case "sees" -> balances(accounts, numbers);
-            default -> new ObjectAction.Transfer(accounts.get(0), accounts.get(1), numbers[0], words.get(1).equals("move"));
+            default -> new ObjectAction.Transfer(accounts.get(0), accounts.get(1), numbers[0],
+                    words.get(1).equals("move"));
         };
         int process = Integer.parseInt(words.get(0));
         event(process, Event.Type.INVOKE, request);
@@ -96,7 +98,11 @@ final class LedgerHistory {
     }
 
     CheckResult checked() {
+        return checked(Budget.unlimited());
+    }
+
+    CheckResult checked(Budget budget) {
         History history = History.of(events);
-        return (new BankCheck().concerns(history) ? new BankCheck() : new CounterCheck()).check(history, Budget.unlimited());
+        return (new BankCheck().concerns(history) ? new BankCheck() : new CounterCheck()).check(history, budget);
     }
 }

@@ -3,6 +3,7 @@ package io.minos.checker.internal.workload.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.check.Ruling;
+import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
@@ -12,7 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The checks {@code bank} and {@code counter} at each level, with and without losses. */
 class LedgerJudgeTest {
-    private static final String FORK = "9 open wxyz 4; 0 move wx 1; 1 move yz 1; 2 sees wxyz 3 5 4 4; 3 sees wxyz 4 4 3 5";
+    private static final String FORK =
+            "9 open wxyz 4; 0 move wx 1; 1 move yz 1; 2 sees wxyz 3 5 4 4; 3 sees wxyz 4 4 3 5";
 
     private static CheckResult checked(String level, boolean durable, String line) {
         return new LedgerHistory(level, durable).with(line).checked();
@@ -26,7 +28,7 @@ class LedgerJudgeTest {
         "sequential, read-your-writes, unordered-sums, 0 add c 1; 0 add c 2; 1 read c 2",
         "sequential, read-your-writes, unordered-sums, 0 add c 1; 1 add c 2; 2 read c 1; 3 read c 2",
         "sequential, read-your-writes, unordered-sums, 0 add c 1; 0 add d 1; 1 read d 1; 1 read c 0",
-        "strong-snapshot-isolation, strong-session-serializable, wrong-refusal, 0 open xy 4; 0 move yx 1; 1 refused xy 5",
+        "strong-snapshot-isolation, serializable, wrong-refusal, 0 open xy 4; 0 move yx 1; 1 refused xy 5",
         "strong-session-serializable, serializable, out-of-bounds, 9 open xy 4; 0 move xy 3; 0 sees xy 4 4",
         "strong-session-snapshot-isolation, snapshot-isolation, missing-account, 0 open xy 4; 0 sees xy",
         "snapshot-isolation, parallel-snapshot-isolation, unordered-sums, " + FORK,
@@ -55,7 +57,7 @@ class LedgerJudgeTest {
         "sequential, 0 add c 3?; 1 read c 3; fault; 1 read c 0, add 3 to c",
         "eventual, 0 add c 1; 0 add c 2; fault; settle; 1 read c 1, add 2 to c",
         "strict-serializable, 0 open xy 4; fault; 0 sees xy, open x",
-        "strict-serializable, 0 open xyz 4; 0 move xy 3; 0 move yz 7; fault; 0 sees xyz 4 -3 11, transfer 3 from x to y",
+        "strict-serializable, 0 open xyz 4; 0 move xy 3; 0 move yz 7; fault; 0 sees xyz 4 -3 11, 3 from x to y",
         "serializable, 0 open xy 4; 0 move xy 3; fault; 0 move xy 2; settle; 1 sees xy 2 6, transfer 3 from x to y"})
     void a_history_that_only_a_loss_explains_lists_the_lost_write(String level, String line, String lost) {
         CheckResult result = checked(level, false, line);
@@ -83,7 +85,17 @@ class LedgerJudgeTest {
 
     @Test
     void a_stale_read_is_not_reported_as_a_loss() {
-        assertThat(checked("sequential", false, "0 add c 1; fault; 1 read c 0").facts()).doesNotContainKey(Ruling.LOST_WRITES);
+        assertThat(checked("sequential", false, "0 add c 1; fault; 1 read c 0").facts())
+                .doesNotContainKey(Ruling.LOST_WRITES);
+    }
+
+    @Test
+    void a_loss_is_reported_although_the_search_gives_up() {
+        CheckResult result = new SimulatedLedger(new LedgerHistory("linearizable", false), false, 13).run(0, 0, 10)
+                .checked(Budget.ofSteps(1, 1));
+
+        assertThat(result.facts()).containsEntry(Ruling.PASSED, Ruling.NO_ANOMALY_FOUND)
+                .containsEntry(Ruling.LOST_WRITE_COUNT, 1);
     }
 
     @Test
@@ -97,19 +109,21 @@ class LedgerJudgeTest {
     @ParameterizedTest
     @CsvSource({
         "linearizable, false, 30, 0, 0", "linearizable, false, 5, 0, 10", "sequential, false, 5, 8, 0",
-        "read-your-writes, false, 5, 8, 10", "strict-serializable, true, 30, 0, 0", "strict-serializable, true, 5, 0, 10",
+        "read-your-writes, false, 5, 8, 10", "strict-serializable, true, 30, 0, 0",
+        "strict-serializable, true, 5, 0, 10",
         "strong-session-serializable, true, 5, 8, 0", "cursor-stability, true, 5, 8, 0"})
     void a_run_of_a_correct_store_is_proved(String level, boolean bank, int timeoutPercent, int lag, int lost) {
-        CheckResult result =
-                new SimulatedLedger(new LedgerHistory(level, lost == 0), bank, 13).run(timeoutPercent, lag, lost).checked();
+        CheckResult result = new SimulatedLedger(new LedgerHistory(level, lost == 0), bank, 13)
+                .run(timeoutPercent, lag, lost).checked();
 
         assertThat(result.facts()).as(result.reason()).containsEntry(Ruling.PASSED, Ruling.PROVED);
         assertThat(result.facts().containsKey(Ruling.LOST_WRITES)).isEqualTo(lost > 0);
     }
 
     @ParameterizedTest
-    @CsvSource({"linearizable, false, 8, 0", "sequential, false, 0, 10", "strict-serializable, true, 8, 0", "serializable, true, 0, 10"})
-    void a_run_with_stale_reads_or_losses_that_the_level_forbids_is_invalid(String level, boolean bank, int lag, int lost) {
+    @CsvSource({"linearizable, false, 8, 0", "sequential, false, 0, 10", "strict-serializable, true, 8, 0",
+        "serializable, true, 0, 10"})
+    void a_run_with_forbidden_stale_reads_or_losses_is_invalid(String level, boolean bank, int lag, int lost) {
         assertThat(new SimulatedLedger(new LedgerHistory(level, true), bank, 13).run(2, lag, lost).checked().verdict())
                 .isEqualTo(Verdict.INVALID);
     }

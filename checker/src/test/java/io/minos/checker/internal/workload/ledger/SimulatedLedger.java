@@ -14,10 +14,11 @@ final class SimulatedLedger {
     private static final int OPERATIONS = 200;
     private static final int CLIENTS = 5;
 
-    /** A client's request, which is null between two, and its response once the store has performed it. */
     private static final class Client {
         int process;
+        /** The position in the log that its reads must not fall behind. */
         int seen;
+        /** Its open request, and then the response once the store has performed it. */
         final List<ObjectAction> call = new ArrayList<>();
     }
 
@@ -86,7 +87,9 @@ final class SimulatedLedger {
     private ObjectAction perform(ObjectAction request, Client client, int lag) {
         client.seen = Math.max(client.seen, log.size() - 1 - (request.readOnly() ? random.nextInt(lag + 1) : 0));
         long[] sums = Arrays.copyOf(log.get(client.seen), log.get(0).length);
-        if (request.readOnly()) return bank ? LedgerHistory.balances(ACCOUNTS, sums) : new ObjectAction.CounterRead("c", sums[0]);
+        if (request.readOnly()) {
+            return bank ? LedgerHistory.balances(ACCOUNTS, sums) : new ObjectAction.CounterRead("c", sums[0]);
+        }
         ObjectAction response = request;
         if (request instanceof ObjectAction.Transfer transfer) {
             boolean funded = sums[ACCOUNTS.indexOf(transfer.from())] >= transfer.amount();
