@@ -45,7 +45,14 @@ class DefinitionsTest {
     private static final int HISTORIES_PER_CELL = 30;
     private static final Path SAVED = Path.of("target", "disagreements");
 
-    private enum Agreement { RIGHT, WRONG_INVALID, WRONG_VALID, UNKNOWN }
+    private enum Agreement {
+        RIGHT, WRONG_INVALID, WRONG_VALID, UNKNOWN,
+        /**
+         * The isolation level allows the history, and only {@code durable-writes} rejects it. That check demands of the
+         * final values that a write replaces earlier ones, also at a level that has no session or real-time order.
+         */
+        REPLACED_WRITE
+    }
 
     private record Compared(GuaranteeCell cell, SmallHistory history, boolean legal, Agreement agreement) {}
 
@@ -98,10 +105,13 @@ class DefinitionsTest {
         boolean legal = cell.isLegal(history);
         List<CheckResult> results = cell.judge(history, directory);
         assertThat(results).as("%s%n%s", cell, history).isNotEmpty().noneMatch(CheckResult::crashed);
+        boolean replaced = legal && !cell.workload().followsReads() && results.stream()
+                .filter(result -> result.verdict() != Verdict.VALID).map(CheckResult::check).toList()
+                .equals(List.of("durable-writes")) && !EveryExplanation.exists(history, LevelRow.STRICT);
         Verdict verdict = results.stream().map(CheckResult::verdict).reduce(Verdict.VALID, Verdict::and);
         return new Compared(cell, history, legal, switch (verdict) {
             case VALID -> legal ? Agreement.RIGHT : Agreement.WRONG_VALID;
-            case INVALID -> legal ? Agreement.WRONG_INVALID : Agreement.RIGHT;
+            case INVALID -> !legal ? Agreement.RIGHT : replaced ? Agreement.REPLACED_WRITE : Agreement.WRONG_INVALID;
             case UNKNOWN -> Agreement.UNKNOWN;
         });
     }
@@ -153,7 +163,7 @@ class DefinitionsTest {
         for (List<SmallTxn> txns : withoutOne(history.txns())) all.add(history.with(txns));
         for (List<SmallFault> faults : withoutOne(history.faults())) all.add(history.withFaults(faults));
         for (SmallTxn txn : history.txns()) {
-            if (!txn.f().endsWith("txn") || txn.steps().size() == 1) continue;
+            if (!txn.f().matches("txn|list-txn") || txn.steps().size() == 1) continue;
             for (List<Step> steps : withoutOne(txn.steps())) {
                 all.add(history.with(history.txns().stream().map(any -> any.equals(txn) ? txn.with(steps) : any)
                         .toList()));
@@ -176,12 +186,12 @@ class DefinitionsTest {
         all.forEach(one -> rows.computeIfAbsent(one.cell().workload() + " | all", row -> new ArrayList<>()).add(one));
         rows.put("all | all", all);
         StringBuilder table = new StringBuilder("| workload | guarantee | legal | impossible | wrong INVALID "
-                + "| wrong VALID | UNKNOWN |\n|---|---|---|---|---|---|---|\n");
+                + "| wrong VALID | UNKNOWN | INVALID by durable-writes alone |\n|---|---|---|---|---|---|---|---|\n");
         rows.forEach((name, row) -> {
             long legal = row.stream().filter(Compared::legal).count();
-            table.append("| %s | %d | %d | %d | %d | %d |%n".formatted(name, legal, row.size() - legal,
+            table.append("| %s | %d | %d | %d | %d | %d | %d |%n".formatted(name, legal, row.size() - legal,
                     count(row, Agreement.WRONG_INVALID), count(row, Agreement.WRONG_VALID),
-                    count(row, Agreement.UNKNOWN)));
+                    count(row, Agreement.UNKNOWN), count(row, Agreement.REPLACED_WRITE)));
         });
         return table.toString();
     }

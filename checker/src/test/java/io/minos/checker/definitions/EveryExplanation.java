@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class EveryExplanation {
     static final int KEYS = 3;
+    /** These requests write only if their reads hold, also when they are indeterminate. */
+    private static final Set<String> COMPARING = Set.of("cas", "guarded-txn", "transfer");
 
     /**
      * A commit or an undo, and the state after it. The point p is the one after the event p; event 0 is the start.
@@ -51,7 +53,7 @@ final class EveryExplanation {
         this.history = history;
         this.level = level;
         for (SmallTxn txn : history.txns()) {
-            if (txn.f().equals("final-read") || txn.f().equals("members")) {
+            if (txn.f().equals("members") || (txn.f().equals("final-read") && !history.workload().hasAtomicFinalRead())) {
                 txn.steps().forEach(step -> txns.add(txn.with(List.of(step))));
             } else {
                 txns.add(txn);
@@ -108,20 +110,24 @@ final class EveryExplanation {
     private boolean undo(int committed) {
         for (int t : now().live()) {
             SmallTxn txn = txns.get(t);
-            // Of the faults that can undo it now, the one that ends last demands the least of what follows.
-            SmallFault fault = history.faults().stream()
-                    .filter(any -> history.mayUndo(any, txn) && !isOver(any, committed))
-                    .filter(any -> (those(other -> other.ok() && other.end() < any.injected()) & ~committed) == 0)
-                    .max(Comparator.comparingInt(SmallFault::healed)).orElse(null);
-            if (fault == null) continue;
-            List<Integer> live = new ArrayList<>(now().live());
-            live.remove(Integer.valueOf(t));
-            push(t, fault, live, withTheirPast(conflicting(txn)));
-            boolean explained = extend(committed);
-            order.remove(order.size() - 1);
-            if (explained) return true;
+            for (SmallFault fault : faultsThatCanUndo(txn, committed)) {
+                List<Integer> live = new ArrayList<>(now().live());
+                live.remove(Integer.valueOf(t));
+                push(t, fault, live, withTheirPast(conflicting(txn)));
+                boolean explained = extend(committed);
+                order.remove(order.size() - 1);
+                if (explained) return true;
+            }
         }
         return false;
+    }
+
+    /** The fault that ends last demands the least of what follows. Only dirty reads depend on when it began. */
+    private List<SmallFault> faultsThatCanUndo(SmallTxn txn, int committed) {
+        return history.faults().stream().filter(fault -> history.mayUndo(fault, txn) && !isOver(fault, committed))
+                .filter(fault -> (those(other -> other.ok() && other.end() < fault.injected()) & ~committed) == 0)
+                .sorted(Comparator.comparingInt(SmallFault::healed).reversed())
+                .limit(level.rule() == Rule.UNCOMMITTED ? Integer.MAX_VALUE : 1).toList();
     }
 
     /** Returns whether the undos of a fault precede a transaction. */
@@ -175,7 +181,7 @@ final class EveryExplanation {
         }
         Step step = txn.steps().get(at);
         List<Step> own = ownWrites(txn, at);
-        boolean unknown = !txn.ok() && !txn.f().equals("cas") && !txn.f().equals("transfer");
+        boolean unknown = !txn.ok() && !COMPARING.contains(txn.f());
         boolean internal = !own.isEmpty() && own.get(0).verb() == Verb.WRITE;
         boolean free = step.writes() || unknown || (step.verb() == Verb.DIFFERS && level.isOfEachKey());
         if (free || internal) {
@@ -198,7 +204,8 @@ final class EveryExplanation {
 
     /** An indeterminate transaction may run at any time after its invocation. */
     private boolean isFuture(SmallTxn writer, SmallTxn reader) {
-        return !history.workload().isImported() && reader.ok() && writer.start() > reader.end();
+        boolean timesAreReal = !history.workload().isImported() || level.respects() == Respects.REAL_TIME;
+        return timesAreReal && reader.ok() && writer.start() > reader.end();
     }
 
     /** A read observes the last writer of a register or an account, and every writer of a list. */
@@ -277,8 +284,10 @@ final class EveryExplanation {
         return Set.copyOf(list).size() == list.size() && list.containsAll(own)
                 && list.stream().allMatch(element -> own.contains(element)
                         || isWrittenByAnother(t, new Step(Verb.APPEND, key, List.of(element))))
-                && order.stream().anyMatch(point -> shown.equals(
-                        point.values().get(key).stream().filter(definite).limit(shown.size()).toList()));
+                && order.stream()
+                        .takeWhile(point -> point.undoneBy() == null || point.undoneBy().injected() < txns.get(t).end())
+                        .anyMatch(point -> shown.equals(
+                                point.values().get(key).stream().filter(definite).limit(shown.size()).toList()));
     }
 
     private boolean isWrittenByAnother(int t, Step write) {

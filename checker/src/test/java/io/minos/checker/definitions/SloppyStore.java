@@ -156,7 +156,8 @@ final class SloppyStore {
                     else if (oneIn(3)) steps.add(read(random.nextInt(keys)));
                     if (writes) steps.add(write(writers % keys, false));
                     if (writes && oneIn(5)) steps.add(write((writers + 1) % keys, false));
-                    return workload.read();
+                    boolean guarded = workload == SmallWorkload.TXN && writes && !steps.get(0).writes() && oneIn(3);
+                    return guarded ? "guarded-txn" : workload.read();
                 }
                 int length = 1 + random.nextInt(3) + random.nextInt(2);
                 int surely = writes ? random.nextInt(length) : -1;

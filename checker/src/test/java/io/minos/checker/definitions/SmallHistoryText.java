@@ -160,9 +160,10 @@ final class SmallHistoryText {
             case "members" -> "'prefix':'" + group(first.key()) + "'" + (answered ? kvs(steps) : "");
             case "final-read" -> "'prefix':'" + workload.prefix + "','serializable':false"
                     + (answered ? kvs(Stream.concat(steps.stream(), finalPadding()).toList()) : "");
-            case "txn" -> "'ops':" + list(steps, step -> "['"
-                    + (!step.writes() ? "r" : step.value().isEmpty() ? "d" : "w") + "'," + key(step.key()) + ","
-                    + (step.writes() || answered ? text(step) : "null") + "]");
+            case "txn" -> ops(steps, answered);
+            case "guarded-txn" -> ops(steps, answered) + (answered ? succeeded : "") + ",'if':"
+                    + list(steps.stream().filter(step -> !step.writes()).toList(),
+                            step -> "{'key':" + key(step.key()) + ",'value':" + text(step) + ",'mod':0}");
             case "list-txn" -> "'ops':" + list(steps, step -> "{'key':" + key(step.key()) + ",'append':"
                     + (step.writes() ? text(step) : "null") + "}") + (!answered ? "" : ",'lists':"
                     + list(steps.stream().filter(step -> !step.writes()).toList(),
@@ -179,6 +180,11 @@ final class SmallHistoryText {
                             step -> "{'account':" + key(step.key()) + ",'balance':" + step.value().get(0) + "}"));
             default -> throw new AssertionError(txn.f());
         };
+    }
+
+    private String ops(List<Step> steps, boolean answered) {
+        return "'ops':" + list(steps, step -> "['" + (!step.writes() ? "r" : step.value().isEmpty() ? "d" : "w") + "',"
+                + key(step.key()) + "," + (step.writes() || answered ? text(step) : "null") + "]");
     }
 
     /** Returns the last read of each key of the padding. */

@@ -53,6 +53,11 @@ enum SmallWorkload {
         return this == LIST_APPEND || this == IMPORTED_LISTS;
     }
 
+    /** The final read of any other workload counts key by key. */
+    boolean hasAtomicFinalRead() {
+        return this == LIST_APPEND || this == BANK;
+    }
+
     boolean hasSums() {
         return this == BANK || this == COUNTER;
     }
