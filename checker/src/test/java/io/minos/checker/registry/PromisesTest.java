@@ -108,7 +108,11 @@ class PromisesTest {
             eventual;         diverged;           0 w x 1 | 1 r x 1 | +11000 | 8:n1 final x x=1 | 9:n2 final x
             eventual;         UNKNOWN;            0 w x 1 | 1 r x 1 | 8:n1 final x x=1 | 9:n2 final x
             eventual;         UNKNOWN;            0 w x 1 | 1 r x 1
-            sequential;       UNKNOWN;            0 w x 1 | 1 w x 1 | 0 r x 1
+            sequential;       VALID;              0 w x 1 | 1 w x 1 | 0 r x 1
+            sequential;       VALID;              0 add s/1 | 0 add s/2 | 1 members s/ s/2
+            sequential;       not-sequential;     0 add s/1 | 0 add s/2 | 1 members s/ s/2 | 1 members s/ s/2
+            sequential;       not-sequential;     0 w x 1 | 0 add s/1 | 1 members s/ s/1 | 1 r x -
+            sequential;       not-sequential;     0 w a/x 1 | 0 w a/y 1 | 1 range a/ a/y=1 | 1 range a/ a/y=1
             read-your-writes; UNKNOWN;            0 w x 1 | 1 r x 1
             sequential;       VALID;              0 add s/1 | 1 members s/ | 0 members s/ s/1
             sequential;       non-monotonic-read; 0 add s/1 | 1 members s/ s/1 | 1 members s/
@@ -136,6 +140,8 @@ class PromisesTest {
             eventual;     lost;    0 w x 1 | 0 w x 2 | +11000 | 8 final x x=1
             eventual;     lost;    0 add s/1 | +11000 | 8:n1 final s/ | 9:n2 final s/
             eventual;     VALID;   0 add s/1 | +11000 | 8:n1 final s/ | 9:n2 final s/ s/1
+            sequential;   lost;    0 w x 1 | 1 cas x - 2 | +11000 | 8 final x x=2
+            eventual;     VALID;   0 w x 1 | 1 cas x - 2 | +11000 | 8 final x x=2
             eventual;     UNKNOWN; 0 add s/1 | 8:n1 final s/ | 9:n2 final s/
             eventual;     UNKNOWN; 0 add s/1 | fault f1 kill n1 | +11000 | healed f1 true | 8 final s/
             """)
@@ -165,7 +171,7 @@ class PromisesTest {
             """)
     void transactions_are_judged_by_the_promised_isolation_level(String level, String expected, String history) {
         var promises = new Guarantees(Reads.LINEARIZABLE, ConsistencyModel.named(level), true, Coverage.ALL,
-                Duration.ZERO, true);
+                Duration.ofSeconds(10), true);
 
         assertThat(outcome(promises, "isolation", history)).isEqualTo(expected);
         assertThat(outcome(Guarantees.UNSTATED, "linearizable-txn", history)).isEqualTo("nonlinearizable");
@@ -373,6 +379,50 @@ class PromisesTest {
         assertThat(outcome(linearizable(false), "set", fault + "0 members s/ | 0 members s/ s/1")).isEqualTo("stale");
         assertThat(outcome(linearizable(false), "fresh-reads", fault + "0 r x - | 0 r x 1")).isEqualTo("stale");
         assertThat(outcome(linearizable(false), "set", "0 add s/1 | 0 members s/")).isEqualTo("lost");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            linearizable;     1 lost;          0 w x 1 | 0 w x 2 | KILL | 0 r x 1
+            linearizable;     0 lost;          0 w x 1 | 0 w x 2 | KILL | 0 r x 2
+            linearizable;     nonlinearizable; 0 w x 1 | 0 w x 2 | 0 r x 1 | KILL
+            linearizable;     nonlinearizable; 0 w x 1 | KILL | +11000 | 0 w x 2 | 0 r x 1
+            linearizable;     nonlinearizable; 0 w x 1 | KILL | +11000 | 0 r x 1 | 0 r x -
+            linearizable;     nonlinearizable; 0 w x 1 | KILL | 0 r x - | 0 r x 1
+            linearizable;     1 lost;          0 w x 1 @2 | 0 w x 2 @3 | KILL | 0 r x 1~2 @2 | 0 w x 3 @3
+            linearizable;     1 lost;          0 txn w,x,1 w,y,1 | KILL | 0 txn r,x,- r,y,-
+            linearizable;     nonlinearizable; 0 txn w,x,1 w,y,1 | KILL | 0 txn r,x,1 r,y,-
+            linearizable;     1 lost;          0 add s/1 | (1 members s/ | 0 members s/ s/1 | KILL | 1)
+            linearizable;     lost;            0 add s/1 | KILL | +11000 | 0 members s/ s/1 | 0 members s/
+            sequential;       1 lost;          0 add s/1 | 0 members s/ s/1 | KILL | 0 members s/
+            sequential;       own-write;       0 add s/1 | 0 members s/ | KILL
+            sequential;       lost;            0 add s/1 | 0 members s/ s/1 | +11000 | 8 final s/
+            read-your-writes; 1 lost;          0 w x 1 | KILL | 0 r x -
+            read-your-writes; own-write;       KILL | +11000 | 0 w x 1 | 0 r x -
+            eventual;         1 lost;          0 w x 1 | 0 w x 2 | 0 r x 2 | KILL | +11000 | 8 final x x=1
+            eventual;         lost;            0 w x 1 | 0 r x 1 | KILL | +11000 | 0 w x 2 | +11000 | 8 final x x=1
+            eventual;         diverged;        0 w x 1 | 0 r x 1 | KILL | +11000 | 8:n1 final x x=1 | 9:n2 final x
+            """)
+    void a_fault_may_undo_only_the_writes_that_precede_the_end_of_its_window(String level, String expected,
+            String line) {
+        Reads reads = Reads.named(level);
+        var promises = new Guarantees(reads, reads.defaultIsolation(), false, Coverage.ALL, Duration.ofSeconds(10), true);
+        String check = reads == Reads.READ_YOUR_WRITES ? level : reads != Reads.LINEARIZABLE ? level + "-reads"
+                : line.contains("add") ? "set" : line.contains("txn") ? "linearizable-txn" : "linearizable-register";
+
+        CheckResult result = result(judged(promises, line.replace("KILL", "fault f1 kill n1 | healed f1 true")), check);
+
+        assertThat(result.verdict() == Verdict.VALID ? result.facts().getOrDefault(Ruling.LOST_WRITE_COUNT, 0) + " lost"
+                : result.anomalies().stream().map(Anomaly::kind).findFirst().orElse(result.reason())).isEqualTo(expected);
+        assertThat(result.facts().get(Ruling.PASSED)).isEqualTo(expected.endsWith(" lost") ? Ruling.PROVED : null);
+    }
+
+    @Test
+    void an_indeterminate_write_does_not_hide_that_settled_reads_differ() {
+        String history = "0 w x 1 | 1? w x 3 | 0 w x 2 | 0 r x 2 | +11000 | 8 r x 2 | 9 r x ";
+
+        assertThat(outcome(reads("read-your-writes"), "read-your-writes", history + "1")).isEqualTo("diverged");
+        assertThat(outcome(reads("read-your-writes"), "read-your-writes", history + "3")).isEqualTo("VALID");
     }
 
     @Test

@@ -11,27 +11,35 @@ import io.minos.checker.internal.facts.FinalReads;
 import io.minos.checker.internal.facts.FinalValues;
 import io.minos.checker.internal.facts.Leases;
 import io.minos.checker.internal.facts.RegisterAccess;
+import io.minos.checker.internal.facts.RegisterAccess.Condition;
 import io.minos.checker.internal.facts.Workloads;
+import io.minos.checker.internal.isolation.Decision;
+import io.minos.checker.internal.weak.KeyAccesses;
+import io.minos.checker.internal.weak.KeyAccesses.Cause;
+import io.minos.checker.internal.weak.KeyAccesses.Explanation;
+import io.minos.checker.internal.weak.WeakReads;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.verdict.CheckResult;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Finds lost writes by values alone, so it needs neither revisions nor linearizable reads. A write is lost if every node
- * ends with something that the write had replaced. A write replaces what its own process wrote or observed before; in
+ * Finds lost writes by values alone, so it needs neither revisions nor linearizable reads. A write is lost if no order
+ * of a key's writes ends with the value of any node. A write follows what its own process wrote or observed before; in
  * a linearizable store also whatever was acknowledged before it began.
  */
 public final class DurableWrites implements Check {
     public static final String NAME = "durable-writes";
+
+    /** These levels order the writes, and let any read but a final one be stale. */
+    private static final ConsistencyModel REAL_TIME = ConsistencyModel.STRONG_READ_COMMITTED;
+    private static final ConsistencyModel SESSIONS = ConsistencyModel.STRONG_SESSION_READ_COMMITTED;
 
     @Override
     public String name() {
@@ -57,13 +65,21 @@ public final class DurableWrites implements Check {
     public CheckResult check(History history, Budget budget) {
         Ruling ruling = new Ruling(NAME, "No acknowledged write is lost: the final reads show it or a value that can"
                 + " have come after it.", history);
+        Guarantees guarantees = Guarantees.of(history);
+        Map<String, List<Changes.Change>> writes = writes(history);
+        writes.values().removeIf(ofKey -> ofKey.stream().noneMatch(write -> write.operation().ok()));
         long judged = 0;
-        long unread = 0;
-        for (List<Changes.Change> writes : writes(history).values()) {
-            if (writes.stream().noneMatch(write -> write.operation().ok())) continue;
-            if (judge(writes, history, ruling)) judged++;
-            else unread++;
+        for (KeyAccesses key : KeyAccesses.Index.of(history).keys()) {
+            if (writes.containsKey(key.key()) && judge(key, levels(guarantees), ruling, budget)) judged++;
         }
+        for (List<Changes.Change> ofKey : writes.values()) {
+            if (Workloads.of(history).txns().keys().contains(ofKey.get(0).key()) && judge(ofTransactions(ofKey, history),
+                    List.of(guarantees.isStrictlySerializable() ? REAL_TIME : SESSIONS), ruling, budget)) {
+                judged++;
+            }
+        }
+        long unread = writes.size() - judged;
+        if (unread > 0) ruling.noAnomalyFound();
         ruling.fact("keys", judged);
         if (judged == 0) ruling.doubt("no final read covers a key with an acknowledged write");
         return ruling.result(Quantity.of(judged, "key") + " with acknowledged writes, and the final reads show no loss"
@@ -84,81 +100,50 @@ public final class DurableWrites implements Check {
         return writes;
     }
 
-    /** Returns whether a final read covers the key. */
-    private static boolean judge(List<Changes.Change> writes, History history, Ruling ruling) {
+    /** Returns the levels to try in turn, so that a read which violates the first does not hide a lost write. */
+    private static List<ConsistencyModel> levels(Guarantees guarantees) {
+        return guarantees.hasLinearizableReads() ? List.of(REAL_TIME)
+                : List.of(WeakReads.levelOfKey(guarantees.reads()), SESSIONS);
+    }
+
+    /** Returns the writes and final reads of a key. What transactions read is left to the check of their level. */
+    private static KeyAccesses ofTransactions(List<Changes.Change> writes, History history) {
         String key = writes.get(0).key();
         FinalValues finals = FinalValues.of(history);
-        List<FinalValues.Shown> shown = finals.of(key);
-        Changes.Change lost = null;
-        for (FinalValues.Shown one : shown) {
-            lost = replacing(one.value(), writes, history);
-            if (lost == null || lost.operation().completed() > one.read().index()) return true;
-        }
-        if (lost == null) return false;
-        Operation write = lost.operation();
-        FinalValues.Shown last = shown.get(shown.size() - 1);
-        if (shown.stream().allMatch(one -> finals.isDue(write, one.read()))) {
-            ruling.anomaly("lost", "A lost write: " + write.says() + " was acknowledged, and in the end no node has it; "
-                    + key + " is " + (last.value() == null ? "missing" : "back at " + last.value()) + ".", key, write,
-                    last.read());
-        } else {
-            ruling.doubt("the final reads miss #" + write.index() + ", and came before the store had to settle");
-        }
-        return true;
+        Operation last = writes.stream().map(Changes.Change::operation).filter(Operation::ok)
+                .max(Comparator.comparingLong(Operation::completed)).orElseThrow();
+        List<RegisterAccess> accesses = new ArrayList<>();
+        writes.forEach(write ->
+                accesses.add(new RegisterAccess(write.operation(), key, Condition.NONE, null, true, write.value())));
+        finals.of(key).stream().filter(shown -> shown.read().index() > last.completed() && (shown.value() == null
+                || writes.stream().anyMatch(write -> shown.value().equals(write.value())))).forEach(shown ->
+                accesses.add(new RegisterAccess(shown.read(), key, Condition.EQUAL, shown.value(), false, null)));
+        return new KeyAccesses(history, accesses, access -> !access.writes(),
+                read -> finals.isDue(last, read.operation()));
     }
 
-    /** Returns an acknowledged write that replaced this value, unless the value may be the last. */
-    private static Changes.@Nullable Change replacing(@Nullable String value, List<Changes.Change> writes,
-            History history) {
-        String key = writes.get(0).key();
-        List<RegisterAccess> accesses = RegisterAccess.byKey(history).getOrDefault(key, List.of());
-        List<Operation> sources = Stream.concat(
-                writes.stream().filter(write -> Objects.equals(write.value(), value)).map(Changes.Change::operation),
-                accesses.stream().filter(access -> value == null && access.mayDelete()).map(RegisterAccess::operation))
-                .distinct().toList();
-        if (value != null && sources.isEmpty()) return null; // The check of responses reports a value that was never written.
-        Guarantees guarantees = Guarantees.of(history);
-        boolean realTime = guarantees.hasLinearizableReads()
-                && (guarantees.isStrictlySerializable() || !Workloads.of(history).txns().keys().contains(key));
-        Map<String, Long> firstObserved = new HashMap<>();
-        for (RegisterAccess access : accesses) {
-            if (value != null && sources.size() == 1 && access.observes() && value.equals(access.expected())) {
-                firstObserved.putIfAbsent(access.operation().process(), access.operation().index());
+    /** Returns whether a final read covers the key. */
+    private static boolean judge(KeyAccesses key, List<ConsistencyModel> levels, Ruling ruling, Budget budget) {
+        Runnable report = null;
+        for (String value : key.finalReads().stream().map(RegisterAccess::expected).distinct().toList()) {
+            KeyAccesses ending = key.withFinalReads(read -> Objects.equals(read.expected(), value));
+            Explanation explanation = explain(ending, levels, budget);
+            if (explanation.cause() == Cause.NONE || explanation.cause() == Cause.RESPONSES) {
+                if (explanation.decision() instanceof Decision.Proved) ruling.proved();
+                else if (explanation.decision() instanceof Decision.Undecided open) ruling.unfinished(open.reason());
+                else ruling.noAnomalyFound();
+                return true;
+            }
+            if (report == null || explanation.cause() == Cause.EARLY_FINAL_STATE) {
+                report = () -> ending.reportLoss(explanation, ruling);
             }
         }
-        Set<String> later = value != null && sources.size() == 1
-                ? observedAfter(sources.get(0), firstObserved, accesses, guarantees.reads()) : new HashSet<>();
-        for (int i = writes.size() - 1; i >= 0; i--) {
-            Operation write = writes.get(i).operation();
-            if (!write.ok() || Objects.equals(writes.get(i).value(), value)) continue;
-            if (firstObserved.getOrDefault(write.process(), Operation.NEVER) <= write.index()
-                    || later.contains(writes.get(i).value())
-                    || sources.stream().allMatch(source -> source.completed() < write.index()
-                            && (realTime || source.process().equals(write.process())))) {
-                return writes.get(i);
-            }
-        }
-        return null;
+        if (report != null) report.run();
+        return report != null;
     }
 
-    /**
-     * Returns the values that a client's order puts after a write: those that the writer observed afterwards and, with
-     * sequential reads, those that any client observed after the written value.
-     */
-    private static Set<String> observedAfter(Operation write, Map<String, Long> firstObserved, List<RegisterAccess> accesses,
-            Guarantees.Reads level) {
-        Map<String, Long> knownSince = new HashMap<>(level == Guarantees.Reads.SEQUENTIAL ? firstObserved : Map.of());
-        if (level == Guarantees.Reads.SEQUENTIAL || level == Guarantees.Reads.READ_YOUR_WRITES) {
-            knownSince.merge(write.process(), write.completed(), Math::min);
-        }
-        Set<String> values = new HashSet<>();
-        for (RegisterAccess access : accesses) {
-            Operation read = access.operation();
-            if (access.observes() && access.expected() != null
-                    && knownSince.getOrDefault(read.process(), Operation.NEVER) < read.index()) {
-                values.add(access.expected());
-            }
-        }
-        return values;
+    private static Explanation explain(KeyAccesses key, List<ConsistencyModel> levels, Budget budget) {
+        Explanation first = key.explain(levels.get(0), budget);
+        return first.cause() == Cause.RESPONSES && levels.size() > 1 ? key.explain(levels.get(1), budget) : first;
     }
 }

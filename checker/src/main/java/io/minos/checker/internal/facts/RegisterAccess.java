@@ -1,7 +1,6 @@
 package io.minos.checker.internal.facts;
 
 import io.minos.checker.history.Action;
-import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Seen;
@@ -38,21 +37,22 @@ public record RegisterAccess(Operation operation, String key, Condition conditio
         }).accesses();
     }
 
-    /** Returns what ranges other than final reads observed of each register, as a read of each key under the prefix. */
-    public static Map<String, List<RegisterAccess>> ofRanges(History history) {
-        Workloads.Workload registers = Workloads.of(history).registers();
-        Map<String, List<RegisterAccess>> accesses = new HashMap<>();
-        for (Operation operation : registers.operations()) {
-            if (!(operation.action() instanceof Action.Range range) || range.kvs() == null || range.serializable()
-                    || operation.f().equals(F.FINAL_READ)) {
-                continue;
-            }
+    /** Returns all accesses of an operation. A range reads each of these keys that is under its prefix. */
+    public static List<RegisterAccess> all(Operation operation, Keys keys) {
+        List<RegisterAccess> accesses = new ArrayList<>();
+        if (operation.ok() && operation.action() instanceof Action.Range range && range.kvs() != null) {
             Map<String, String> values = new HashMap<>();
-            range.kvs().forEach(kv -> values.put(kv.key(), kv.value()));
-            for (String key : registers.keys().under(range.prefix())) {
-                accesses.computeIfAbsent(key, absent -> new ArrayList<>())
-                        .add(new RegisterAccess(operation, key, Condition.EQUAL, values.get(key), false, null));
+            range.kvs().stream().filter(kv -> keys.contains(kv.key())).forEach(kv -> values.put(kv.key(), kv.value()));
+            keys.under(range.prefix()).forEach(key ->
+                    accesses.add(new RegisterAccess(operation, key, Condition.EQUAL, values.get(key), false, null)));
+        } else if (!operation.failed() && operation.action() instanceof Action.Txn txn) {
+            for (Action.Micro micro : txn.micros()) {
+                var nothing = new RegisterAccess(operation, micro.key(), Condition.NONE, null, false, null);
+                accesses.add(micro instanceof Action.Micro.Read read ? nothing.seeing(read.seen())
+                        : nothing.writing(micro instanceof Action.Micro.Write write ? write.value() : null));
             }
+        } else {
+            of(operation).ifPresent(accesses::add);
         }
         return accesses;
     }

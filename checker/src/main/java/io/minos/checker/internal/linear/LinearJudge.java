@@ -2,8 +2,15 @@ package io.minos.checker.internal.linear;
 
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
+import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.facts.Contradiction;
+import io.minos.checker.internal.facts.Keys;
+import io.minos.checker.internal.facts.LossWindows;
+import io.minos.checker.internal.facts.RegisterAccess;
+import io.minos.checker.internal.facts.SettledReads;
+import io.minos.checker.internal.isolation.Decision;
+import io.minos.checker.internal.weak.AccessSearch;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.linear.Counterexample;
 import io.minos.checker.linear.Crew;
@@ -19,6 +26,7 @@ import io.minos.checker.linear.witness.Testimony;
 import io.minos.checker.linear.witness.Witness;
 import io.minos.checker.linear.zones.UniqueValues;
 import io.minos.checker.model.Model;
+import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Linearization;
 import java.util.ArrayList;
@@ -27,12 +35,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Judges groups of spans. What the {@linkplain Witness revision witness} says of the whole history counts
  * first: an order that explains everything, or a contradiction, which is the verdict on the group it is about. Every other
  * group is searched: with revisions, by an order that keeps what they promise; then, to name what is broken, by the values
  * alone.
+ *
+ * <p>If a fault may have undone writes, it has also set the revisions back. The values alone then decide, and a group
+ * without an order is searched again with the losses as steps.
  */
 public final class LinearJudge {
     /** Spans that share no key with those of another name. */
@@ -56,11 +68,13 @@ public final class LinearJudge {
     private final Budget budget;
     private final History history;
     private final Testimony testimony;
+    private final LossWindows windows;
     private boolean contradictionTold;
     private int groups;
     private int witnessed;
     private int decided;
     private int contradicted;
+    private int explainedByLoss;
     private long spansJudged;
     private long steps;
 
@@ -69,12 +83,21 @@ public final class LinearJudge {
         this.budget = budget;
         this.history = history;
         this.testimony = RevisionTestimony.of(history, budget);
+        this.windows = LossWindows.of(history);
     }
 
-    /** All of them: what easy ones leave of the time is there for hard ones, see {@link Groups#share}. */
-    <S, A> void judge(List<Named<S, A>> all) {
+    /**
+     * All of them: what easy ones leave of the time is there for hard ones, see {@link Groups#share}.
+     *
+     * @param operations those of the workload
+     */
+    <S, A> void judge(List<Named<S, A>> all, List<Operation> operations) {
         List<Named<S, A>> searched = new ArrayList<>();
-        for (Named<S, A> group : all) if (!settledByWitness(group)) searched.add(group);
+        for (Named<S, A> group : all) {
+            if (settledByWitness(group)) continue;
+            searched.add(windows.isEmpty() ? group : new Named<>(group.name, byValue(group.spans, group.model), group.model));
+        }
+        Predicate<Operation> isFinal = SettledReads.finalAmong(operations, history);
         searched.sort(Comparator.comparing(group -> group.name.startsWith(Anomaly.PROBE_PREFIX))); // only the first few are made small
         Map<Integer, Finding> undecided = new TreeMap<>();
         Groups.share(searched.size(), budget, Crew.ALONE, (share, i) -> {
@@ -82,12 +105,56 @@ public final class LinearJudge {
             List<Span<A>> reduced = Reductions.apply(group.spans, group.model);
             Finding finding = engineFor(reduced).check(reduced, group.model, share);
             boolean isDecided = !(finding instanceof Finding.Undecided);
-            if (isDecided) rule(group.name, group.spans, reduced, finding, group.model);
+            if (finding instanceof Finding.NotLinearizable not && !windows.isEmpty()) {
+                ruleWithLosses(group, reduced, not, isFinal, share);
+            } else if (isDecided) {
+                rule(group.name, group.spans, reduced, finding, group.model);
+            }
             if (isDecided) undecided.remove(i);
             else undecided.put(i, finding);
             return isDecided;
         });
         undecided.forEach((i, finding) -> rule(searched.get(i).name, searched.get(i).spans, searched.get(i).spans, finding, searched.get(i).model));
+    }
+
+    private <S, A> void ruleWithLosses(Named<S, A> group, List<Span<A>> reduced, Finding.NotLinearizable not,
+            Predicate<Operation> isFinal, Budget share) {
+        var keys = new Keys(group.spans.stream().flatMap(span -> group.model.footprint(span.action()).keys().stream())
+                .distinct().toList());
+        List<RegisterAccess> accesses = group.spans.stream().map(Span::id).distinct().map(history::operation)
+                .flatMap(Optional::stream).flatMap(operation -> RegisterAccess.all(operation, keys).stream()).toList();
+        if (accesses.stream().noneMatch(access -> access.writes() && !windows.mayUndo(access.operation()).isEmpty())) {
+            rule(group.name, group.spans, reduced, not, group.model);
+            return;
+        }
+        Decision decision = AccessSearch.decide(accesses, ConsistencyModel.STRICT_SERIALIZABLE,
+                access -> isFinal.test(access.operation()), history, share);
+        if (decision instanceof Decision.Refuted && precedeLosses(not.blocked().stream().map(Finding.Blocked::id).toList())) {
+            rule(group.name, group.spans, reduced, not, group.model);
+            return;
+        }
+        groups++;
+        spansJudged += group.spans.size();
+        if (decision instanceof Decision.Undecided undecided) {
+            ruling.unfinished(group.name + ": " + undecided.reason());
+            return;
+        }
+        decided++;
+        if (decision instanceof Decision.Proved proved) {
+            explainedByLoss++;
+            ruling.proved();
+            ruling.lost(proved.lost());
+        } else if (decision instanceof Decision.Refuted refuted) {
+            ruling.anomaly("nonlinearizable", "No order of the operations on " + group.name + " explains their responses,"
+                    + " whichever writes the faults undid.", group.name, refuted.anomaly().operations(),
+                    refuted.anomaly().steps());
+        }
+    }
+
+    /** Returns whether these operations completed before any fault could undo a write. */
+    private boolean precedeLosses(List<Long> operations) {
+        return windows.isEmpty() || operations.stream().map(history::operation).flatMap(Optional::stream).allMatch(
+                operation -> (operation.ok() ? operation.completed() : operation.index()) < windows.all().get(0).from());
     }
 
     private boolean settledByWitness(Named<?, ?> group) {
@@ -97,6 +164,7 @@ public final class LinearJudge {
         spansJudged += group.spans.size();
         decided++;
         witnessed++;
+        ruling.proved();
         if (testimony instanceof Testimony.Contradicted contradicted) tell(group, contradicted);
         return true;
     }
@@ -112,11 +180,14 @@ public final class LinearJudge {
         }
         decided++;
         if (finding instanceof Finding.NotLinearizable not) explain(name, spans, reduced, not, model);
+        else if (LinearizationReplay.holds(((Finding.Linearizable) finding).order(), spans, model)) ruling.proved();
+        else ruling.noAnomalyFound();
     }
 
     /** A contradiction is told once; one about no operation in particular is another check's. */
     private <S, A> boolean isAbout(Testimony.Contradicted contradicted, Named<S, A> group) {
         if (contradictionTold || contradicted.kind().equals(Testimony.Contradicted.UNEXPLAINED)) return false;
+        if (!precedeLosses(contradicted.operations())) return false;
         String key = contradicted.key();
         return group.spans.stream().anyMatch(span -> contradicted.operations().contains(span.id()) && (key == null || group.model.footprint(span.action()).keys().contains(key)));
     }
@@ -185,6 +256,7 @@ public final class LinearJudge {
         if (testimony instanceof Testimony.Undecided undecided) ruling.fact("witnessSilent", undecided.reason());
         boolean unplaced = testimony instanceof Testimony.Undecided undecided && undecided.reason().contains(Witness.TOO_MANY_CHOICES);
         return Quantity.of(spansJudged, "operation") + " in " + Quantity.of(groups, "group") + ", each linearizable"
+                + (explainedByLoss == 0 ? "" : ", " + explainedByLoss + " of them only because faults may undo writes")
                 + (unplaced ? "; indeterminate writes were placed group by group, not for all keys at once" : "");
     }
 }

@@ -24,11 +24,17 @@ public final class LinearizableRegister implements Check {
     }
 
     @Override
+    public boolean modelsLosses() {
+        return true;
+    }
+
+    @Override
     public CheckResult check(History history, Budget budget) {
         Ruling ruling = new Ruling(name(), "Every read, write, delete and compare-and-set takes effect atomically between its invocation and its response, in the order of its revision.", history);
         Map<String, List<Span<Register.Action>>> registers = Spans.of(history).registers(Workloads.of(history).registers());
         LinearJudge judge = new LinearJudge(history, ruling, budget);
-        judge.judge(registers.entrySet().stream().map(register -> new LinearJudge.Named<>(register.getKey(), register.getValue(), new Register(register.getKey()))).toList());
+        judge.judge(registers.entrySet().stream().map(register -> new LinearJudge.Named<>(register.getKey(), register.getValue(), new Register(register.getKey()))).toList(),
+                Workloads.of(history).registers().operations());
         String summary = judge.summary();
         if (registers.isEmpty()) ruling.doubt("no operation on a register");
         return ruling.result(summary);

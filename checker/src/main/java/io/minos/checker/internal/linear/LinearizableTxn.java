@@ -28,12 +28,18 @@ public final class LinearizableTxn implements Check {
     }
 
     @Override
+    public boolean modelsLosses() {
+        return true;
+    }
+
+    @Override
     public CheckResult check(History history, Budget budget) {
         Ruling ruling = new Ruling(name(), "Every transaction takes effect atomically between its invocation and its response, in the order of its revision.", history);
         MultiRegister model = new MultiRegister();
         List<List<Span<MultiRegister.Action>>> groups = Partition.byKeys(Spans.of(history).transactions(Workloads.of(history).txns()), model);
         LinearJudge judge = new LinearJudge(history, ruling, budget);
-        judge.judge(groups.stream().map(group -> new LinearJudge.Named<>(name(group), group, model)).toList());
+        judge.judge(groups.stream().map(group -> new LinearJudge.Named<>(name(group), group, model)).toList(),
+                Workloads.of(history).txns().operations());
         String summary = judge.summary();
         if (groups.isEmpty()) ruling.doubt("no transaction");
         return ruling.result(summary);

@@ -6,22 +6,27 @@ import io.minos.checker.check.Guarantees.Reads;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
-import io.minos.checker.history.Quantity;
-import io.minos.checker.internal.facts.Changes;
+import io.minos.checker.internal.facts.FinalReads;
 import io.minos.checker.internal.facts.FinalValues;
 import io.minos.checker.internal.facts.RegisterAccess;
 import io.minos.checker.internal.facts.Workloads;
+import io.minos.checker.internal.isolation.Decision;
+import io.minos.checker.internal.weak.KeyAccesses.Cause;
+import io.minos.checker.internal.weak.KeyAccesses.Explanation;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.txn.ConsistencyModel;
+import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import io.minos.checker.history.Quantity;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Judges registers and sets of a store whose reads are weaker than linearizable. A client is a process of the history.
- * Every level demands that a read shows a value that was written; what else it demands is in {@link #guarantee}.
+ * A search decides, with the final reads and the losses that faults allow. The rest of this class names what it finds.
  */
 public final class WeakReads implements Check {
     private final Reads level;
@@ -29,6 +34,16 @@ public final class WeakReads implements Check {
     public WeakReads(Reads level) {
         if (level == Reads.LINEARIZABLE) throw new IllegalArgumentException("linearizable reads have their own checks");
         this.level = level;
+    }
+
+    /** Returns the level that the operations on one key satisfy, each as a transaction of its own. */
+    public static ConsistencyModel levelOfKey(Reads reads) {
+        return switch (reads) {
+            case LINEARIZABLE -> ConsistencyModel.STRICT_SERIALIZABLE;
+            case SEQUENTIAL -> ConsistencyModel.STRONG_SESSION_SERIALIZABLE;
+            case READ_YOUR_WRITES -> ConsistencyModel.STRONG_SESSION_READ_ATOMIC;
+            case EVENTUAL -> ConsistencyModel.STRONG_SESSION_READ_COMMITTED;
+        };
     }
 
     @Override
@@ -43,10 +58,15 @@ public final class WeakReads implements Check {
                 && !(workloads.registers().keys().isEmpty() && workloads.sets().keys().isEmpty());
     }
 
+    @Override
+    public boolean modelsLosses() {
+        return true;
+    }
+
     private String guarantee() {
         return switch (level) {
-            case SEQUENTIAL -> "One order of all operations on registers keeps each process's own order and explains"
-                    + " every response, and a process keeps seeing the elements that it has added or seen.";
+            case SEQUENTIAL -> "One order of all operations on registers and sets keeps each process's own order and"
+                    + " explains every response.";
             case READ_YOUR_WRITES -> "A process never reads anything older than its own acknowledged writes.";
             default -> "Every read shows a value that was written, and all nodes show the same once the store"
                     + " has settled.";
@@ -56,93 +76,160 @@ public final class WeakReads implements Check {
     @Override
     public CheckResult check(History history, Budget budget) {
         Ruling ruling = new Ruling(name(), guarantee(), history);
-        List<List<RegisterAccess>> keys = new ArrayList<>();
-        long reads = 0;
-        long stale = 0;
-        List<OwnWrites> sessions = new ArrayList<>();
-        List<List<RegisterAccess>> keysWithRanges = new ArrayList<>();
-        Map<String, List<RegisterAccess>> ranges = RegisterAccess.ofRanges(history);
-        for (List<RegisterAccess> single : RegisterAccess.byKey(history).values()) {
-            List<RegisterAccess> accesses =
-                    SequentialOrder.merged(List.of(single, ranges.getOrDefault(single.get(0).key(), List.of())));
-            Optional<Map<String, RegisterAccess>> writers = RegisterAccess.writers(accesses);
-            if (writers.isEmpty()) {
-                ruling.doubt("a value was written twice to " + accesses.get(0).key() + ", so its reads are ambiguous");
-            } else if (showOnlyWrittenValues(accesses, writers.get(), ruling)) {
-                keys.add(single);
-                if (accesses.size() > single.size()) keysWithRanges.add(accesses);
-                reads += accesses.stream().filter(RegisterAccess::observes).count();
-                stale += staleReads(accesses);
-                if (level != Reads.EVENTUAL) sessions.add(new OwnWrites(accesses, writers.get()));
+        KeyAccesses.Index index = KeyAccesses.Index.of(history);
+        for (RegisterAccess read : index.unwritten()) {
+            if (KeyAccesses.isMarked(read.operation())) {
+                ruling.noAnomalyFound(); // The check of responses reports it.
+            } else {
+                ruling.anomaly("unwritten", "#" + read.operation().index() + " observed " + read.key() + "="
+                        + read.expected() + ", which no request can have written by then.", read.key(), read.operation());
             }
         }
-        SetSessions sets = new SetSessions(history, level, ruling);
-        reads += sets.reads();
-        stale += sets.staleReads();
-        sessions.forEach(own -> own.judge(ruling));
-        // What a single process shows is quicker to find, and easier to read, than the lack of an order.
-        if (level == Reads.SEQUENTIAL && !ruling.hasAnomalies()) SequentialOrder.judge(keys, ruling, budget);
-        // A range need not be atomic, so it orders the accesses to each of its keys and not those across keys.
-        for (List<RegisterAccess> key : keysWithRanges) {
-            if (level == Reads.SEQUENTIAL && !ruling.hasAnomalies()) SequentialOrder.judge(List.of(key), ruling, budget);
+        if (level == Reads.SEQUENTIAL) {
+            judgeTogether(index.keys(), history, ruling, budget);
+        } else {
+            index.keys().forEach(key -> judge(key, key.explain(levelOfKey(level), budget), ruling, budget));
         }
-        long afterOwnWrite = sessions.stream().mapToLong(OwnWrites::readsAfterOwnWrite).sum();
-        if (level == Reads.EVENTUAL) compareFinalValues(history, ruling);
-        if (reads == 0) {
+        if (level == Reads.EVENTUAL) index.keys().forEach(key -> requireFinalReads(key, ruling));
+        return summary(index.keys(), ruling);
+    }
+
+    private void judgeTogether(List<KeyAccesses> keys, History history, Ruling ruling, Budget budget) {
+        KeyAccesses all = KeyAccesses.joined(keys, history);
+        ConsistencyModel model = levelOfKey(level);
+        Explanation whole = all.explain(model, budget.share(2));
+        if (whole.decision() instanceof Decision.Proved) {
+            judge(all, whole, ruling, budget);
+            return;
+        }
+        // What one key shows is easier to read, and names each key that is wrong.
+        boolean isNamed = false;
+        for (KeyAccesses key : keys) {
+            Explanation one = key.explain(model, budget);
+            if (one.cause() != Cause.NONE) judge(key, one, ruling, budget);
+            isNamed |= one.cause() == whole.cause();
+        }
+        if (whole.cause() == Cause.NONE) {
+            judge(all, whole, ruling, budget);
+        } else if (whole.cause() == Cause.EARLY_FINAL_STATE && !isNamed) {
+            ruling.doubt("no order ends in what the final reads show, but they came before the store had to settle");
+        } else if (!isNamed) {
+            notSequential(all, whole, ruling);
+        }
+    }
+
+    private void judge(KeyAccesses key, Explanation explanation, Ruling ruling, Budget budget) {
+        if (explanation.decision() instanceof Decision.Proved proved) {
+            ruling.proved();
+            ruling.lost(proved.lost());
+        } else if (explanation.decision() instanceof Decision.Undecided undecided) {
+            ruling.unfinished(undecided.reason());
+        } else if (explanation.cause() == Cause.RESPONSES) {
+            describe(key, explanation, ruling, budget);
+        } else {
+            describeFinalState(key, explanation, ruling);
+        }
+    }
+
+    /** Names a contradiction on one key by the weakest guarantee that it violates. */
+    private void describe(KeyAccesses key, Explanation explanation, Ruling ruling, Budget budget) {
+        Explanation own = level != Reads.SEQUENTIAL ? explanation
+                : key.withFinalReads(read -> false).explain(levelOfKey(Reads.READ_YOUR_WRITES), budget);
+        boolean isOwn = own.cause() == Cause.RESPONSES;
+        List<RegisterAccess> involved = key.in((isOwn ? own : explanation).anomaly());
+        Operation[] operations = KeyAccesses.operations(involved.stream());
+        String process = "Process " + operations[operations.length - 1].process();
+        if (level == Reads.EVENTUAL) {
+            ruling.anomaly(explanation.anomaly().about(key.key()));
+        } else if (isElement(key)) {
+            ruling.anomaly(isOwn ? "own-write" : "non-monotonic-read", process + (isOwn ? " added " : " saw ")
+                    + key.key() + ", and its later read misses it.", key.key(), operations);
+        } else if (!isOwn) {
+            notSequential(key, explanation, ruling);
+        } else if (involved.stream().anyMatch(read -> read.observes() && read.expected() == null && !read.writes())) {
+            ruling.anomaly("own-write", "A process wrote " + key.key() + " and then found it missing, and no delete can"
+                    + " have come after the write.", key.key(), operations);
+        } else {
+            ruling.anomaly("own-write", "A process read a value of " + key.key() + " that is older than its own write, in"
+                    + " whatever order the writes took effect.", key.key(), operations);
+        }
+    }
+
+    private static boolean isElement(KeyAccesses key) {
+        return Workloads.of(key.history()).sets().keys().contains(key.key());
+    }
+
+    private static void notSequential(KeyAccesses accesses, Explanation explanation, Ruling ruling) {
+        Anomaly found = explanation.anomaly();
+        List<String> keys = accesses.in(found).stream().map(RegisterAccess::key).distinct().toList();
+        List<Operation> operations = List.of(KeyAccesses.operations(accesses.in(found).stream()));
+        ruling.anomaly("not-sequential", "No order of " + Quantity.of(operations.size(), "operation")
+                + " keeps each process's own order and explains the responses"
+                + (explanation.cause() == Cause.RESPONSES ? "." : " and the final reads."),
+                keys.size() == 1 ? keys.get(0) : found.key(), found.operations(), found.steps());
+    }
+
+    /** Reports a final state that no order reaches, unless {@code durable-writes} or {@code convergence} does. */
+    private void describeFinalState(KeyAccesses key, Explanation explanation, Ruling ruling) {
+        History history = key.history();
+        FinalValues finals = FinalValues.of(history);
+        List<RegisterAccess> involved = key.in(explanation.anomaly());
+        List<FinalValues.Shown> shown = Stream.concat(involved.stream().filter(key.isFinal()), key.finalReads().stream())
+                .map(read -> new FinalValues.Shown(read.operation(), read.expected())).toList();
+        ruling.noAnomalyFound();
+        if (!differ(shown)) {
+            if (!Guarantees.of(history).durable() || !(FinalReads.areDue(history) || finals.hasSettledReads())) {
+                key.reportLoss(explanation, ruling);
+            }
+        } else if (level == Reads.EVENTUAL || !finals.hasSettledReads() || !differ(finals.of(key.key()))) {
+            FinalAgreement.judge(key.key(), shown, read -> explanation.cause() == Cause.FINAL_STATE, ruling);
+        }
+    }
+
+    private static boolean differ(List<FinalValues.Shown> shown) {
+        return shown.stream().anyMatch(one -> !Objects.equals(one.value(), shown.get(0).value()));
+    }
+
+    /** Eventual consistency says little about other reads, so a pass needs final reads that can disagree. */
+    private static void requireFinalReads(KeyAccesses key, Ruling ruling) {
+        FinalValues finals = FinalValues.of(key.history());
+        List<FinalValues.Shown> shown = finals.of(key.key());
+        if (shown.isEmpty()) {
+            if (key.all().stream().anyMatch(RegisterAccess::isAcknowledgedWrite)) {
+                ruling.doubt("no final read covers " + key.key());
+            }
+        } else if (finals.hasSettledReads() && shown.stream().map(one -> one.read().process()).distinct().count() < 2) {
+            ruling.doubt("no two clients read " + key.key() + " after the store had to settle, or a write to it is"
+                    + " indeterminate");
+        }
+    }
+
+    private CheckResult summary(List<KeyAccesses> keys, Ruling ruling) {
+        Set<Long> reads = new HashSet<>();
+        Set<Long> stale = new HashSet<>();
+        boolean readsOwnWrite = false;
+        for (KeyAccesses key : keys) {
+            MissedWrites missed = new MissedWrites(key.all());
+            Set<String> writers = new HashSet<>();
+            for (RegisterAccess access : key.all()) {
+                Operation operation = access.operation();
+                if (access.observes() && !operation.action().serializable()
+                        && (isElement(key) || !KeyAccesses.isMarked(operation))) {
+                    reads.add(operation.index());
+                    readsOwnWrite |= writers.contains(operation.process());
+                    if (missed.by(operation, access.expected()).findAny().isPresent()) stale.add(operation.index());
+                }
+                if (access.isAcknowledgedWrite()) writers.add(operation.process());
+            }
+        }
+        if (reads.isEmpty()) {
             ruling.doubt("no read was answered");
-        } else if (level == Reads.READ_YOUR_WRITES && afterOwnWrite + sets.readsAfterOwnAdd() == 0) {
+        } else if (level == Reads.READ_YOUR_WRITES && !readsOwnWrite) {
             ruling.doubt("no process read a key after it had written it");
         }
-        ruling.fact("reads", reads);
-        ruling.fact("staleReads", stale);
-        return ruling.result(Quantity.of(reads, "read") + " checked as " + level + ", not as linearizable; " + stale
-                + " of them missed an acknowledged write");
-    }
-
-    private static boolean showOnlyWrittenValues(List<RegisterAccess> accesses, Map<String, RegisterAccess> writers,
-            Ruling ruling) {
-        for (RegisterAccess access : accesses) {
-            if (!access.observes() || access.expected() == null) continue;
-            RegisterAccess writer = writers.get(access.expected());
-            if (writer == null || writer == access || writer.operation().index() > access.operation().completed()) {
-                unwritten(access.operation(), access.key(), access.expected(), ruling);
-                return false;
-            }
-        }
-        return true;
-    }
-
-    static void unwritten(Operation read, String key, String value, Ruling ruling) {
-        ruling.anomaly("unwritten", "#" + read.index() + " observed " + key + "=" + value
-                + ", which no request can have written by then.", key, read);
-    }
-
-    private static long staleReads(List<RegisterAccess> accesses) {
-        MissedWrites missed = new MissedWrites(accesses);
-        return accesses.stream().filter(access -> access.observes()
-                && missed.by(access.operation(), access.expected()).findAny().isPresent()).count();
-    }
-
-    private static void compareFinalValues(History history, Ruling ruling) {
-        Workloads workloads = Workloads.of(history);
-        Map<String, Operation> lastWrites = new LinkedHashMap<>();
-        for (Changes.Change change : Changes.of(history)) {
-            if (workloads.registers().keys().contains(change.key()) || workloads.sets().keys().contains(change.key())) {
-                lastWrites.merge(change.key(), change.operation(),
-                        (one, other) -> one.completedNanos() > other.completedNanos() ? one : other);
-            }
-        }
-        FinalValues finals = FinalValues.of(history);
-        lastWrites.forEach((key, write) -> {
-            List<FinalValues.Shown> shown = finals.of(key);
-            if (shown.isEmpty()) {
-                if (write.ok()) ruling.doubt("no final read covers " + key);
-                return;
-            }
-            if (finals.hasSettledReads() && shown.stream().map(one -> one.read().process()).distinct().count() < 2) {
-                ruling.doubt("no two clients read " + key + " after the store had to settle, or a write to it is indeterminate");
-            }
-            FinalAgreement.judge(key, shown, read -> finals.isDue(write, read), ruling);
-        });
+        ruling.fact("reads", (long) reads.size());
+        ruling.fact("staleReads", (long) stale.size());
+        return ruling.result(Quantity.of(reads.size(), "read") + " checked as " + level + ", not as linearizable; "
+                + stale.size() + " of them missed an acknowledged write");
     }
 }

@@ -3,11 +3,11 @@ package io.minos.checker.internal.weak;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.check.Guarantees.Reads;
-import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Notation;
 import io.minos.checker.internal.facts.RegisterAccess;
 import io.minos.checker.internal.facts.RegisterAccess.Condition;
+import io.minos.checker.internal.isolation.Decision;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
@@ -30,13 +30,6 @@ class WeakReadsTest {
         return new WeakReads(level).check(history, Budget.ofSteps(200_000_000, 32L << 20));
     }
 
-    private static CheckResult order(History history) {
-        Ruling ruling = new Ruling("sequential-reads", "", history);
-        SequentialOrder.judge(List.copyOf(RegisterAccess.byKey(history).values()), ruling,
-                Budget.ofSteps(200_000_000, 32L << 20));
-        return ruling.result("");
-    }
-
     @Test
     void sequential_consistency_agrees_with_enumeration_and_implies_read_your_writes() {
         var random = new SplittableRandom(1);
@@ -49,11 +42,10 @@ class WeakReadsTest {
                     history.operations().stream().map(RegisterAccess::of).flatMap(Optional::stream).toList();
             boolean ordered = hasOrder(accesses, new HashMap<>());
 
-            assertThat(order(history).verdict()).as(line).isEqualTo(ordered ? Verdict.VALID : Verdict.INVALID);
-            assertThat(new SequentialSearch(accesses, false).run(Budget.unlimited())).as(line)
-                    .isEqualTo(ordered ? SequentialSearch.Outcome.ORDERED : SequentialSearch.Outcome.CONTRADICTORY);
+            assertThat(AccessSearch.decide(accesses, WeakReads.levelOfKey(Reads.SEQUENTIAL), read -> false, history,
+                    Budget.unlimited())).as(line).isInstanceOf(ordered ? Decision.Proved.class : Decision.Refuted.class);
             if (ordered) valid++;
-            if (ordered && !line.contains("del")) { // enumeration lets a read see a delete from the future
+            if (ordered) {
                 assertThat(check(Reads.READ_YOUR_WRITES, history).verdict()).as(line).isNotEqualTo(Verdict.INVALID);
             }
         }
@@ -85,15 +77,18 @@ class WeakReadsTest {
         return String.join(" | ", words);
     }
 
-    private static boolean hasOrder(List<RegisterAccess> left, Map<String, String> state) {
+    private static boolean hasOrder(List<RegisterAccess> left, Map<String, RegisterAccess> state) {
         if (left.stream().noneMatch(access -> access.operation().ok())) return true;
         Set<String> processes = new HashSet<>();
         for (RegisterAccess access : left) {
-            boolean equal = Objects.equals(state.get(access.key()), access.expected());
-            boolean fits = access.condition() == Condition.NONE || equal == (access.condition() == Condition.EQUAL);
+            RegisterAccess writer = state.get(access.key());
+            boolean equal = Objects.equals(writer == null ? null : writer.written(), access.expected());
+            boolean isFuture = writer != null && writer.operation().index() > access.operation().completed();
+            boolean fits = access.condition() == Condition.NONE
+                    || (!isFuture && equal == (access.condition() == Condition.EQUAL));
             if (!processes.add(access.operation().process()) || !fits) continue;
-            Map<String, String> after = new HashMap<>(state);
-            if (access.writes()) after.put(access.key(), access.written());
+            Map<String, RegisterAccess> after = new HashMap<>(state);
+            if (access.writes()) after.put(access.key(), access);
             if (hasOrder(left.stream().filter(other -> other != access).toList(), after)) return true;
         }
         return false;
@@ -112,7 +107,7 @@ class WeakReadsTest {
     @Test
     @Tag("long")
     void a_replica_that_goes_back_in_time_is_found_and_shown_in_a_few_operations() {
-        CheckResult result = order(Notation.history(lagging(new SplittableRandom(1), true)));
+        CheckResult result = check(Reads.SEQUENTIAL, Notation.history(lagging(new SplittableRandom(1), true)));
 
         assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.INVALID);
         assertThat(result.anomalies().get(0).operations()).hasSizeLessThan(12);

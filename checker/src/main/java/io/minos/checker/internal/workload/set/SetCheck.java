@@ -11,8 +11,14 @@ import io.minos.checker.history.Quantity;
 import io.minos.checker.history.Sorted;
 import io.minos.checker.internal.facts.Changes;
 import io.minos.checker.internal.facts.Keys;
+import io.minos.checker.internal.facts.LossWindows;
+import io.minos.checker.internal.facts.RegisterAccess;
+import io.minos.checker.internal.facts.SettledReads;
 import io.minos.checker.internal.facts.Workloads;
+import io.minos.checker.internal.isolation.Decision;
+import io.minos.checker.internal.weak.AccessSearch;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Impossible;
 import java.util.ArrayList;
@@ -26,11 +32,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Elements are added once each and never removed. An element is known from the moment its add was acknowledged, or a read
- * that saw it was answered; every linearizable read that begins later must contain it.
+ * that saw it was answered; every linearizable read that begins later must contain it, unless a fault may have undone
+ * the add. A search decides that for each element that is missed.
  */
 public final class SetCheck implements Check {
     @Override
@@ -41,6 +49,11 @@ public final class SetCheck implements Check {
     @Override
     public boolean concerns(History history) {
         return history.operations(Action.Write.class).stream().anyMatch(operation -> operation.f().equals(F.ADD));
+    }
+
+    @Override
+    public boolean modelsLosses() {
+        return true;
     }
 
     @Override
@@ -56,7 +69,7 @@ public final class SetCheck implements Check {
         }
         List<Operation> reads = workloads.sets().operations().stream().filter(SetCheck::reads).toList();
         for (int i = 0; i < reads.size(); i++) contents(i, reads.get(i), elements, workloads, ruling);
-        Presence presence = new Presence(reads, ruling);
+        Presence presence = new Presence(reads, ruling, history, budget);
         for (String key : keys) presence.judge(key, Objects.requireNonNull(elements.get(key)));
         boolean judged = reads.stream().anyMatch(read -> read.action() instanceof Action.Range && !read.action().serializable());
 
@@ -67,7 +80,9 @@ public final class SetCheck implements Check {
         if (acknowledged == 0) ruling.doubt("no addition was acknowledged");
         if (!judged) ruling.doubt("no read of the whole set was answered");
         else if (presence.unread > 0 && history.isWhole()) ruling.doubt("no read follows the addition of " + Quantity.of(presence.unread, "element") + ", so a loss would not show");
-        return ruling.result(Quantity.of(acknowledged, "element") + " added, none lost, stale or duplicated in " + Quantity.of(reads.size(), "read"));
+        ruling.proved();
+        String lost = presence.undone == 0 ? "none lost, " : presence.undone + " undone by faults, none otherwise lost, ";
+        return ruling.result(Quantity.of(acknowledged, "element") + " added, " + lost + "stale or duplicated in " + Quantity.of(reads.size(), "read"));
     }
 
     private static final class Element {
@@ -143,9 +158,16 @@ public final class SetCheck implements Check {
         private final Map<String, BitSet> linearizable = new TreeMap<>();
         /** By key: the linearizable reads of that one element. */
         private final Map<String, List<Integer>> single = new HashMap<>();
+        private final History history;
+        private final Budget budget;
+        private final Predicate<Operation> isFinal;
         private long unread;
+        private long undone;
 
-        Presence(List<Operation> reads, Ruling ruling) {
+        Presence(List<Operation> reads, Ruling ruling, History history, Budget budget) {
+            this.history = history;
+            this.budget = budget;
+            this.isFinal = SettledReads.finalAmong(Workloads.of(history).sets().operations(), history);
             this.reads = reads;
             this.ruling = ruling;
             for (int i = 0; i < reads.size(); i++) {
@@ -163,7 +185,7 @@ public final class SetCheck implements Check {
             if (due.isEmpty() && element.seenIn.isEmpty()) unread++;
             BitSet missing = (BitSet) due.clone();
             missing.andNot(element.seenIn);
-            if (missing.isEmpty()) return;
+            if (missing.isEmpty() || mayBeUndone(key, element, missing)) return;
             int first = missing.nextSetBit(0);
             BitSet there = (BitSet) due.clone();
             there.and(element.seenIn);
@@ -171,6 +193,27 @@ public final class SetCheck implements Check {
             Operation last = element.seenIn.stream().mapToObj(reads::get).filter(read -> read.completed() > proof.get().completed())
                     .max(Comparator.comparingLong(Operation::completed)).orElse(null);
             missed(key, proof.get(), reads.get(first), again < 0 ? null : reads.get(again), last, missing.cardinality() + " of " + due.cardinality(), ruling);
+        }
+
+        /** Returns whether a loss explains the reads that miss the element, or the search could not rule that out. */
+        private boolean mayBeUndone(String key, Element element, BitSet missing) {
+            if (element.adds.stream().allMatch(add -> LossWindows.of(history).mayUndo(add).isEmpty())) return false;
+            List<RegisterAccess> accesses = new ArrayList<>();
+            element.adds.forEach(add -> RegisterAccess.of(add).ifPresent(accesses::add));
+            BitSet involved = (BitSet) missing.clone();
+            involved.or(element.seenIn);
+            Keys only = new Keys(List.of(key));
+            involved.stream().mapToObj(reads::get).filter(read -> !read.action().serializable())
+                    .forEach(read -> accesses.addAll(RegisterAccess.all(read, only)));
+            Decision decision = AccessSearch.decide(accesses, ConsistencyModel.STRICT_SERIALIZABLE,
+                    access -> isFinal.test(access.operation()), history, budget);
+            if (decision instanceof Decision.Proved proved) {
+                undone++;
+                ruling.lost(proved.lost());
+            } else if (decision instanceof Decision.Undecided undecided) {
+                ruling.unfinished(undecided.reason());
+            }
+            return !(decision instanceof Decision.Refuted);
         }
 
         private BitSet due(String key, Operation proof) {
