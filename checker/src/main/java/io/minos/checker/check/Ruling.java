@@ -175,17 +175,17 @@ public final class Ruling {
 
     /** @param whenValid the reason of a VALID */
     public CheckResult result(String whenValid) {
+        if (!lostWrites.isEmpty()) {
+            fact(LOST_WRITE_COUNT, lostWrites.size());
+            fact(LOST_WRITES, lostWrites.stream().limit(LOST_WRITES_SHOWN_MAX)
+                    .map(index -> history.operation(index).map(Operation::describe).orElse("#" + index)).toList());
+        }
         if (anomalyCount > 0) {
             String more = anomalyCount == 1 ? "" : " (and " + (anomalyCount - 1) + " more)";
             String reason = anomalies.get(0).summary() + more;
             List<Violations> violations = violations();
             if (!doubts.isEmpty()) fact(ALSO_UNKNOWN, shownDoubts());
             return new CheckResult(check, promise, Verdict.INVALID, reason, anomalies, anomalyCount, violations, facts, 0);
-        }
-        if (!lostWrites.isEmpty()) {
-            fact(LOST_WRITE_COUNT, lostWrites.size());
-            fact(LOST_WRITES, lostWrites.stream().limit(LOST_WRITES_SHOWN_MAX)
-                    .map(index -> history.operation(index).map(Operation::describe).orElse("#" + index)).toList());
         }
         if (!doubts.isEmpty()) return new CheckResult(check, promise, Verdict.UNKNOWN, shownDoubts(), List.of(), 0, facts, 0);
         if (passed != null) fact(PASSED, passed);

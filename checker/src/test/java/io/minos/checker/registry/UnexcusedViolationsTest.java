@@ -102,7 +102,7 @@ final class UnexcusedViolationsTest {
         withoutDurability();
         append("lost", "a");
         read("lost");
-        assertThat(result("list-append")).isEmpty();
+        assertThat(kinds("list-append")).isEmpty();
 
         duplicate("l");
         assertThat(kinds("list-append")).containsExactly("duplicate-elements");

@@ -180,7 +180,7 @@ final class ContradictionText {
     }
 
     private String observed(int read, int write) {
-        return part.kind(read) == Micro.READ_LIST ? did(read) + " after " + did(write)
+        return part.kind(read) == Micro.READ_LIST ? did(read) + ", with an element of " + name(events.sources.owner(write))
                 : did(read) + ", which " + name(events.sources.owner(write)) + " wrote";
     }
 

@@ -6,6 +6,7 @@ import io.minos.checker.internal.isolation.ReadSources.Undecidable;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.txn.ConsistencyModel;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,14 +42,14 @@ public final class IsolationSearch {
             try {
                 var meter = new StepMeter(budget.share(2));
                 var search = new IsolationSearch(table, rules, LossWindows.NONE, meter);
-                if (search.order != null) return search.proof(search.order, LossWindows.NONE);
+                if (search.order != null) return search.proof(LossWindows.NONE);
             } catch (ImpossibleRead | Undecidable | StepMeter.Exhausted e) {
                 // The search with losses decides.
             }
         }
         try {
             var search = new IsolationSearch(table, rules, windows, new StepMeter(budget.share(1)));
-            return search.order != null ? search.proof(search.withFewerLosses(search.order), windows)
+            return search.order != null ? search.proof(windows)
                     : new Decision.Refuted(new CoreShrinker(search, windows).explain(level));
         } catch (ImpossibleRead e) {
             return new Decision.Refuted(ContradictionText.of(table, e));
@@ -68,8 +69,13 @@ public final class IsolationSearch {
         return solver.core();
     }
 
-    private Decision proof(int[] explanation, LossWindows windows) {
-        OrderCertificate certificate = new OrderReplay(events, explanation, meter).certificate();
+    /** Returns the explanation, unless the history {@link #isRefuted}. */
+    OrderCertificate certificate() {
+        return new OrderReplay(events, withFewerLosses(Objects.requireNonNull(order)), meter).certificate();
+    }
+
+    private Decision proof(LossWindows windows) {
+        OrderCertificate certificate = certificate();
         OrderVerifier.verify(events.table, events.rules, windows, certificate, meter);
         return new Decision.Proved(IntStream.range(0, events.table.size())
                 .filter(txn -> certificate.losses[txn] != OrderCertificate.NEVER).mapToObj(events.table::id).distinct().toList());

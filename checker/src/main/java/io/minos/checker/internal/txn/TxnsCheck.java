@@ -40,6 +40,9 @@ import java.util.stream.Stream;
 public final class TxnsCheck implements Check {
     private static final int EXCUSABLE_MAX = 10_000;
     private static final String MODELS = "models";
+    /** The weakest level that each of the search's own kinds of anomaly violates. */
+    private static final Map<String, ConsistencyModel> VIOLATED_BY = Map.of("fractured-read", ConsistencyModel.READ_ATOMIC,
+            "causality-violation", ConsistencyModel.CAUSAL, "long-fork", ConsistencyModel.PREFIX);
 
     private final String name;
     private final Txns txns;
@@ -174,7 +177,7 @@ public final class TxnsCheck implements Check {
             Map<Phenomenon, Long> counts = new EnumMap<>(Map.of(found, 1L));
             counts.putAll(report.counts());
             return new TxnReport(List.of(), counts, counts.keySet(), List.of(), true, 0, 0, Map.of()).models();
-        }).orElse("The store violated " + level + ".");
+        }).orElse("The store violated " + Stream.ofNullable(VIOLATED_BY.get(kind)).filter(level::contains).findFirst().orElse(level) + ".");
     }
 
     private CheckResult described(TxnReport report, History history, Ruling ruling) {
