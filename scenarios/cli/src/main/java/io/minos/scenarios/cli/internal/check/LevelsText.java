@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.internal.levels.LevelTable;
 import io.minos.checker.txn.ConsistencyModel;
+import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.Caveats;
@@ -41,12 +42,18 @@ record LevelsText(String file, List<String> models, LevelTable table, List<Strin
                 .forEach(result -> lines.add(PlainText.line(Caveats.lostWrites(result))));
         Map<String, List<String>> byReason = new LinkedHashMap<>();
         table.weakestViolated().forEach(level ->
-                byReason.computeIfAbsent(result(level).reason(), first -> new ArrayList<>()).add(level.toString()));
+                byReason.computeIfAbsent(example(result(level)), first -> new ArrayList<>()).add(level.toString()));
         byReason.forEach((reason, levels) ->
                 lines.add("Violated: " + String.join(", ", levels) + ". " + PlainText.line(reason)));
         table.with(Verdict.UNKNOWN).stream().limit(1)
                 .forEach(level -> lines.add("Undecided: " + level + ": " + PlainText.line(result(level).reason())));
         return lines;
+    }
+
+    private static String example(CheckResult violated) {
+        Anomaly first = violated.anomalies().get(0);
+        return first.summary() + (first.operations().isEmpty() ? "" : first.operations().stream()
+                .map(index -> "#" + index).collect(Collectors.joining(", ", " (", ")")));
     }
 
     private CheckResult result(ConsistencyModel level) {
