@@ -26,7 +26,7 @@ final class IsolatedStore {
     private static final int GROUP_KEYS = 8;
     private static final int LAG_COMMITS_MAX = 40;
     private static final int RAMP_LAG_COMMITS_MAX = 400;
-    private static final int COMMITS_PER_GOSSIP = 4;
+    private static final int COMMITS_PER_GOSSIP = 50;
 
     /** A store's level, and the next stronger one, which its histories violate. */
     enum Kind {
