@@ -77,6 +77,12 @@ public final class LongFork implements Promise {
         return Quantity.of(reads.size(), "read") + " of " + Quantity.of(groups.size(), "group") + " of keys, each in one order";
     }
 
+    /** Returns whether no key is read in two different groups, whose reads {@link #judge} would not compare. */
+    boolean comparesAllReads() {
+        List<String> keys = reads.stream().map(Read::keys).distinct().flatMap(Set::stream).toList();
+        return keys.size() == Set.copyOf(keys).size();
+    }
+
     /** If each has seen what the next smaller one has, all are in order. */
     private static void compare(List<Read> group, Ruling ruling) {
         List<Read> sorted = group.stream().sorted(Comparator.comparingInt(read -> read.seen().size())).toList();
