@@ -62,9 +62,13 @@ public record LedgerLevel(String name, View view, boolean session, boolean realT
                 && (realTime || (session && first.operation().process().equals(second.operation().process())));
     }
 
-    /** Returns whether the first must take effect before the second. No read sees a write from its future. */
-    boolean precedes(Posting first, Posting second) {
+    /**
+     * Returns whether the first must take effect before the second. No read sees a write from its future, so such a
+     * write comes after the read, unless it can be undone before it.
+     */
+    boolean precedes(Posting first, Posting second, Ledger ledger) {
         return orders(first, second) || (first.completed() < second.invoked()
-                && (first.readsKeyOf(second) || (second.isFinal() && second.readsKeyOf(first))));
+                && ((first.readsKeyOf(second) && second.losableSince() > ledger.losableUntil(first.completed()))
+                        || (second.isFinal() && second.readsKeyOf(first))));
     }
 }

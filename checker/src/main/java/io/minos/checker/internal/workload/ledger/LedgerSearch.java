@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -130,8 +131,9 @@ final class LedgerSearch {
         kinds = postings.stream().mapToInt(one -> !one.writes() ? 0
                 : numbers.computeIfAbsent(List.of(one.conditions(), one.changes()), absent -> numbers.size()))
                 .toArray();
+        ToLongFunction<Posting> time = this.realTime == RealTime.NONE ? Posting::invoked : Posting::losableSince;
         writesLatestFirst = IntStream.range(0, postings.size()).filter(i -> postings.get(i).writes()).boxed()
-                .sorted(Comparator.comparingLong(i -> -postings.get(i).losableSince())).mapToInt(i -> i).toArray();
+                .sorted(Comparator.comparingLong(i -> -time.applyAsLong(postings.get(i)))).mapToInt(i -> i).toArray();
         meanAmount = Math.max(1, postings.stream().filter(one -> one.writes() && !one.changes().get(0).opens())
                 .mapToDouble(one -> one.changes().stream().mapToDouble(change -> Math.abs(change.amount())).sum())
                 .average().orElse(1));
@@ -221,7 +223,10 @@ final class LedgerSearch {
         }
     }
 
-    /** Of equal writes the latest is undone, because every window that may undo it may undo the others too. */
+    /**
+     * Of equal writes the latest is undone. In real time, every window that may undo it may undo the others too.
+     * Otherwise no window closes, and every read that may see it may see the others too.
+     */
     private void pushUndos(Node node, @Nullable Posting target) {
         if (!mayUndo(horizon(node), node)) return;
         long until = ledger.losableUntil(horizon(node));
@@ -230,8 +235,7 @@ final class LedgerSearch {
         for (int i : writesLatestFirst) {
             Posting write = postings.get(i);
             work++;
-            boolean inEffect = isPlaced(i, node) && !node.placed.undone().get(i);
-            if (!inEffect || write.losableSince() > until || tried.get(kinds[i])) continue;
+            if (!isInEffect(i, node) || write.losableSince() > until || tried.get(kinds[i])) continue;
             tried.set(kinds[i]);
             if (write.changes().stream().noneMatch(change -> node.sealed.get(change.key()))) {
                 undos.add(0, new Move(i, true));
@@ -311,9 +315,23 @@ final class LedgerSearch {
         for (int i = node.placed.first(); i < acknowledged; i = nextPending(i + 1, node)) {
             work++;
             if (postings.get(i).completed() > posting.invoked()) break;
-            if (level.precedes(postings.get(i), posting)) return false;
+            if (level.precedes(postings.get(i), posting, ledger)) return false;
         }
-        return true;
+        // Writes in real-time order, and those that are never lost, have waited for the reads before them.
+        return realTime != RealTime.NONE || ledger.losableUntil(posting.completed()) < 0 || !seesFuture(posting, node);
+    }
+
+    private boolean seesFuture(Posting reader, Node node) {
+        for (int i : writesLatestFirst) {
+            work++;
+            if (postings.get(i).invoked() < reader.completed()) break;
+            if (isInEffect(i, node) && reader.readsKeyOf(postings.get(i))) return true;
+        }
+        return false;
+    }
+
+    private boolean isInEffect(int write, Node node) {
+        return isPlaced(write, node) && !node.placed.undone().get(write);
     }
 
     /** Returns whether some undo is possible only before this read, which therefore may have to wait. */

@@ -2,11 +2,11 @@ package io.minos.checker.internal.workload.ledger;
 
 import io.minos.checker.internal.workload.ledger.Posting.Change;
 import io.minos.checker.internal.workload.ledger.Posting.Condition;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 
 /** Replays an order of commits and undos, in which each read has one point. It shares no rule with the search. */
 final class LedgerVerifier {
@@ -40,13 +40,15 @@ final class LedgerVerifier {
     private static boolean keepsOrder(Ledger ledger, LedgerLevel level, List<Move> order) {
         long lastInvoked = -1;
         Map<String, Long> lastOfProcess = new HashMap<>();
-        long[] lastWrite = new long[ledger.keys().size()];
-        Arrays.fill(lastWrite, -1);
+        // For each key, the invocations of the writes that are in effect.
+        List<TreeSet<Long>> writes = ledger.keys().stream().map(key -> new TreeSet<Long>()).toList();
         BitSet finallyRead = new BitSet();
         for (Move move : order) {
             Posting posting = ledger.postings().get(move.posting());
             for (Change change : posting.changes()) {
                 if (finallyRead.get(change.key()) && (move.undo() || posting.operation().ok())) return false;
+                if (move.undo()) writes.get(change.key()).remove(posting.invoked());
+                else writes.get(change.key()).add(posting.invoked());
             }
             if (move.undo()) continue;
             lastInvoked = Math.max(lastInvoked, posting.invoked());
@@ -54,11 +56,8 @@ final class LedgerVerifier {
             if (level.realTime() && posting.completed() < lastInvoked) return false;
             if (level.session() && posting.completed() < lastOwn) return false;
             for (Condition condition : posting.conditions()) {
-                if (posting.completed() < lastWrite[condition.key()]) return false;
+                if (writes.get(condition.key()).higher(posting.completed()) != null) return false;
                 if (posting.isFinal()) finallyRead.set(condition.key());
-            }
-            for (Change change : posting.changes()) {
-                lastWrite[change.key()] = Math.max(lastWrite[change.key()], posting.invoked());
             }
         }
         return true;

@@ -77,7 +77,8 @@ final class ViewSearch {
             } else if (waits(next, pending)) {
                 continue;
             } else if (next.writes()) {
-                if (next.holds(state()) && write(next, false, placed | 1L << i, undone)) return true;
+                boolean funded = next.conditions().stream().allMatch(one -> holds(next, one, order.size() - 1));
+                if (funded && write(next, false, placed | 1L << i, undone)) return true;
             } else if ((onlyReadsLeft && next.equals(pending.get(0))) || holdsBackWrites(next)) {
                 // A read that is placed later has more views, so it waits unless a write waits for it.
                 if (read(next, new int[next.conditions().size()], 0, placed | 1L << i, undone)) return true;
@@ -93,7 +94,19 @@ final class ViewSearch {
 
     /** A write need not wait for an earlier read of its keys, because the read can choose a point before it. */
     private boolean waits(Posting next, List<Posting> pending) {
-        return pending.stream().anyMatch(one -> one.writes() ? level.precedes(one, next) : level.orders(one, next));
+        return pending.stream().anyMatch(one -> one.writes() ? level.precedes(one, next, ledger)
+                : level.orders(one, next));
+    }
+
+    /** Returns whether the state after the position satisfies the condition, with no write from the reader's future. */
+    private boolean holds(Posting reader, Condition condition, int position) {
+        int inEffect = 0;
+        for (Step step : order.subList(0, position + 1)) {
+            if (step.posting().invoked() > reader.completed() && step.posting().writes(condition.key())) {
+                inEffect += step.undo() ? -1 : 1;
+            }
+        }
+        return inEffect == 0 && condition.holds(stateAfter(position));
     }
 
     private long[] state() {
@@ -132,9 +145,8 @@ final class ViewSearch {
         Condition condition = read.conditions().get(from);
         for (int point = -1; point < order.size(); point++) {
             if (point >= 0 && !order.get(point).posting().writes(condition.key())) continue;
-            if (point >= 0 && order.get(point).posting().invoked() > read.completed()) break;
             points[from] = point;
-            if (condition.holds(stateAfter(point)) && read(read, points, from + 1, placed, undone)) return true;
+            if (holds(read, condition, point) && read(read, points, from + 1, placed, undone)) return true;
         }
         return false;
     }

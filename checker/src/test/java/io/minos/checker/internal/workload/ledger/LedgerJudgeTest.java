@@ -83,6 +83,17 @@ class LedgerJudgeTest {
         assertThat(checked(level, false, line).anomalies()).extracting(Anomaly::kind).containsExactly(kind);
     }
 
+    /** Clients 0 and 1 use two leaders at once, and the writes of the first leader are lost. */
+    @Test
+    void a_read_may_be_older_than_a_lost_write_that_comes_before_it_in_the_order() {
+        String line = "fault; 1 add c 4; 1 read c 4; 0 add c 1; 0 read c 1; settle; 2 read c 4";
+
+        assertThat(checked("sequential", false, line).anomalies()).isEmpty();
+        assertThat(checked("sequential", false, line).facts()).containsEntry(Ruling.LOST_WRITE_COUNT, 1);
+        assertThat(checked("sequential", false, "fault; 0 add c 4; 1 add c 1; 2 read c 3; 0 add c 2").verdict())
+                .isEqualTo(Verdict.INVALID);
+    }
+
     @Test
     void a_stale_read_is_not_reported_as_a_loss() {
         assertThat(checked("sequential", false, "0 add c 1; fault; 1 read c 0").facts())
