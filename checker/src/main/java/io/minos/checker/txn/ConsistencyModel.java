@@ -48,8 +48,22 @@ public enum ConsistencyModel {
     STRONG_SNAPSHOT_ISOLATION(of(STRONG_SESSION_SNAPSHOT_ISOLATION, STRONG_READ_COMMITTED), EnumSet.of(G_NONADJACENT_REALTIME)),
     STRICT_SERIALIZABLE(of(STRONG_SESSION_SERIALIZABLE, STRONG_SNAPSHOT_ISOLATION), EnumSet.of(G2_ITEM_REALTIME));
 
-    private static final Map<String, String> OTHER_NAMES = Map.of("strong-serializable", "strict-serializable", "conflict-serializable", "serializable", "sequential", "strong-session-serializable",
-            "linearizable", "strict-serializable");
+    /** Elle's other names. The last two rows have levels that neither Elle nor Minos tells from a weaker one. */
+    private static final Map<ConsistencyModel, Set<String>> OTHER_NAMES = Map.ofEntries(
+            Map.entry(READ_UNCOMMITTED, Set.of("pl-1")),
+            Map.entry(CURSOR_STABILITY, Set.of("pl-cs")),
+            Map.entry(UPDATE_ATOMIC, Set.of("rola")),
+            Map.entry(REPEATABLE_READ, Set.of("pl-2.99")),
+            Map.entry(SNAPSHOT_ISOLATION, Set.of("pl-si")),
+            Map.entry(SERIALIZABLE, Set.of("pl-3", "conflict-serializable", "view-serializable", "1sr")),
+            Map.entry(STRONG_SESSION_READ_UNCOMMITTED, Set.of("strong-session-pl-1")),
+            Map.entry(STRONG_SESSION_READ_COMMITTED, Set.of("strong-session-pl-2")),
+            Map.entry(STRONG_SESSION_SERIALIZABLE, Set.of("sequential", "session-serializable")),
+            Map.entry(STRONG_READ_UNCOMMITTED, Set.of("strong-pl-1")),
+            Map.entry(STRONG_READ_COMMITTED, Set.of("strong-pl-2")),
+            Map.entry(STRICT_SERIALIZABLE, Set.of("pl-ss", "strong-serializable", "linearizable")),
+            Map.entry(READ_COMMITTED, Set.of("pl-2", "monotonic-view", "pl-2l", "monotonic-snapshot-read", "pl-msr")),
+            Map.entry(CONSISTENT_VIEW, Set.of("pl-2+", "forward-consistent-view", "pl-fcv", "update-serializable", "pl-3u")));
 
     private final Set<ConsistencyModel> weaker;
     private final Set<Phenomenon> forbids;
@@ -80,8 +94,9 @@ public enum ConsistencyModel {
      * @throws IllegalArgumentException in one line, which names those there are
      */
     public static ConsistencyModel named(String name) {
-        String wanted = OTHER_NAMES.getOrDefault(name.toLowerCase(Locale.ROOT), name);
-        return Stream.of(values()).filter(model -> model.toString().equalsIgnoreCase(wanted)).findFirst().orElseThrow(() -> new IllegalArgumentException(
+        String wanted = name.toLowerCase(Locale.ROOT).replaceFirst("^:", "");
+        return Stream.of(values()).filter(model -> model.toString().equals(wanted) || OTHER_NAMES.getOrDefault(model, Set.of()).contains(wanted))
+                .findFirst().orElseThrow(() -> new IllegalArgumentException(
                 "there is no consistency model " + name + "; there are " + Stream.of(values()).map(ConsistencyModel::toString).collect(Collectors.joining(", "))));
     }
 

@@ -42,6 +42,13 @@ class ConsistencyModelTest {
         assertThat(ruledOut.stream().map(ConsistencyModel::toString).collect(Collectors.joining(" "))).isEqualTo(models == null ? "" : models);
     }
 
+    @ParameterizedTest
+    @CsvSource({"PL-2+, consistent-view", ":strong-session-PL-2, strong-session-read-committed", "ROLA, update-atomic",
+        "causal, causal", "causal-cerone, causal-cerone", "strong-serializable, strict-serializable"})
+    void the_names_of_elle_are_understood(String name, String level) {
+        assertThat(ConsistencyModel.named(name)).hasToString(level);
+    }
+
     @Test
     void what_may_still_hold_contains_nothing_that_is_ruled_out() {
         assertThat(ConsistencyModel.mayHold(EnumSet.noneOf(Phenomenon.class))).containsExactly(ConsistencyModel.STRICT_SERIALIZABLE);

@@ -136,6 +136,7 @@ final class CoreShrinker {
     }
 
     private boolean isExplainedWithin(Set<Integer> micros, int read) {
+        if (sources.isReplacing(read)) return micros.contains(sources.source(read));
         return sources.isExternal(read) && (table.kind(read) == Micro.READ_LIST
                 || Arrays.stream(sources.candidates(read).toArray()).allMatch(micros::contains));
     }

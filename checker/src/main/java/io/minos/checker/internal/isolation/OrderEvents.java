@@ -79,6 +79,8 @@ final class OrderEvents {
             placeInTime(txn);
             for (int micro = table.firstMicro(txn); micro < table.endMicro(txn); micro++) {
                 if (sources.isExternal(micro)) addRead(txn, micro);
+                if (!sources.isReplacing(micro)) continue;
+                constraints.require(Rule.OBSERVED, micro, sources.source(micro), sources.owner(sources.source(micro)), txn);
             }
         });
         orderLists();
@@ -163,7 +165,7 @@ final class OrderEvents {
         int observed = sources.lastObserved(read);
         boolean dirty = sources.isDirty(read);
         boolean lossy = lossyKeys.get(table.key(read));
-        guarded.set(read, !dirty && (sources.ownWrite(read) >= 0 || (rules.hasStableCursors() && isOverwritten(txn, read))));
+        guarded.set(read, !dirty && (sources.ownWrite(read) >= 0 || (rules.hasStableCursors() && sources.isOverwritten(read))));
         if (rules.hasSnapshots() || (guarded.get(read) && !lossy)) {
             points[read] = starts[txn];
         } else if (dirty || lossy || observed == ReadSources.AMBIGUOUS || table.isFinalRead(txn) || !sources.hasCommitted(txn)) {
@@ -175,11 +177,6 @@ final class OrderEvents {
         if (observed >= 0 && sources.hasCommitted(txn)) {
             constraints.require(Rule.OBSERVED, read, observed, sources.owner(observed), points[read] < 0 ? txn : points[read]);
         }
-    }
-
-    private boolean isOverwritten(int txn, int read) {
-        return IntStream.range(read + 1, table.endMicro(txn))
-                .anyMatch(later -> table.kind(later).writes() && table.key(later) == table.key(read));
     }
 
     /**

@@ -5,6 +5,7 @@ import io.minos.checker.linear.PairMap;
 import io.minos.checker.txn.Txns;
 import io.minos.checker.txn.internal.TxnSink;
 import java.util.BitSet;
+import java.util.stream.IntStream;
 
 /**
  * Which writes each read may have observed. A transaction's last write of a key stands for all its writes of that key,
@@ -59,6 +60,7 @@ final class ReadSources {
     private final int[] nextInstalls;
     private final int[] sources;
     private final BitSet external = new BitSet();
+    private final BitSet replacing = new BitSet();
     private final BitSet possible = new BitSet();
     private final BitSet committed = new BitSet();
     private final IntList sequenceParents = new IntList();
@@ -130,7 +132,7 @@ final class ReadSources {
             sources[read] = isDirty(read) ? resolveDirtyList(read) : resolveList(read, withoutOwnAppends(read));
             external.set(read);
         } else if (isDirty(read)) {
-            if (table.ok(reader) && table.kind(read) == Micro.READ) judgeDirtyRegister(read);
+            if (table.ok(reader) && table.kind(read) == Micro.READ) resolveDirtyRegister(read);
         } else if (ownWrites[read] >= 0) {
             if (table.ok(reader) && !matches(read, table.value(ownWrites[read]))) {
                 int other = writesByValue.get(table.key(read), table.value(read));
@@ -156,6 +158,15 @@ final class ReadSources {
         while (isFuture(write, read) && sameValues[write] >= 0) write = sameValues[write];
         return new ImpossibleRead(isFuture(write, read) ? ImpossibleRead.Flaw.FUTURE
                 : table.failed(owners[write]) ? ImpossibleRead.Flaw.ABORTED : ImpossibleRead.Flaw.INTERMEDIATE, read, write);
+    }
+
+    private void resolveDirtyRegister(int read) {
+        judgeDirtyRegister(read);
+        int write = table.value(read) == Txns.NIL ? -1 : writesByValue.get(table.key(read), table.value(read));
+        if (write >= 0 && sameValues[write] < 0 && table.ok(owners[write]) && ownWrites[read] < 0 && isOverwritten(read)) {
+            sources[read] = write;
+            replacing.set(read);
+        }
     }
 
     /** Without isolation a register may show another transaction's write, but not the state before the reader's own. */
@@ -329,6 +340,17 @@ final class ReadSources {
     /** Returns whether the micro-operation is a read that needs a point in the order. */
     boolean isExternal(int micro) {
         return external.get(micro);
+    }
+
+    /** Returns whether the read's transaction writes the key afterwards. */
+    boolean isOverwritten(int read) {
+        return IntStream.range(read + 1, table.endMicro(owners[read]))
+                .anyMatch(later -> table.kind(later).writes() && table.key(later) == table.key(read));
+    }
+
+    /** Returns whether a dirty read shows that its transaction overwrites its {@link #source}, which is acknowledged. */
+    boolean isReplacing(int micro) {
+        return replacing.get(micro);
     }
 
     /** Returns an install, {@link #INITIAL} or {@link #AMBIGUOUS} for a register, and a sequence for a list. */

@@ -11,6 +11,7 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.LongPredicate;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.IntStream;
 
 /**
@@ -63,6 +64,7 @@ public final class TxnTable {
     /** Takes each process's transactions in their order. A builder serves one thread, once. */
     public static final class Builder implements TxnSink {
         private final TxnTable table;
+        private ObjLongConsumer<Builder> conditions = (builder, id) -> { };
 
         public Builder(Names names) {
             table = new TxnTable(names);
@@ -73,7 +75,13 @@ public final class TxnTable {
          * and began after the last acknowledged write.
          */
         public static Builder of(Txns txns, LongPredicate isMarkedFinal) {
+            return of(txns, isMarkedFinal, (builder, id) -> { });
+        }
+
+        /** @param conditions adds the comparisons of the indeterminate transaction with an id, as reads */
+        public static Builder of(Txns txns, LongPredicate isMarkedFinal, ObjLongConsumer<Builder> conditions) {
             var builder = new Builder(txns.names());
+            builder.conditions = conditions;
             txns.copyTo(builder);
             TxnTable table = builder.table;
             long lastWrite = IntStream.range(0, table.size()).filter(txn -> table.ok(txn) && table.writes(txn))
@@ -107,6 +115,7 @@ public final class TxnTable {
             table.failed.set(txn, failed);
             table.firstMicros.add(table.kinds.size());
             table.processCount = Math.max(table.processCount, process + 1);
+            if (!ok && !failed) conditions.accept(this, id);
         }
 
         /** In an indeterminate transaction, a read is a condition: it holds if the transaction commits. */

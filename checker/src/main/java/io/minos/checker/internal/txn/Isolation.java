@@ -68,7 +68,8 @@ public final class Isolation implements Check {
                 : guarantees.isStrictlySerializable() || isFinal.test(read)).toList();
         var columns = new TxnColumns(all.keys());
         return columns.txns(outside.get(false), budget).map(txns -> new TxnsCheck(name, txns, () -> {
-            TxnTable.Builder table = TxnTable.Builder.of(txns, finalIds::contains);
+            TxnTable.Builder table = TxnTable.Builder.of(txns, finalIds::contains,
+                    (builder, id) -> history.operation(id).ifPresent(one -> columns.addComparisons(one.action(), builder)));
             plainReads.forEach(read -> columns.addKeyByKey(read, finalIds.contains(read.index()), table));
             return table.build();
         }, List.of(guarantees.isolation())));

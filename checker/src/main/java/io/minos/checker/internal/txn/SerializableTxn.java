@@ -57,6 +57,8 @@ public final class SerializableTxn implements Check {
             return ruling.result("");
         }
         TxnReport report = TxnAnalysis.of(txns.get(), Options.NOTHING_GRANTED, budget);
+        // The analysis skips a key to which a value was written twice, and the search does not.
+        if (report.clean() && report.finished() && !report.doubts().isEmpty()) return Isolation.check(name(), history, budget);
         report.anomalies().forEach(anomaly -> tell(anomaly, ruling));
         doubt(report, ruling);
         tell(report, true, ruling);

@@ -46,6 +46,16 @@ final class TxnColumns {
         return Optional.of(builder.build(numbering));
     }
 
+    /** Adds what an indeterminate operation compared, which held if the operation took effect. */
+    void addComparisons(Action action, TxnTable.Builder table) {
+        List<Action.Guard> guards = action instanceof Action.Txn txn ? txn.guards()
+                : action instanceof Action.Cas cas ? List.of(new Action.Guard(cas.key(), cas.expect(), 0)) : List.of();
+        for (Action.Guard guard : guards) {
+            String value = guard.value();
+            table.read(numbering.ofKey(guard.key()), value == null ? Txns.NIL : numbering.ofValue(value));
+        }
+    }
+
     /** Adds a read or a range after the transactions, as one transaction without a session for each of its keys. */
     void addKeyByKey(Operation read, boolean isFinal, TxnTable.Builder table) {
         BiConsumer<String, Seen> add = (key, seen) -> {
