@@ -1,6 +1,7 @@
 package io.minos.checker.linear;
 
 import io.minos.checker.model.Model;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,7 @@ public final class Certificate {
     public static <S, A> boolean holds(List<Long> order, List<Span<A>> spans, Model<S, A> model) {
         Map<Long, Span<A>> left = new HashMap<>();
         for (Span<A> span : spans) left.put(span.id(), span);
-        S state = model.initial();
+        List<A> actions = new ArrayList<>(order.size());
         long latestCall = Long.MIN_VALUE;
         long highest = Long.MIN_VALUE;
         for (long id : order) {
@@ -24,9 +25,8 @@ public final class Certificate {
             if (span == null || span.returned() < latestCall || span.rank().high() < highest) return false;
             latestCall = Math.max(latestCall, span.invoked());
             highest = Math.max(highest, span.rank().low());
-            state = model.step(state, span.action());
-            if (state == null) return false;
+            actions.add(span.action());
         }
-        return left.values().stream().allMatch(Span::optional);
+        return left.values().stream().allMatch(Span::optional) && model.allows(actions);
     }
 }

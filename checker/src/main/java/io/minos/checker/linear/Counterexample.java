@@ -6,8 +6,14 @@ import java.util.List;
  * Few spans that contradict each other. What was made pending on the way is pending here: its answer plays no part.
  *
  * @param finding on {@code spans}
+ * @param excerpt whether the spans are taken from a longer history and prove nothing by themselves; the finding then says
+ *     why they are impossible in it
  */
-public record Counterexample<A>(List<Span<A>> spans, Finding.NotLinearizable finding) {
+public record Counterexample<A>(List<Span<A>> spans, Finding.NotLinearizable finding, boolean excerpt) {
+    public Counterexample(List<Span<A>> spans, Finding.NotLinearizable finding) {
+        this(spans, finding, false);
+    }
+
     public Counterexample {
         spans = List.copyOf(spans);
     }

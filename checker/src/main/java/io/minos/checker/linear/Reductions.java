@@ -6,6 +6,7 @@ import io.minos.checker.model.Model;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,7 +35,12 @@ public final class Reductions {
     private Reductions() {}
 
     public static <A> List<Span<A>> apply(List<Span<A>> spans, Model<?, A> model) {
-        return spans.stream().anyMatch(Span::optional) ? bound(drop(alike(spans, model), model), model) : spans;
+        if (spans.stream().noneMatch(Span::optional)) return spans;
+        List<Span<A>> alike = alike(spans, model);
+        // Only what an optional action leaves behind can make a difference.
+        Set<String> keys = new LinkedHashSet<>();
+        alike.stream().filter(Span::optional).forEach(span -> keys.addAll(model.footprint(span.action()).keys()));
+        return bound(drop(alike, model, keys), model, keys);
     }
 
     /** The model as it is for these spans alone: see {@link Model#within}. */
@@ -48,13 +54,13 @@ public final class Reductions {
         return spans.stream().map(span -> span.optional() ? span.with(alike.apply(span.action())) : span).toList();
     }
 
-    private static <A> List<Span<A>> drop(List<Span<A>> spans, Model<?, A> model) {
+    private static <A> List<Span<A>> drop(List<Span<A>> spans, Model<?, A> model, Set<String> keys) {
         List<Span<A>> kept = spans;
         while (true) {
             Set<Fact> observed = new HashSet<>();
             Set<String> sensed = new HashSet<>();
             for (Span<A> span : kept) {
-                Footprint footprint = model.footprint(span.action());
+                Footprint footprint = model.footprint(span.action(), keys);
                 observed.addAll(footprint.observes());
                 sensed.addAll(footprint.senses());
             }
@@ -68,11 +74,11 @@ public final class Reductions {
         return footprint.produces().stream().anyMatch(fact -> observed.contains(fact) || sensed.contains(fact.key()));
     }
 
-    private static <A> List<Span<A>> bound(List<Span<A>> spans, Model<?, A> model) {
+    private static <A> List<Span<A>> bound(List<Span<A>> spans, Model<?, A> model, Set<String> keys) {
         Map<Fact, Integer> producers = new HashMap<>();
         Map<Fact, Long> seenBy = new HashMap<>();
         for (Span<A> span : spans) {
-            Footprint footprint = model.footprint(span.action());
+            Footprint footprint = model.footprint(span.action(), keys);
             for (Fact fact : new HashSet<>(footprint.produces())) producers.merge(fact, 1, Integer::sum);
             if (!span.optional()) for (Fact fact : footprint.observes()) seenBy.merge(fact, span.returned(), Math::min);
         }

@@ -1,8 +1,10 @@
 package io.minos.checker.linear;
 
+import io.minos.checker.model.Footprint;
 import io.minos.checker.model.Model;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -21,6 +23,12 @@ import java.util.stream.Collectors;
 public final class Shrinker<S, A> {
     /** An attempt that needs a greater search than this is given up: the whole was contradicted by a smaller one, most likely. */
     private static final long WORDS_PER_ATTEMPT_MAX = 1 << 19;
+
+    /** Of more spans than this, the engine is asked for an excerpt first: relaxing a queue or a set removes few. */
+    private static final int RELAXED_MAX = 16;
+    /** So many spans are too many to relax a few at a time. */
+    private static final int LONG = 2_000;
+    private static final int[] NEIGHBOURS = {0, 100, 1_000};
 
     private final Engine engine;
     private final Model<S, A> model;
@@ -41,12 +49,54 @@ public final class Shrinker<S, A> {
      * @return of what remains, reduced
      */
     public Counterexample<A> shrink(List<Span<A>> all, Finding.NotLinearizable found) {
-        spans = all;
-        Counterexample<A> smallest = cutFuture(new Counterexample<>(Reductions.apply(all, model), found));
+        Optional<Counterexample<A>> excerpt = all.size() > RELAXED_MAX ? engine.excerpt(all, model) : Optional.empty();
+        if (excerpt.filter(Counterexample::excerpt).isPresent()) return excerpt.get();
+        spans = excerpt.map(Counterexample::spans).orElse(all);
+        Optional<Counterexample<A>> near = spans.size() > LONG ? narrow(found) : excerpt;
+        Counterexample<A> smallest = cutFuture(near.orElseGet(() -> new Counterexample<>(Reductions.apply(all, model), found)));
         // A change whose answer is forgotten has to stay, and may then need others to prove that it happened: it comes last.
         smallest = forgetAnswers(smallest, true);
         smallest = forgetParts(smallest);
         return forgetAnswers(smallest, false);
+    }
+
+    /**
+     * Forgets in one step all answers but those around the place at which the engine got stuck. What the reductions
+     * then drop is dropped for good, since to forget more cannot make it matter again.
+     */
+    private Optional<Counterexample<A>> narrow(Finding.NotLinearizable found) {
+        Set<Long> blocked = found.blocked().stream().map(Finding.Blocked::id).collect(Collectors.toSet());
+        List<Span<A>> all = spans;
+        long end = all.stream().filter(span -> blocked.contains(span.id()))
+                .mapToLong(span -> span.optional() ? span.invoked() : span.returned()).max().orElse(Long.MIN_VALUE);
+        List<Span<A>> past = all.stream().filter(span -> span.invoked() <= end)
+                .sorted(Comparator.comparingLong(Span::invoked)).toList();
+        for (int neighbours : NEIGHBOURS) {
+            Set<Long> kept = new HashSet<>(blocked);
+            past.subList(Math.max(0, past.size() - neighbours), past.size()).forEach(span -> kept.add(span.id()));
+            Optional<Counterexample<A>> near = broken(forgetAllBut(kept, past));
+            if (near.isPresent()) {
+                Set<Long> left = near.get().spans().stream().map(Span::id).collect(Collectors.toSet());
+                spans = spans.stream().filter(span -> left.contains(span.id())).toList();
+                return near;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whoever wrote what these spans observe keeps its answer too. */
+    private List<Span<A>> forgetAllBut(Set<Long> kept, List<Span<A>> all) {
+        Set<Footprint.Fact> observed = new HashSet<>();
+        all.stream().filter(span -> kept.contains(span.id()))
+                .forEach(span -> observed.addAll(model.footprint(span.action()).observes()));
+        List<Span<A>> relaxed = new ArrayList<>();
+        for (Span<A> span : all) {
+            boolean stays = span.optional() || kept.contains(span.id())
+                    || model.footprint(span.action(), Set.of()).produces().stream().anyMatch(observed::contains);
+            if (stays) relaxed.add(span);
+            else forget(span, relaxed);
+        }
+        return relaxed;
     }
 
     /** The shortest prefix that contradicts itself, by bisection: once broken, a prefix stays broken however it goes on. */

@@ -45,6 +45,17 @@ public final class AppendRegister implements Model<String, AppendRegister.Action
         return places.admit(state, value) ? state + value : null;
     }
 
+    @Override
+    public boolean allows(List<Action> actions) {
+        StringBuilder text = new StringBuilder();
+        for (Action action : actions) {
+            if (action instanceof Action.Get get && !get.seen().contentEquals(text)) return false;
+            if (action instanceof Action.Put put) text.replace(0, text.length(), put.value());
+            if (action instanceof Action.Append append) text.append(append.value());
+        }
+        return true;
+    }
+
     /** A get looks at all that was appended, which no list of values tells: it senses the key, so that nothing is left out. */
     @Override
     public Footprint footprint(Action action) {

@@ -1,7 +1,9 @@
 package io.minos.checker.model;
 
 import io.minos.checker.model.Footprint.Fact;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +41,21 @@ public final class FifoQueue implements Model<List<String>, FifoQueue.Action> {
         Cell first = state.isEmpty() ? Cell.MISSING : Cell.of(state.get(0));
         if (taken != null && !taken.equals(first)) return null;
         return state.isEmpty() ? state : List.copyOf(state.subList(1, state.size()));
+    }
+
+    @Override
+    public boolean allows(List<Action> actions) {
+        Deque<String> queue = new ArrayDeque<>();
+        for (Action action : actions) {
+            if (action instanceof Action.Enqueue enqueue) {
+                queue.add(enqueue.value());
+            } else {
+                Cell first = new Cell(queue.poll(), 0);
+                Cell taken = ((Action.Dequeue) action).taken();
+                if (taken != null && !taken.equals(first)) return false;
+            }
+        }
+        return true;
     }
 
     /**

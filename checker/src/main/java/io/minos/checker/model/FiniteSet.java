@@ -4,7 +4,9 @@ import io.minos.checker.model.Footprint.Fact;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -22,10 +24,16 @@ public final class FiniteSet implements Model<SortedSet<String>, FiniteSet.Actio
     /** @param actions all that will be asked of it: a read of the whole says of every element named there whether it is in */
     public FiniteSet(String name, Collection<Action> actions) {
         this.name = name;
+        Set<String> elements = new HashSet<>();
         for (Action action : actions) {
-            if (action instanceof Action.Read read) universe.addAll(read.seen());
-            else universe.add(element(action));
+            if (action instanceof Action.Read read) elements.addAll(read.seen());
+            else elements.add(element(action));
         }
+        universe.addAll(elements);
+    }
+
+    public String name() {
+        return name;
     }
 
     /** With its answer. */
@@ -67,6 +75,24 @@ public final class FiniteSet implements Model<SortedSet<String>, FiniteSet.Actio
         return changes ? changed(state, element(action), adds) : state;
     }
 
+    @Override
+    public boolean allows(List<Action> actions) {
+        Set<String> set = new HashSet<>();
+        for (Action action : actions) {
+            boolean possible;
+            if (action instanceof Action.Add add) possible = fits(add.added(), set.add(add.element()));
+            else if (action instanceof Action.Remove remove) possible = fits(remove.removed(), set.remove(remove.element()));
+            else if (action instanceof Action.Contains contains) possible = contains.in() == set.contains(contains.element());
+            else possible = set.equals(((Action.Read) action).seen());
+            if (!possible) return false;
+        }
+        return true;
+    }
+
+    private static boolean fits(@Nullable Boolean told, boolean changed) {
+        return told == null || told == changed;
+    }
+
     private static SortedSet<String> changed(SortedSet<String> state, String element, boolean adds) {
         SortedSet<String> next = new TreeSet<>(state);
         if (adds) next.add(element);
@@ -75,8 +101,13 @@ public final class FiniteSet implements Model<SortedSet<String>, FiniteSet.Actio
     }
 
     @Override
+    public Footprint footprint(Action action, Set<String> keys) {
+        return action instanceof Action.Read read ? whole(read, keys) : footprint(action);
+    }
+
+    @Override
     public Footprint footprint(Action action) {
-        if (action instanceof Action.Read read) return whole(read);
+        if (action instanceof Action.Read read) return whole(read, universe);
         if (action instanceof Action.Contains contains) return new Footprint(List.of(), List.of(fact(contains.element(), contains.in())), List.of());
         return action instanceof Action.Add add ? change(add.element(), true, add.added()) : change(element(action), false, ((Action.Remove) action).removed());
     }
@@ -87,9 +118,9 @@ public final class FiniteSet implements Model<SortedSet<String>, FiniteSet.Actio
     }
 
     /** It senses the set itself, so that it belongs somewhere when no element was ever named. */
-    private Footprint whole(Action.Read read) {
-        List<Fact> facts = new ArrayList<>(universe.size());
-        for (String element : universe) facts.add(fact(element, read.seen().contains(element)));
+    private Footprint whole(Action.Read read, Set<String> elements) {
+        List<Fact> facts = new ArrayList<>(elements.size());
+        for (String element : elements) facts.add(fact(element, read.seen().contains(element)));
         return new Footprint(List.of(), facts, List.of(name));
     }
 

@@ -3,6 +3,7 @@ package io.minos.checker.model;
 import io.minos.checker.model.Footprint.Fact;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -18,8 +19,26 @@ public interface Model<S, A> {
     /** The state after {@code action}; null when its answer cannot be given in {@code state}. */
     @Nullable S step(S state, A action);
 
+    /**
+     * Returns whether the actions are possible one after the other, from the initial state. A model with a large state
+     * overrides this, so that it need not copy the state in each step.
+     */
+    default boolean allows(List<A> actions) {
+        S state = initial();
+        for (A action : actions) {
+            state = step(state, action);
+            if (state == null) return false;
+        }
+        return true;
+    }
+
     /** Which values the action leaves behind and which it looks at. */
     Footprint footprint(A action);
+
+    /** Returns the footprint, in which what the action observes of other keys than these may be missing. */
+    default Footprint footprint(A action, Set<String> keys) {
+        return footprint(action);
+    }
 
     /** The action as if nothing had been answered, which is possible in every state; null when it then says nothing at all. */
     @Nullable A unanswered(A action);

@@ -2,7 +2,9 @@ package io.minos.checker.model;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -40,6 +42,19 @@ public final class MultiRegister implements Model<SortedMap<String, Cell>, Multi
             else next.put(part.key(), after);
         }
         return next == null ? state : next;
+    }
+
+    @Override
+    public boolean allows(List<Action> actions) {
+        Map<String, Cell> state = new HashMap<>();
+        for (Action action : actions) {
+            for (Part part : action.parts()) {
+                Cell after = register(part).step(state.getOrDefault(part.key(), Cell.MISSING), part.action());
+                if (after == null) return false;
+                state.put(part.key(), after);
+            }
+        }
+        return true;
     }
 
     @Override

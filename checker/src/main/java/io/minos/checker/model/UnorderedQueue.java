@@ -1,10 +1,15 @@
 package io.minos.checker.model;
 
 import io.minos.checker.model.Footprint.Fact;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +32,33 @@ public record UnorderedQueue(String name) implements Model<Set<List<String>>, Fi
             else take(content, ((FifoQueue.Action.Dequeue) action).taken(), next);
         }
         return next.isEmpty() ? null : Collections.unmodifiableSet(next);
+    }
+
+    /** A dequeue without a response has to take a value that no later dequeue returns, and any such value will do. */
+    @Override
+    public boolean allows(List<FifoQueue.Action> actions) {
+        Map<String, Integer> needed = new HashMap<>();
+        for (FifoQueue.Action action : actions) {
+            if (action instanceof FifoQueue.Action.Enqueue enqueue && needed.put(enqueue.value(), 0) != null) {
+                return Model.super.allows(actions);
+            }
+            if (action instanceof FifoQueue.Action.Dequeue dequeue && dequeue.taken() != null) {
+                needed.computeIfPresent(dequeue.taken().value(), (value, times) -> times + 1);
+            }
+        }
+        Set<String> content = new HashSet<>();
+        Deque<String> spare = new ArrayDeque<>();
+        for (FifoQueue.Action action : actions) {
+            if (action instanceof FifoQueue.Action.Enqueue enqueue) {
+                content.add(enqueue.value());
+                if (needed.get(enqueue.value()) == 0) spare.add(enqueue.value());
+            } else {
+                Cell taken = ((FifoQueue.Action.Dequeue) action).taken();
+                String value = taken == null ? spare.poll() : taken.value();
+                if (value == null ? !content.isEmpty() : !content.remove(value)) return false;
+            }
+        }
+        return true;
     }
 
     private static List<String> with(List<String> content, String value) {

@@ -46,7 +46,15 @@ public final class Contradiction<S, A> {
      * @param name of what was operated on
      */
     public static <S, A> Anomaly told(String kind, String name, Counterexample<A> small, Model<S, A> model, History history) {
-        return new Contradiction<>(history, model, small).told(kind, name);
+        return small.excerpt() ? ofExcerpt(kind, name, small, history) : new Contradiction<>(history, model, small).told(kind, name);
+    }
+
+    private static Anomaly ofExcerpt(String kind, String name, Counterexample<?> excerpt, History history) {
+        List<Long> ids = excerpt.spans().stream().map(Span::id).sorted().toList();
+        Finding.Blocked blamed = excerpt.finding().blocked().get(0);
+        List<String> steps = ids.stream().map(id -> "Given: " + describe(history, id) + ".").toList();
+        return new Anomaly(kind, "No order of the operations on " + name + " explains their responses; " + blamed.why() + ".", name, ids, steps)
+                .shaped(shape(ids, history)).with(new Impossible(blamed.id(), null, null));
     }
 
     /** @param found by the revision witness: what few operations say cannot all be, and no search is needed to see it */
@@ -95,6 +103,7 @@ public final class Contradiction<S, A> {
      * engine that stops at the first return that cannot be does not say what may come before it.
      */
     public static <S, A> Counterexample<A> retold(Counterexample<A> small, Model<S, A> model, Budget budget) {
+        if (small.excerpt()) return small;
         Finding retold = new Wgl().check(small.spans(), model, budget);
         return retold instanceof Finding.NotLinearizable not ? new Counterexample<>(small.spans(), not) : small;
     }

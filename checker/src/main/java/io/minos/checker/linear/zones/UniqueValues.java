@@ -1,7 +1,9 @@
 package io.minos.checker.linear.zones;
 
+import io.minos.checker.internal.distinct.DirectDecision;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.linear.Certificate;
+import io.minos.checker.linear.Counterexample;
 import io.minos.checker.linear.Engine;
 import io.minos.checker.linear.Finding;
 import io.minos.checker.linear.Span;
@@ -10,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides by zones where that is possible, and leaves the rest to another engine: values that are written twice, deletes,
- * answers that only say what was not there, ranks.
+ * Decides a register by zones and other objects by {@link DirectDecision} where that is possible, and leaves the rest to
+ * another engine: values that are written twice, deletes, answers that only say what was not there, ranks.
  */
 public final class UniqueValues implements Engine {
     private final Engine otherwise;
@@ -22,7 +24,13 @@ public final class UniqueValues implements Engine {
 
     @Override
     public <S, A> Finding check(List<Span<A>> spans, Model<S, A> model, Budget budget) {
-        return decide(spans, model).orElseGet(() -> otherwise.check(spans, model, budget));
+        return decide(spans, model).or(() -> DirectDecision.of(spans, model))
+                .orElseGet(() -> otherwise.check(spans, model, budget));
+    }
+
+    @Override
+    public <S, A> Optional<Counterexample<A>> excerpt(List<Span<A>> spans, Model<S, A> model) {
+        return DirectDecision.excerpt(spans, model);
     }
 
     /** Empty: not by zones. An order is given only when it was followed step by step; what else answers say is looked at there. */

@@ -2,6 +2,7 @@ package io.minos.checker.model.named;
 
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +34,9 @@ public sealed interface Datum {
 
         @Override
         public String toString() {
-            return items.stream().map(Datum::toString).collect(Collectors.joining(" ", "[", "]"));
+            StringJoiner text = new StringJoiner(" ", "[", "]");
+            for (Datum item : items) text.add(item.toString());
+            return text.toString();
         }
     }
 

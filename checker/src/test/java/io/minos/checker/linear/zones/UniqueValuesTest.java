@@ -8,9 +8,9 @@ import io.minos.checker.linear.Finding;
 import io.minos.checker.linear.Reductions;
 import io.minos.checker.linear.Span;
 import io.minos.checker.linear.justintime.JustInTime;
-import io.minos.checker.model.AppendRegister;
 import io.minos.checker.model.Cell;
 import io.minos.checker.model.Model;
+import io.minos.checker.model.OwnerlessMutex;
 import io.minos.checker.model.Register.Action;
 import io.minos.checker.model.Register;
 import java.util.ArrayList;
@@ -92,8 +92,8 @@ final class UniqueValuesTest {
 
     @Test
     void other_objects_are_left_to_the_other_engine() {
-        List<Span<AppendRegister.Action>> spans = List.of(new Span<>(1, 0, 1, new AppendRegister.Action.Put("a")));
-        assertThat(new UniqueValues(SOMEBODY).check(spans, new AppendRegister("x"), Budget.unlimited())).isSameAs(SAID_BY_SOMEBODY);
+        List<Span<OwnerlessMutex.Action>> spans = List.of(new Span<>(1, 0, 1, new OwnerlessMutex.Action(true, true)));
+        assertThat(new UniqueValues(SOMEBODY).check(spans, new OwnerlessMutex("x"), Budget.unlimited())).isSameAs(SAID_BY_SOMEBODY);
     }
 
     @Test

@@ -1,0 +1,277 @@
+package io.minos.checker.internal.distinct;
+
+import io.minos.checker.linear.Span;
+import io.minos.checker.model.Footprint.Fact;
+import io.minos.checker.model.MultiRegister.Action;
+import io.minos.checker.model.MultiRegister.Part;
+import io.minos.checker.model.Register;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides transactions over registers if no value is written twice to a key.
+ *
+ * <p>Each read then names its writer. A transaction may come next if its writers are placed, and if it overwrites no
+ * value that is still to be read. What can follow depends only on the set of placed transactions, so the work is
+ * linear in the length of the history, and exponential only in the number of transactions that overlap.
+ */
+final class ReadsFromOrder {
+    /** After so many steps without getting further, the transactions around that place are examined by themselves. */
+    private static final int STEPS_WITHOUT_PROGRESS_MAX = 20_000;
+    private static final int[] NEIGHBOURS = {0, 30, 300};
+
+    private static final class Key {
+        private final Version initial = new Version(this, null);
+        private final TreeSet<Txn> unplacedWriters = new TreeSet<>(BY_RETURN);
+        private Version current = initial;
+    }
+
+    private static final class Version {
+        private final Key key;
+        private final @Nullable Txn writer;
+        private @Nullable Txn lastReader;
+        private int unplacedReaders;
+        private @Nullable Version replaced;
+
+        private Version(Key key, @Nullable Txn writer) {
+            this.key = key;
+            this.writer = writer;
+        }
+    }
+
+    private static final class Txn {
+        private final int number;
+        private final Span<Action> span;
+        private final List<Version> reads = new ArrayList<>(2);
+        private final List<Version> writes = new ArrayList<>(2);
+        /** Its return, or that of an earlier reader; {@link Span#NEVER} if it need not take effect. */
+        private long deadline;
+
+        private Txn(int number, Span<Action> span) {
+            this.number = number;
+            this.span = span;
+            this.deadline = span.returned();
+        }
+    }
+
+    private static final Comparator<Txn> BY_RETURN =
+            Comparator.<Txn>comparingLong(txn -> txn.deadline).thenComparingInt(txn -> txn.number);
+
+    private final List<Txn> txns = new ArrayList<>();
+    private final Map<String, Key> keys = new HashMap<>();
+    private final Map<Fact, Version> versions = new HashMap<>();
+    private final TreeSet<Txn> unplaced = new TreeSet<>(Comparator.comparingInt(txn -> txn.number));
+    private final List<Txn> placed = new ArrayList<>();
+    /** The transactions that could not come next after the longest order, and those that were in their way. */
+    private final Set<Txn> stuck = new LinkedHashSet<>();
+    private int stuckAt;
+    private boolean exhausted;
+
+    private ReadsFromOrder() {}
+
+    /** The culprits of a violation contradict each other by themselves, and lack the reads of other writers. */
+    static Optional<List<Long>> of(List<Span<Action>> spans) throws Violation {
+        ReadsFromOrder whole = new ReadsFromOrder();
+        if (!whole.index(spans)) return Optional.empty();
+        if (whole.search()) return Optional.of(whole.placed.stream().map(txn -> txn.span.id()).toList());
+        String why = "no order of the transactions respects both real time and the values that they read";
+        for (int neighbours : NEIGHBOURS) {
+            List<Span<Action>> part = whole.around(neighbours);
+            ReadsFromOrder alone = new ReadsFromOrder();
+            if (alone.index(part) && !alone.search() && alone.exhausted) throw new Violation(why, part);
+        }
+        if (!whole.exhausted) return Optional.empty();
+        throw new Violation(why, Stream.concat(whole.stuck.stream(), whole.txns.stream()).distinct()
+                .map(txn -> txn.span).toList());
+    }
+
+    private boolean index(List<Span<Action>> spans) throws Violation {
+        for (Span<Action> span : spans.stream().sorted(Comparator.comparingLong(Span::invoked)).toList()) {
+            Txn txn = new Txn(txns.size(), span);
+            txns.add(txn);
+            Map<String, String> last = new LinkedHashMap<>();
+            for (Part part : span.action().parts()) {
+                if (part.action() instanceof Register.Action.Write write && write.prev() == null) {
+                    last.put(part.key(), write.value());
+                } else if (span.optional() || !(part.action() instanceof Register.Action.Read)) {
+                    return false;
+                }
+            }
+            for (Map.Entry<String, String> write : last.entrySet()) {
+                Version version = new Version(key(write.getKey()), txn);
+                txn.writes.add(version);
+                if (versions.put(new Fact(write.getKey(), write.getValue()), version) != null) return false;
+            }
+        }
+        for (Txn txn : txns) indexReads(txn);
+        txns.stream().filter(txn -> txn.deadline != Span.NEVER).forEach(this::awaitPlacement);
+        return true;
+    }
+
+    private Key key(String name) {
+        return keys.computeIfAbsent(name, absent -> new Key());
+    }
+
+    private void indexReads(Txn txn) throws Violation {
+        Map<String, String> own = new HashMap<>();
+        for (Part part : txn.span.action().parts()) {
+            if (part.action() instanceof Register.Action.Write write) own.put(part.key(), write.value());
+            if (!(part.action() instanceof Register.Action.Read read)) continue;
+            String value = read.seen().value();
+            if (value != null && value.equals(own.get(part.key()))) continue;
+            Version version = value == null ? key(part.key()).initial : versions.get(new Fact(part.key(), value));
+            if (version == null || own.containsKey(part.key())) {
+                List<Part> parts = txn.span.action().parts().stream()
+                        .filter(other -> other == part || other.action() instanceof Register.Action.Write).toList();
+                throw new Violation(Violation.name(txn.span) + " read " + part.key() + " as " + read.seen()
+                        + (own.containsKey(part.key()) ? " after it had written another value"
+                        : ", which no other transaction left there"), with(txn, parts));
+            }
+            if (txn.reads.contains(version)) continue;
+            txn.reads.add(version);
+            version.lastReader = txn;
+            if (version.writer != null) version.writer.deadline = Math.min(version.writer.deadline, txn.span.returned());
+        }
+    }
+
+    private boolean search() {
+        Set<List<Integer>> deadEnds = new HashSet<>();
+        List<List<Txn>> alternatives = new ArrayList<>();
+        int deepest = -1;
+        for (int steps = 0; steps < STEPS_WITHOUT_PROGRESS_MAX; steps++) {
+            if (unplaced.isEmpty()) return true;
+            if (alternatives.size() == placed.size()) {
+                List<Txn> window = window();
+                boolean known = !deadEnds.isEmpty() && deadEnds.contains(identity(window));
+                alternatives.add(known ? new ArrayList<>() : choices(window));
+                if (placed.size() > deepest) {
+                    deepest = placed.size();
+                    steps = 0;
+                    if (alternatives.get(deepest).isEmpty()) noteStuck(window);
+                }
+            }
+            List<Txn> choices = alternatives.get(placed.size());
+            if (!choices.isEmpty()) {
+                place(choices.remove(0));
+            } else if (placed.isEmpty()) {
+                exhausted = true;
+                return false;
+            } else {
+                deadEnds.add(identity(window()));
+                alternatives.remove(placed.size());
+                takeBack();
+            }
+        }
+        return false;
+    }
+
+    /** Returns the transactions that real time allows to come next. They determine which ones are placed. */
+    private List<Txn> window() {
+        List<Txn> window = new ArrayList<>();
+        long deadline = Span.NEVER;
+        for (Txn txn : unplaced) {
+            if (txn.span.invoked() > deadline) break;
+            deadline = Math.min(deadline, txn.span.returned());
+            window.add(txn);
+        }
+        return window;
+    }
+
+    private static List<Integer> identity(List<Txn> window) {
+        return window.stream().map(txn -> txn.number).toList();
+    }
+
+    /** A transaction whose values nobody reads stands in nobody's way, so nothing else need be tried in its place. */
+    private List<Txn> choices(List<Txn> window) {
+        List<Txn> choices = new ArrayList<>();
+        for (Txn txn : window) {
+            if (!mayComeNext(txn)) continue;
+            if (txn.writes.stream().allMatch(version -> version.lastReader == null)) return new ArrayList<>(List.of(txn));
+            choices.add(txn);
+        }
+        choices.sort(BY_RETURN);
+        return choices;
+    }
+
+    private static boolean mayComeNext(Txn txn) {
+        for (Version version : txn.reads) {
+            if (version.key.current != version) return false;
+        }
+        for (Version version : txn.writes) {
+            Version current = version.key.current;
+            if (current.unplacedReaders > (txn.reads.contains(current) ? 1 : 0) || rival(version) != null) return false;
+        }
+        return true;
+    }
+
+    /** Returns another writer that has to precede a reader of this version, and therefore its writer. */
+    private static @Nullable Txn rival(Version version) {
+        Txn first = version.key.unplacedWriters.first();
+        Txn other = first == version.writer ? version.key.unplacedWriters.higher(first) : first;
+        Txn reader = version.lastReader;
+        return other != null && reader != null && other != reader && other.deadline < reader.span.invoked() ? other : null;
+    }
+
+    private void awaitPlacement(Txn txn) {
+        unplaced.add(txn);
+        txn.reads.forEach(version -> version.unplacedReaders++);
+        txn.writes.forEach(version -> version.key.unplacedWriters.add(txn));
+    }
+
+    private void place(Txn txn) {
+        placed.add(txn);
+        unplaced.remove(txn);
+        txn.reads.forEach(version -> version.unplacedReaders--);
+        for (Version version : txn.writes) {
+            version.key.unplacedWriters.remove(txn);
+            version.replaced = version.key.current;
+            version.key.current = version;
+        }
+    }
+
+    private void takeBack() {
+        Txn txn = placed.remove(placed.size() - 1);
+        txn.writes.forEach(version -> version.key.current = Objects.requireNonNull(version.replaced));
+        awaitPlacement(txn);
+    }
+
+    private void noteStuck(List<Txn> window) {
+        stuck.clear();
+        window.stream().sorted(BY_RETURN).forEach(stuck::add);
+        stuckAt = window.get(window.size() - 1).number;
+        for (Txn txn : window) {
+            for (Version version : txn.writes) {
+                Txn rival = rival(version);
+                Stream.of(version.lastReader, version.key.current.writer, version.key.current.lastReader, rival)
+                        .filter(Objects::nonNull).forEach(stuck::add);
+                if (rival != null) rival.writes.stream().flatMap(other -> Stream.ofNullable(other.lastReader)).forEach(stuck::add);
+            }
+        }
+    }
+
+    /** Returns the stuck transactions, their neighbours, and the writers that they read from, as a history. */
+    private List<Span<Action>> around(int neighbours) {
+        Set<Txn> near = new LinkedHashSet<>(stuck);
+        near.addAll(txns.subList(Math.max(0, stuckAt - neighbours), Math.min(txns.size(), stuckAt + neighbours)));
+        Set<Txn> all = new LinkedHashSet<>(near);
+        near.forEach(txn -> txn.reads.forEach(version -> Stream.ofNullable(version.writer).forEach(all::add)));
+        return all.stream().map(txn -> near.contains(txn) ? txn.span : with(txn, txn.span.action().parts().stream()
+                .filter(part -> part.action() instanceof Register.Action.Write).toList())).toList();
+    }
+
+    private static Span<Action> with(Txn txn, List<Part> parts) {
+        return new Span<>(txn.span.id(), txn.span.invoked(), txn.span.returned(), new Action(parts));
+    }
+}
