@@ -29,6 +29,7 @@ final class Echo implements Promise {
                 ruling.anomaly("other", "#" + one.index() + " said " + one.asked() + " and was answered " + one.answered() + ".", null, List.of(one.index()), List.of());
             }
         }
+        ruling.proved();
         if (answered.isEmpty()) ruling.doubt("nothing was answered");
         return Quantity.of(answered.size(), "answer") + ", each equal to its request";
     }

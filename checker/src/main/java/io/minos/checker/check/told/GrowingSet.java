@@ -73,6 +73,7 @@ final class GrowingSet implements Promise {
         for (Recorded read : finals.reads().isEmpty() ? lastInPlaceOfFinal() : finals.reads()) findLost(read, lost, ruling);
         findDisagreement(finals.reads(), ruling);
         long stable = elements.values().stream().filter(element -> element.lastReads > 0).count();
+        ruling.proved();
         ruling.fact("elements", elements.size());
         ruling.fact("lost", (long) lost.size());
         if (stable > 0 && reads.get(0).operation().returnedNanos() > 0) delays(ruling);

@@ -16,11 +16,12 @@ import org.jspecify.annotations.Nullable;
  * What an operation of a Kafka-style workload did to the logs.
  *
  * @param polled the messages that a successful operation polled, in their order
+ * @param polledInVain those that a failed or indeterminate transaction polled; they were in the logs all the same
  * @param from the offset that a poll requested for each key; empty: the history does not say
  * @param offsets those that a {@code commit} commits, or that an {@code assign} found committed
  */
-record LogOperation(Recorded recorded, List<Entry> sent, List<Entry> polled, boolean polls, Map<String, Long> from,
-        Map<String, Long> offsets) {
+record LogOperation(Recorded recorded, List<Entry> sent, List<Entry> polled, List<Entry> polledInVain, boolean polls,
+        Map<String, Long> from, Map<String, Long> offsets) {
     /** A message of one log; a send without a response has no offset. */
     record Entry(String key, String message, @Nullable Long offset) {}
 
@@ -39,7 +40,7 @@ record LogOperation(Recorded recorded, List<Entry> sent, List<Entry> polled, boo
     }
 
     private static LogOperation withOffsets(Recorded operation, Datum offsets) {
-        return new LogOperation(operation, List.of(), List.of(), false, Map.of(), offsets(offsets));
+        return new LogOperation(operation, List.of(), List.of(), List.of(), false, Map.of(), offsets(offsets));
     }
 
     private static Map<String, Long> offsets(Datum value) {
@@ -59,6 +60,7 @@ record LogOperation(Recorded recorded, List<Entry> sent, List<Entry> polled, boo
     private static LogOperation transaction(Recorded operation) {
         List<Entry> sent = new ArrayList<>();
         List<Entry> polled = new ArrayList<>();
+        List<Entry> polledInVain = new ArrayList<>();
         boolean polls = false;
         boolean completed = operation.ok() || operation.answered() instanceof Datum.Items;
         for (Datum micro : (completed ? operation.answer() : operation.asked()).itemsOrNone()) {
@@ -71,6 +73,7 @@ record LogOperation(Recorded recorded, List<Entry> sent, List<Entry> polled, boo
             } else if (f.equals("poll")) {
                 polls = true;
                 if (operation.ok() && part.size() > 1) addPolled(part.get(1), polled);
+                if (!operation.ok() && part.size() > 1) addPlaced(part.get(1), polledInVain);
             } else {
                 throw new IllegalArgumentException(part
                         + " is not part of an operation on logs: it is [send key value] or [poll]");
@@ -79,7 +82,17 @@ record LogOperation(Recorded recorded, List<Entry> sent, List<Entry> polled, boo
         List<List<Datum>> request = Accesses.micros(operation.asked());
         boolean namesOffsets = polls && request.size() == 1 && request.get(0).size() == 2;
         Map<String, Long> from = namesOffsets ? offsets(request.get(0).get(1)) : Map.of();
-        return new LogOperation(operation, sent, polled, polls, from, Map.of());
+        return new LogOperation(operation, sent, polled, polledInVain, polls, from, Map.of());
+    }
+
+    /** A completion that is not ok may repeat its request, so only pairs of an offset and a message count. */
+    private static void addPlaced(Datum logs, List<Entry> into) {
+        if (!(logs instanceof Datum.Fields byKey)) return;
+        byKey.fields().forEach((key, messages) -> {
+            if (!(messages instanceof Datum.Items pairs)) return;
+            pairs.items().stream().filter(pair -> pair instanceof Datum.Items both && both.items().size() == 2)
+                    .map(pair -> entry(key, pair)).filter(entry -> entry.offset() != null).forEach(into::add);
+        });
     }
 
     private static void addPolled(Datum logs, List<Entry> into) {

@@ -21,6 +21,7 @@ final class MessageLog {
     private final String key;
     private final Map<String, Sent> sent = new LinkedHashMap<>();
     private final NavigableMap<Long, Placed> placed = new TreeMap<>();
+    private final Map<Long, Placed> observed = new HashMap<>();
     private final Map<String, Placed> places = new HashMap<>();
     /** The poll that returned a message first. */
     private final Map<String, Recorded> polled = new LinkedHashMap<>();
@@ -47,8 +48,14 @@ final class MessageLog {
     }
 
     private void place(long operation, long offset, String message, Ruling ruling) {
+        placed.putIfAbsent(offset, new Placed(message, offset, operation));
+        observed(operation, offset, message, ruling);
+    }
+
+    /** Any poll shows where a message is, even if its transaction aborts. Only a committed one binds other consumers. */
+    void observed(long operation, long offset, String message, Ruling ruling) {
         Placed now = new Placed(message, offset, operation);
-        Placed before = placed.putIfAbsent(offset, now);
+        Placed before = observed.putIfAbsent(offset, now);
         if (before != null && !before.message().equals(message)) {
             tell(ruling, "inconsistent-offsets", "#" + before.operation() + " observed that offset " + offset + " of " + key + " has " + before.message()
                     + ", and #" + operation + " that it has " + message + ".", before.operation(), operation);

@@ -29,6 +29,7 @@ final class MessageLogs implements Promise {
         new OffsetOrder(logs, ruling).judge(operations);
         new CommittedOffsets(logs, ruling).judge(operations);
         new FinalPolls(operations, logs, ruling).judge(nodes);
+        ruling.noAnomalyFound();
         long messages = logs.values().stream().mapToLong(MessageLog::messages).sum();
         if (operations.stream().allMatch(operation -> operation.polled().isEmpty())) ruling.doubt("nothing was polled");
         return Quantity.of(messages, "message") + " in " + Quantity.of(logs.size(), "log") + ", none lost, duplicated or out of order";
@@ -46,6 +47,9 @@ final class MessageLogs implements Promise {
             }
             for (LogOperation.Entry entry : operation.polled()) {
                 logs.computeIfAbsent(entry.key(), MessageLog::new).polled(recorded, Objects.requireNonNull(entry.offset()), entry.message(), ruling);
+            }
+            for (LogOperation.Entry entry : operation.polledInVain()) {
+                logs.computeIfAbsent(entry.key(), MessageLog::new).observed(recorded.index(), Objects.requireNonNull(entry.offset()), entry.message(), ruling);
             }
         }
         return logs;

@@ -90,6 +90,7 @@ final class TotalQueue implements Promise {
             ruling.anomaly("lost", "#" + value.operation + " put in " + name + (times.isEmpty() ? ", which was never dequeued." : times + "."), name, List.of(value.operation), List.of());
         });
         long in = values.values().stream().mapToLong(value -> value.in).sum();
+        ruling.proved();
         ruling.fact("acknowledged", in);
         ruling.fact("doubled", values.values().stream().filter(value -> value.out > value.asked).count());
         if (drainIsIndeterminate) ruling.doubt("a drain is indeterminate, so what it took is not known");

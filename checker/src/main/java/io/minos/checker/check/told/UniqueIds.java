@@ -35,6 +35,7 @@ final class UniqueIds implements Promise {
             Long before = first.putIfAbsent(one.id(), one.operation());
             if (before != null) ruling.anomaly("duplicate", "#" + before + " and #" + one.operation() + " were both given " + one.id() + ".", null, List.of(before, one.operation()), List.of());
         }
+        ruling.proved();
         if (given.isEmpty()) ruling.doubt("no id was generated");
         return Quantity.of(given.size(), "id") + ", each unique";
     }
