@@ -55,7 +55,7 @@ public final class Accesses {
                 if (isMicroWrite(micro)) values.add(micro.get(1) + "=" + last(micro.get(2)));
             }
         } else if (WRITES.contains(operation.f()) && !request.equals(Datum.NIL)) {
-            values.add((operation.f().matches("write|cas") ? last(request) : request).toString());
+            values.add((operation.f().equals("write") || operation.f().equals("cas") ? last(request) : request).toString());
         }
         return values;
     }

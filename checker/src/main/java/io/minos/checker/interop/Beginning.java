@@ -16,14 +16,15 @@ import org.jspecify.annotations.Nullable;
 final class Beginning {
     private static final String PROCESS = "initially";
     private static final String TXN = "txn";
+    private static final String WRITE = "write";
 
     private Beginning() {}
 
-    /** @param text in EDN, of each object; a sequence is put in one after the other; for transactions also a map with a value for each key */
+    /** @param text in EDN, of each object; a sequence is put in one after the other, except by a write; for transactions also a map with a value for each key */
     static List<Recorded> of(List<Recorded> operations, String text, String f) {
         Datum value = value(text);
-        if (value instanceof Datum.Fields && !f.equals(TXN)) throw new HarnessFailure("An initial value for each key is for models with transactions, not " + text + ".");
-        Map<@Nullable String, List<Datum>> values = f.equals(TXN) ? writes(operations, value) : puts(operations, value);
+        if (value instanceof Datum.Fields && !f.equals(TXN) && !(f.equals(WRITE) && writesMaps(operations))) throw new HarnessFailure("An initial value for each key is for models with transactions, not " + text + ".");
+        Map<@Nullable String, List<Datum>> values = f.equals(TXN) ? writes(operations, value) : puts(operations, f.equals(WRITE) ? Datum.of(value) : value);
         List<Recorded> beginning = new ArrayList<>();
         long[] place = {-2 * values.values().stream().mapToLong(List::size).sum()};
         values.forEach((object, each) -> each.forEach(one -> {
@@ -31,6 +32,10 @@ final class Beginning {
             place[0] += 2;
         }));
         return beginning;
+    }
+
+    private static boolean writesMaps(List<Recorded> operations) {
+        return operations.stream().anyMatch(operation -> operation.answer().toString().contains("{"));
     }
 
     private static Datum value(String text) {

@@ -3,7 +3,7 @@ package io.minos.checker.interop;
 import java.io.IOException;
 import java.io.Reader;
 
-/** The characters of a history file, with CR and CR LF read as LF, and within the limits of docs/histories.md. */
+/** The characters of a history file, as {@link PastedText}, with CR and CR LF read as LF, and within the limits of docs/histories.md. */
 final class BoundedText extends Reader {
     static final int DEPTH_MAX = 500;
     static final int VALUES_PER_EVENT_MAX = 2_000_000;
@@ -13,6 +13,7 @@ final class BoundedText extends Reader {
 
     private final Reader in;
     private final Pairs pairs;
+    private final PastedText pasted = new PastedText();
     private boolean afterCr;
     private boolean ended;
     private char last = '\n';
@@ -59,8 +60,9 @@ final class BoundedText extends Reader {
         int to = from;
         for (int i = from; i < from + length; i++) {
             char c = text[i];
-            if (c != '\n' || !afterCr) {
-                last = c == '\r' ? '\n' : c;
+            int meant = c == '\n' && afterCr ? PastedText.NOTHING : pasted.next(c == '\r' ? '\n' : c);
+            if (meant != PastedText.NOTHING) {
+                last = (char) meant;
                 text[to++] = last;
                 if (last == '\n') line++;
             }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,6 +21,8 @@ final class Edn implements Closeable {
     private static final int ROOM = 1 << 14;
     private static final int DEPTH_MAX = BoundedText.DEPTH_MAX;
     private static final int REST_MAX = 200;
+    private static final Comparator<Datum> SHORTEST_FIRST =
+            Comparator.comparing(Datum::toString, Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()));
 
     /** The text is no EDN; the message says why, and the line is that of the reader. */
     static final class Broken extends RuntimeException {
@@ -125,7 +128,8 @@ final class Edn implements Closeable {
         int c = look();
         if (c == '{') {
             read();
-            return items('}', begun);
+            // A set is sorted, so that equal sets are equal values.
+            return new Datum.Items(items('}', begun).itemsOrNone().stream().sorted(SHORTEST_FIRST).toList());
         }
         if (c == '"') return next();
         if (c == '<') return Datum.of(object(begun));
@@ -208,10 +212,19 @@ final class Edn implements Closeable {
     /** Up to the next delimiter. */
     private String token() throws IOException {
         StringBuilder token = new StringBuilder();
-        for (int c = look(); c != END && !blank(c) && "()[]{}\";".indexOf(c) < 0; c = look()) {
-            token.append((char) read());
+        while (look() != END && !ends(buffer[at])) {
+            int from = at;
+            while (at < filled && !ends(buffer[at])) at++;
+            token.append(buffer, from, at - from);
         }
         return token.toString();
+    }
+
+    private static boolean ends(char c) {
+        return switch (c) {
+            case '(', ')', '[', ']', '{', '}', '"', ';' -> true;
+            default -> (c <= ',' || c > '~') && blank(c);
+        };
     }
 
     private static Datum atom(String token) {

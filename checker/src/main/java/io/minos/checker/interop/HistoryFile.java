@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,8 @@ public final class HistoryFile {
 
     /** What a run's directory may call its history, the most complete form first. */
     private static final List<String> NAMES = List.of("history.jsonl", "history.edn", "history.json", "history.txt", "jepsen.log");
+
+    private static final Pattern LIKE_AN_EVENT = Pattern.compile("[:\"]type\"?[\\s:]+\"?(invoke|ok|fail|info)\\b");
 
     private HistoryFile() {}
 
@@ -78,7 +81,7 @@ public final class HistoryFile {
         in.mark(HEAD_BYTES);
         String head = new String(in.readNBytes(HEAD_BYTES - 1), StandardCharsets.UTF_8);
         in.reset();
-        return head;
+        return PastedText.cleaned(head);
     }
 
     private interface Reader<T> {
@@ -145,6 +148,7 @@ public final class HistoryFile {
     private static long skipTitles(BufferedReader reader, Pairs pairs) throws IOException {
         long titles = 0;
         boolean inTitle = false;
+        StringBuilder title = new StringBuilder();
         for (int skipped = 0; skipped < HEAD_BYTES; skipped++) {
             reader.mark(1);
             int c = reader.read();
@@ -152,7 +156,12 @@ public final class HistoryFile {
                 reader.reset();
                 return titles;
             }
-            if (c == '\n') titles++;
+            title.append((char) c);
+            if (c == '\n') {
+                titles++;
+                if (LIKE_AN_EVENT.matcher(title).find()) throw pairs.wrong(titles, "this looks like an event, but something stands before its {");
+                title.setLength(0);
+            }
             inTitle = c != '\n' && (inTitle || c != ' ' && c != '\t');
         }
         throw pairs.wrong(titles + 1, "no event begins in the first 64 KiB");

@@ -2,6 +2,7 @@ package io.minos.checker.interop;
 
 import io.minos.checker.model.named.Datum;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Values as Jepsen's independent keys have them: {@code [key value]}, and {@code [key [old new]]} or {@code [key old
@@ -18,10 +19,26 @@ final class IndependentKeys {
         long requests = operations.stream().filter(operation -> !operation.asked().equals(Datum.NIL)).count();
         long keyed = operations.stream().filter(IndependentKeys::hasKey).count();
         if (keyed == operations.size()) return keyed > 0;
-        boolean registers = operations.stream().allMatch(operation -> operation.f().matches("read|write|cas"));
+        boolean registers = operations.stream().map(Recorded::f).allMatch(Set.of("read", "write", "cas")::contains);
         long keyedRequests = operations.stream().filter(IndependentKeys::requestHasKey).count();
         return requests == operations.size() && (keyedRequests == requests && 2 * keyed >= requests
                 || registers && 2 * keyedRequests > requests);
+    }
+
+    /**
+     * Returns whether the values look like keys with values only until one asks how a read knows its key: the writes
+     * have their values in their invocations, the reads have none, and nothing else speaks for keys.
+     */
+    static boolean areMissingInReads(List<Recorded> operations) {
+        return operations.stream().allMatch(operation -> Accesses.reads(operation)
+                        ? operation.asked().equals(Datum.NIL) && !endsWithNil(operation.answered())
+                        : !operation.asked().equals(Datum.NIL) && !operation.f().equals("cas"))
+                && operations.stream().anyMatch(Accesses::reads) && operations.stream().anyMatch(Accesses::writes)
+                && areUsed(operations);
+    }
+
+    private static boolean endsWithNil(Datum value) {
+        return isPair(value) && value.items(2).get(1).equals(Datum.NIL);
     }
 
     private static boolean hasKey(Recorded operation) {

@@ -2,7 +2,6 @@ package io.minos.checker.interop;
 
 import io.minos.checker.interop.Pairs.Line;
 import io.minos.checker.model.named.Datum;
-import java.util.stream.Stream;
 
 /**
  * Jepsen's events as maps, whatever they are written in. Needed are {@code type} and {@code value}; {@code process f key index time error node}
@@ -12,6 +11,8 @@ final class JepsenEvents {
     private static final String NEMESIS = "nemesis";
     /** Histories of transactions alone often leave it out. */
     private static final String ONLY_F = "txn";
+
+    private static final Datum TRUE = Datum.of("true");
 
     private JepsenEvents() {}
 
@@ -34,7 +35,7 @@ final class JepsenEvents {
 
     /** Maelstrom marks final reads; Jepsen's Kafka workload rewinds a consumer before its final polls. */
     private static boolean isFinal(Datum event) {
-        return Stream.of("final?", "final", "seek-to-beginning?").anyMatch(mark -> event.field(mark).equals(Datum.of("true")));
+        return TRUE.equals(event.field("final?")) || TRUE.equals(event.field("final")) || TRUE.equals(event.field("seek-to-beginning?"));
     }
 
     private static String f(Datum event) {

@@ -14,6 +14,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -32,8 +33,14 @@ public final class JepsenLog {
     private static final NamedModel<Cell, Register.Action> MODEL_NAMED = (NamedModel<Cell, Register.Action>) Models.named("cas-register");
     private static final Pattern EVENT = Pattern.compile("(?:.*\\bjepsen\\.(?:util|print)(?:\\s*[-:])?\\s+)?(\\d+)\\s+:(invoke|ok|fail|info)\\s+:([\\w./?!-]+)\\s*(.*)", Pattern.DOTALL);
     private static final Pattern NEMESIS = Pattern.compile("(?:.*\\bjepsen\\.(?:util|print)(?:\\s*[-:])?\\s+)?:nemesis\\s+:\\w+\\s+:([\\w./?!-]+)\\s*(.*)", Pattern.DOTALL);
-    /** Begins as Jepsen's events do, with a process, a tab and a keyword. */
-    private static final Pattern LIKE_AN_EVENT = Pattern.compile("(?:.*\\bjepsen\\.(?:util|print)(?:\\s*[-:])?\\s+)?\\d+\\t:.*", Pattern.DOTALL);
+    /** Begins as Jepsen's events do, with a process and a keyword or a type, or has Jepsen's logger and then a type. */
+    private static final Pattern LIKE_AN_EVENT = Pattern.compile("(?:.*\\bjepsen\\.(?:util|print)(?:\\s*[-:])?\\s+)?"
+            + "\\d+(?:\\t:|\\s+:\\w+\\s+:\\w|\\s+:(?:invoke|ok|fail|info)$|\\s+(?:invoke|ok|fail|info)\\t).*"
+            + "|.*\\bjepsen\\.(?:util|print)\\b.{0,40}:(?:invoke|ok|fail|info)\\b.*", Pattern.DOTALL);
+    /** A type and an f, whatever stands around them, outside of the maps that results and errors are printed as. */
+    private static final Pattern TYPE_AND_F = Pattern.compile("^[^{]*?(?<!:type )(?<![\\w:]):(?:invoke|ok|fail|info)[^\\w:,]*:\\w");
+    /** A line of another logger, which may only mention an operation; or an event as a map, which may be part of a result. */
+    private static final Pattern MENTION = Pattern.compile("\\b(?:jepsen|knossos|elle)\\.(?!util|print)\\w|^\\{.*:type :(?:invoke|ok|fail|info)\\b");
     /** The first lines of a log, which may go on for long before its first event. */
     private static final Pattern PREAMBLE = Pattern.compile("(?![{#;]).{0,100}\\bINFO\\b.{0,100} jepsen\\.(?:core|cli):? (?:- )?(?:Command line|Running test|Test options|Test version).*");
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -57,22 +64,39 @@ public final class JepsenLog {
 
     /** Whether a line of a file shows that it is such a log. */
     static boolean speaks(String line) {
-        return event(line).isPresent() || PREAMBLE.matcher(line).matches();
+        return event(PastedText.withoutSpelledOutCodes(line)).isPresent() || PREAMBLE.matcher(line).matches();
     }
 
     static void read(BoundedText text, Pairs pairs) throws IOException {
         BufferedReader lines = new BufferedReader(text);
         long number = 0;
-        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+        List<Long> mentions = new ArrayList<>();
+        for (String raw = lines.readLine(); raw != null; raw = lines.readLine()) {
+            String line = PastedText.withoutSpelledOutCodes(raw);
             text.eventEnded();
             boolean cutOff = text.isCutOffIn(++number);
-            if (!cutOff && line.indexOf(':') < 0) continue;
+            if (!cutOff && line.indexOf(':') < 0 && line.indexOf('\t') < 0) continue;
             Optional<Matcher> event = event(line);
             if (event.isPresent()) accept(number, event.get(), cutOff, pairs);
             else if (cutOff && !line.isBlank()) pairs.remark("its last line has no line end and is not an event; the events before it are checked");
-            else if (LIKE_AN_EVENT.matcher(line).matches()) throw pairs.wrong(number, "this event is damaged: it needs a process, a type, an f and a value");
             else if (line.contains(":nemesis")) nemesis(line, pairs);
+            else if (mentionsAnOperation(number, line, pairs)) mentions.add(number);
         }
+        if (!mentions.isEmpty()) {
+            pairs.remark("line " + mentions.get(0) + (mentions.size() == 1 ? " looks like an operation, but is not an event of jepsen.util and is"
+                    : " and " + (mentions.size() - 1) + " more look like operations, but are not events of jepsen.util and are") + " not checked");
+        }
+    }
+
+    /** @throws io.minos.checker.history.HarnessFailure if the line is no event, and can only have been meant as one */
+    private static boolean mentionsAnOperation(long number, String line, Pairs pairs) {
+        String message = line.startsWith("{\"") ? line.substring(1).replace("\\t", "\t") : line.strip();
+        boolean typeAndF = TYPE_AND_F.matcher(message).find();
+        boolean mention = MENTION.matcher(line).find();
+        if (LIKE_AN_EVENT.matcher(message).matches() || typeAndF && !mention) {
+            throw pairs.wrong(number, "this event is damaged: it needs a process, a type, an f and a value");
+        }
+        return mention && (typeAndF || line.startsWith("{:"));
     }
 
     private static void nemesis(String line, Pairs pairs) {
@@ -90,7 +114,7 @@ public final class JepsenLog {
         if (!line.contains(":invoke") && !line.contains(":ok") && !line.contains(":fail") && !line.contains(":info")) return Optional.empty();
         try {
             for (JsonNode field : JSON.readTree(line)) {
-                Optional<Matcher> event = field.isTextual() && !field.textValue().startsWith("{") ? event(field.textValue()) : Optional.empty();
+                Optional<Matcher> event = field.isTextual() && !field.textValue().startsWith("{") ? event(PastedText.cleaned(field.textValue())) : Optional.empty();
                 if (event.isPresent()) return event;
             }
         } catch (JsonProcessingException e) {

@@ -107,7 +107,7 @@ final class Pairs {
      */
     void acceptTimed(Line line) {
         Open begun = open.get(line.process() == null ? UNNAMED : line.process());
-        if (begun != null && line.type().matches("ok|fail") && line.nanos() > 0 && line.nanos() < begun.nanos()) {
+        if (begun != null && line.nanos() > 0 && line.nanos() < begun.nanos() && line.type().matches("ok|fail")) {
             throw wrong(line.line(), "the operation ends at time " + line.nanos() + ", but the events up to its invocation in line "
                     + begun.line().line() + " reach time " + begun.nanos() + "; sort the events by time, or remove the times");
         }

@@ -57,6 +57,10 @@ public record Recorded(long index, long line, String process, String f, @Nullabl
         return new Recorded(index, line, process, "read", key, asked, answered, outcome, error, invoked, returned, invokedNanos, returnedNanos, node, true, malformed);
     }
 
+    Recorded asTransaction() {
+        return new Recorded(index, line, process, "txn", key, asked, answered, outcome, error, invoked, returned, invokedNanos, returnedNanos, node, finalPhase, malformed);
+    }
+
     Recorded withMalformedResponse(String why) {
         return new Recorded(index, line, process, f, key, asked, answered, outcome, error, invoked, returned, invokedNanos, returnedNanos, node, finalPhase, why);
     }

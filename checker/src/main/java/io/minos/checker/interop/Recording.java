@@ -14,6 +14,7 @@ import io.minos.checker.model.named.NamedModel;
 import io.minos.checker.model.named.Told;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -80,6 +81,36 @@ public record Recording(String file, Format format, List<Recorded> operations, L
     public Recording by(Keys keys) {
         boolean tuples = keys == Keys.TUPLES || keys == Keys.AUTO && IndependentKeys.areUsed(operations);
         return tuples ? with(each(IndependentKeys::keyed)) : this;
+    }
+
+    /**
+     * The same as {@link #by(Keys)}, unless the model's objects may hold pairs and no read names a key.
+     *
+     * @param model its name
+     */
+    public Recording by(Keys keys, String model) {
+        if (keys != Keys.AUTO || !CompoundValues.mayBePairs(model) || !IndependentKeys.areMissingInReads(operations)) return by(keys);
+        List<String> more = new ArrayList<>(remarks);
+        more.add("its values are pairs, but no read names a key, so each pair is one value; --keys tuples reads them as keys and values");
+        return new Recording(file, format, operations, more, nodes, nemesis);
+    }
+
+    /** The same with each map, vector or set that an object of this model holds as one text. */
+    public Recording withValuesAsTexts(String model) {
+        return CompoundValues.asTexts(this, model);
+    }
+
+    /**
+     * The same with {@code txn} as the {@code f} of every operation that consists of micro-operations, and of the
+     * others with such an {@code f} that have no value, such as a read that timed out.
+     */
+    public Recording asTransactions() {
+        Set<String> fs = new HashSet<>();
+        for (Recorded operation : operations) {
+            if (!operation.f().equals("txn") && !Accesses.micros(operation.argument()).isEmpty()) fs.add(operation.f());
+        }
+        return fs.isEmpty() ? this : with(each(operation -> fs.contains(operation.f())
+                || operation.f().equals("read") && operation.argument().equals(Datum.NIL) ? operation.asTransaction() : operation));
     }
 
     /**

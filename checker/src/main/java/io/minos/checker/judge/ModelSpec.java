@@ -18,6 +18,7 @@ import io.minos.checker.registry.ModelDefinition;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.verdict.Linearization;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -34,14 +35,20 @@ import org.jspecify.annotations.Nullable;
 public record ModelSpec(String model, @Nullable String initial, List<ConsistencyModel> consistency,
         NamedCheck.Terms terms,
         Recording.Keys keys, @Nullable Set<String> refused) {
+    /** The names of elle-cli's earlier releases. Its later ones have Minos's names. */
+    private static final Map<String, String> OF_ELLE_CLI = Map.of("elle-list-append", "list-append",
+            "elle-rw-register", "rw-register", "jepsen-bank", "bank", "jepsen-counter", "counter",
+            "jepsen-long-fork", "long-fork", "jepsen-set", "set", "jepsen-set-full", "set-full",
+            "knossos-register", "register", "knossos-cas-register", "cas-register", "knossos-mutex", "ownerless-mutex");
+
     public ModelSpec {
         model = modelOf(model);
         consistency = consistency.isEmpty() ? List.of(ConsistencyModel.STRICT_SERIALIZABLE) : List.copyOf(consistency);
     }
 
-    /** Returns the model that judges a Maelstrom workload; any other name is its own. */
+    /** Returns the model that judges a Maelstrom workload or a model of elle-cli; any other name is its own. */
     public static String modelOf(String name) {
-        return CheckRegistry.model(name).map(ModelDefinition::name).orElse(name);
+        return CheckRegistry.model(OF_ELLE_CLI.getOrDefault(name, name)).map(ModelDefinition::name).orElse(name);
     }
 
     public static List<String> names() {
@@ -70,8 +77,11 @@ public record ModelSpec(String model, @Nullable String initial, List<Consistency
 
     /** Returns the operations that the model judges: with their keys, and after those that write the initial value. */
     public Recording prepare(Recording whole) {
-        Recording part = whole.part(hasConsistencyModels() || model.equals("multi-register")).withFinalReads().by(keys);
-        return initial == null ? part : part.beginningWith(initial, initializer().orElseThrow());
+        boolean transactions = hasConsistencyModels() || model.equals("multi-register");
+        Recording part = whole.part(transactions).withFinalReads().by(keys, model);
+        if (transactions) part = part.asTransactions();
+        if (initial != null) part = part.beginningWith(initial, initializer().orElseThrow());
+        return part.withValuesAsTexts(model);
     }
 
     /** The same as the other {@code check}, with the default engine on the caller's thread. */
