@@ -197,7 +197,8 @@ public class ChecksTest {
             live;           w1 watch x from 1 | 0 w x 1 @2 | w1 > x=1~2 | 0 w x 2 @3 | +6000 | fault f1 kill n1 | w1? | healed f1 true
             live;           w1 watch x from 1 | 0 w x 1 @2 | w1 > x=1~2 | 0 w x 2 @3 | +6000 | fault f1 kill n2 | healed f1 true | w1.
             valid;          w1 watch x from 1 | 0 w x 1 @2 | w1 > x=1~2 | +6000 | 0 w x 2 @3 | +4000 | fault f1 kill n1 | w1?
-            valid;          w1 watch x from 1 | 0 w x 1 @2 | w1 > x=1~2 | 0 w x 2 @3 | +3000 | leader n2 3 | +3000 | fault f1 kill n1 | w1?
+            live;           w1 watch x from 1 | 0 w x 1 @2 | w1 > x=1~2 | 0 w x 2 @3 | +3000 | leader n2 3 | +3000 | fault f1 kill n1 | w1?
+            valid;          w1 watch x from 1 | 0 w x 1 @2 | w1 > x=1~2 | 0:n2 w x 2 @3 | +3000 | leader n2 3 | +3000 | fault f1 kill n1 | w1?
             valid;          w1 watch x from 1 | 0 w x 1 @2 | w1 > x=1~2 | 0 w x 2 @3 | w1? | +6000 | fault f1 kill n1
             live;           w1 watch x from 1 | fault f1 pause n1 | healed f1 true | 0 w x 1 @2 | w1 > x=1~2 | 0 w x 2 @3 | +6000 | fault f2 kill n1 | w1?
             valid;          w1 watch x from 1 | 0 w x 1 @2 | w1 > x=1~2 | fault f1 pause n1 | healed f1 true | 0 w x 2 @3 | +6000 | fault f2 kill n1 | w1?

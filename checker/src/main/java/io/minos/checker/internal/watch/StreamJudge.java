@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -44,10 +45,11 @@ final class StreamJudge {
     /** The last event of each key on this stream. */
     private final Map<String, WatchEvent> lastEvents = new HashMap<>();
 
-    private record FirstChange(Response response, Known known) {}
+    private record OldestChange(Response response, Known known) {}
 
-    /** The first change of each response. */
-    private final List<FirstChange> firstChanges = new ArrayList<>();
+    /** Of each response, the change that was known first. */
+    private final List<OldestChange> oldestChanges = new ArrayList<>();
+    private @Nullable WatchEvent lastEvent;
     /** The numbers of the known events that were told. */
     private final BitSet delivered = new BitSet();
     /** The first revision the stream has to deliver; 0 until it is known. */
@@ -118,11 +120,26 @@ final class StreamJudge {
         } else {
             contents(response, event, timeline.told(event));
         }
+        if (lastEvent != null && lastEvent.revision() == revision) withinTransaction(response, lastEvent, event);
+        lastEvent = event;
         if (firstDelivered == 0) firstDelivered = revision;
         if (revision >= lastRevision) {
             lastRevision = revision;
             lastRevisionResponse = response.index();
         }
+    }
+
+    /** A store that keeps only the last values of its keys does not keep the order within a transaction either. */
+    private void withinTransaction(Response response, WatchEvent before, WatchEvent event) {
+        if (replaced.arePossible()) return;
+        Optional<Operation> reversed = space == null ? TransactionOrder.reversedBy(before, event, timeline)
+                : space.reversedBy(before, event);
+        reversed.ifPresent(transaction -> anomaly("ordered", null, "After " + before + " came " + event
+                + ", although transaction #" + transaction.index() + " made them in the opposite order.",
+                event.kv().key(), response, List.of(new Known(event.kv().key(), event.revision(),
+                        event.delete() ? null : event.kv().value(), null,
+                        transaction.ok() ? Timeline.Source.ACKNOWLEDGED : Timeline.Source.WATCHED, transaction.index(),
+                        0, List.of()))));
     }
 
     private boolean wants(String key, boolean delete) {
@@ -141,7 +158,12 @@ final class StreamJudge {
     private void contents(Response response, WatchEvent event, Place place) {
         order(response, event, delivered.get(place.number()));
         delivered.set(place.number());
-        if (event.equals(response.events().get(0))) firstChanges.add(new FirstChange(response, place.known()));
+        int last = oldestChanges.size() - 1;
+        if (last < 0 || oldestChanges.get(last).response().index() != response.index()) {
+            oldestChanges.add(new OldestChange(response, place.known()));
+        } else if (place.known().provenAt() < oldestChanges.get(last).known().provenAt()) {
+            oldestChanges.set(last, new OldestChange(response, place.known()));
+        }
         if (space == null) explained(response, event, place);
         else replayed(response, space.comparable(event), space);
         if (watch.prevKv()) prev(response, event, place.before());
@@ -324,30 +346,22 @@ final class StreamJudge {
         anomaly(kind, gapUpTo(known.revision(), shape), summary, known.key(), null, List.of(known));
     }
 
-    /** A stream must have received what happened long enough before Minos closed it, or before a fault was injected. */
-    void late(long healedNanos, long boundNanos, WatchDelays delays) {
-        Operation request = stream.request();
-        boolean cancelled = stream.responses().stream().anyMatch(response -> response.canceled() && !stream.wasCanceledByClientBefore(response));
-        boolean closed = request.ok() && !cancelled && healedNanos != Long.MAX_VALUE;
-        if (first == 0 || (!closed && !delays.wasOpenLongBeforeAFault())) return;
-        for (Place place : timeline.between(watch.prefix(), Math.max(first, Math.max(lastRevision, bookmark) + 1), Long.MAX_VALUE)) {
+    /** Reports the events that were due for too long, whether they arrived in the end or not. */
+    void late(WatchDelays delays) {
+        long next = Math.max(first, Math.max(lastRevision, bookmark) + 1);
+        for (Place place : first == 0 ? List.<Place>of() : timeline.between(watch.prefix(), next, Long.MAX_VALUE)) {
             Known known = place.known();
-            long since = Math.max(known.provenAt(), Math.max(healedNanos, request.invokedNanos()));
-            long waited = Math.max(closed ? request.completedNanos() - since : 0, delays.beforeFaultNanos(known.provenAt()));
-            if (waited < boundNanos + watch.readPauseMillis() * 1_000_000 || !wants(place) || replaced.mayHaveExpired(known)) continue;
+            if (!wants(place) || replaced.mayHaveExpired(known)) continue;
+            long waited = delays.overdueNanos(known.provenAt(), known.revision(), null);
+            if (waited == 0) continue;
             anomaly("live", gap(null), "Not delivered within " + waited / 1_000_000 + " ms: " + known + ".", known.key(), null, List.of(known));
         }
-    }
-
-    /** An event is late if it comes after a silence in which it was due. */
-    void delayed(WatchDelays delays, long boundNanos) {
-        for (FirstChange change : firstChanges) {
-            Response response = change.response();
+        for (OldestChange change : oldestChanges) {
             Known known = change.known();
-            long silent = delays.silenceNanos(response, known.provenAt());
-            if (silent < boundNanos + watch.readPauseMillis() * 1_000_000) continue;
-            anomaly("live", "Delivered only after " + silent / 1_000_000 + " ms of silence without a fault: " + known + ".",
-                    known.key(), response, List.of(known));
+            long waited = delays.overdueNanos(known.provenAt(), known.revision(), change.response());
+            if (waited == 0) continue;
+            anomaly("live", "Delivered only after it was due for " + waited / 1_000_000 + " ms on a healthy node: "
+                    + known + ".", known.key(), change.response(), List.of(known));
         }
     }
 
@@ -380,7 +394,7 @@ final class StreamJudge {
         return switch (kind) {
             case "prev-value", "create-flag" -> knowns.isEmpty() ? null : before(knowns.get(0));
             case "resumable", "reliable", "compacted", "live" -> knowns.isEmpty() ? "revision " + first + " or later" : knowns.get(0) + " is delivered";
-            case "bookmarkable", "ordered", "unique" -> "revision " + Math.max(first, Math.max(bookmark, lastRevision) + 1) + " or later";
+            case "bookmarkable", "ordered", "unique" -> !knowns.isEmpty() ? knowns.get(0) + " comes earlier" : "revision " + Math.max(first, Math.max(bookmark, lastRevision) + 1) + " or later";
             default -> null;
         };
     }

@@ -89,6 +89,7 @@ final class UnversionedWatches {
         ruling.fact("streams", history.watches().size());
         ruling.fact("events", events);
         ruling.fact("eventsProvenAndExpected", due);
+        ruling.noAnomalyFound();
         if (events == 0) ruling.doubt("no watcher received any change of a register");
         else if (due == 0 && haveOneOrder(history)) ruling.doubt("no write was acknowledged while its key was watched");
         return ruling.result(Quantity.of(events, "event") + " on " + Quantity.of(history.watches().size(), "stream")
@@ -115,11 +116,10 @@ final class UnversionedWatches {
         Optional<WatchStream.Response> created =
                 stream.responses().stream().filter(WatchStream.Response::created).findFirst();
         if (created.isEmpty() || !haveOneOrder(history)) return;
-        WatchDelays delays = new WatchDelays(history, stream, liveBoundNanos);
+        WatchDelays delays = new WatchDelays(history, stream, liveBoundNanos, healedNanos);
         changes.subMap(prefix, prefix + Character.MAX_VALUE).forEach((key, ofKey) -> {
             List<Delivery> deliveries = byKey.getOrDefault(key, List.of());
             inOrder(stream, key, deliveries);
-            if (isRealTime()) deliveries.forEach(delivery -> inTime(stream, delivery, delays));
             explainDeletions(stream, key, ofKey, deliveries);
             ofKey.stream()
                     .filter(change -> change.operation().ok() && change.operation().index() > created.get().index())
@@ -169,13 +169,11 @@ final class UnversionedWatches {
         }
     }
 
-    private void inTime(WatchStream stream, Delivery delivery, WatchDelays delays) {
-        Operation write = delivery.write();
-        if (write == null || !write.ok()) return;
-        long silent = delays.silenceNanos(delivery.response(), write.completedNanos());
-        if (silent <= liveBoundNanos + stream.watch().readPauseMillis() * 1_000_000) return;
+    private void inTime(WatchStream stream, Operation change, Delivery delivery, WatchDelays delays) {
+        long waited = isRealTime() ? delays.overdueNanos(change.completedNanos(), 0, delivery.response()) : 0;
+        if (waited == 0) return;
         anomaly("live", stream, delivery.event().kv().key(), delivery.response(), "delivered " + words(delivery.event())
-                + " only after " + silent / 1_000_000 + " ms of silence without a fault", write);
+                + " only after it was due for " + waited / 1_000_000 + " ms on a healthy node", change);
     }
 
     private boolean isRealTime() {
@@ -243,28 +241,29 @@ final class UnversionedWatches {
             if (change.value() == null ? delivery.event().delete()
                     : change.value().equals(delivery.event().kv().value())) {
                 if (change.value() != null) due++;
+                inTime(stream, operation, delivery, delays);
                 return;
             }
             if (change.value() == null && isOf(delivery, write -> precedes(operation, write))) break;
         }
         Optional<Delivery> later = candidates.stream()
                 .filter(one -> isOf(one, write -> precedes(operation, write))).findFirst();
-        long waited = waitedNanos(stream.request(), operation, delays);
+        long waited = isRealTime() ? delays.overdueNanos(operation.completedNanos(), 0, null)
+                : overdueAfterSettling(stream.request(), operation);
         if (later.isPresent()) {
             anomaly("reliable", stream, change.key(), later.get().response(), "delivered " + words(later.get().event())
                     + " without the earlier change #" + operation.index(), operation);
-        } else if (waited > liveBoundNanos) {
+        } else if (waited > 0) {
             anomaly("live", stream, change.key(), null,
                     "had not delivered the change #" + operation.index() + " of " + change.key() + " after "
-                    + waited / 1_000_000 + " ms without a fault", operation);
+                    + waited / 1_000_000 + " ms on a healthy node", operation);
         }
     }
 
-    /** Returns for how long a watch could have delivered a change. A store with stale reads may lag until it has settled. */
-    private long waitedNanos(Operation watch, Operation change, WatchDelays delays) {
-        long atEnd = watch.ok() && watch.completedNanos() >= settledNanos
-                ? watch.completedNanos() - Math.max(change.completedNanos(), healedNanos) : 0;
-        return Math.max(atEnd, isRealTime() ? delays.beforeFaultNanos(change.completedNanos()) : 0);
+    /** Returns for how long a change was due, if too long, or 0. A store with stale reads may lag until it settles. */
+    private long overdueAfterSettling(Operation watch, Operation change) {
+        long waited = watch.completedNanos() - Math.max(change.completedNanos(), healedNanos);
+        return watch.ok() && watch.completedNanos() >= settledNanos && waited > liveBoundNanos ? waited : 0;
     }
 
     private static boolean isOf(Delivery delivery, Predicate<Operation> such) {

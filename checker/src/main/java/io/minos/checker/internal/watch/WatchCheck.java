@@ -9,6 +9,7 @@ import io.minos.checker.history.WatchStream;
 import io.minos.checker.internal.etcd.api.KeySpaceEvents;
 import io.minos.checker.internal.etcd.api.KeySpaces;
 import io.minos.checker.internal.events.EventIndex;
+import io.minos.checker.internal.facts.Changes;
 import io.minos.checker.internal.facts.Timeline;
 import io.minos.checker.internal.facts.Told;
 import io.minos.checker.internal.revision.CompactionRequests;
@@ -94,9 +95,7 @@ public final class WatchCheck implements Check {
             undated.forEach(judge::missing);
             excused += judge.prevsExcused();
             skipped += judge.skipped();
-            WatchDelays delays = new WatchDelays(history, stream, liveBoundNanos);
-            judge.late(healed, liveBoundNanos, delays);
-            judge.delayed(delays, liveBoundNanos);
+            judge.late(new WatchDelays(history, stream, liveBoundNanos, healed));
             events += stream.responses().stream().mapToLong(response -> response.events().size()).sum();
             progress += stream.responses().stream().filter(WatchStream.Response::progress).count();
         }
@@ -107,9 +106,29 @@ public final class WatchCheck implements Check {
         ruling.fact("refusals", count(history, response -> response.created() && response.canceled()));
         ruling.fact("eventsProvenAndExpected", expected);
         if (events == 0) ruling.doubt("no watcher received any change");
+        if (skipped + excused == 0 && spaces.isEmpty() && knowsEveryChange(history)) ruling.proved();
+        else ruling.noAnomalyFound();
         return ruling.result(Quantity.of(events, "event") + " on " + Quantity.of(history.watches().size(), "stream") + "; all " + expected + " that others prove were delivered"
                 + (skipped == 0 ? "" : "; " + skipped + " more were skipped, which later writes may have replaced")
                 + (excused == 0 ? "" : "; " + excused + " without a previous value, which a compaction may have removed"));
+    }
+
+    /**
+     * Returns whether the streams were compared with all changes of their keys. An indeterminate write that nobody saw,
+     * or the end of a lease, may have made an event that is missing unnoticed.
+     */
+    private static boolean knowsEveryChange(History history) {
+        Timeline timeline = Timeline.of(history);
+        List<String> prefixes = history.watches().stream().map(stream -> stream.watch().prefix()).distinct().toList();
+        return history.isWhole() && Told.revisesEveryWrite(history) && Changes.of(history).stream()
+                .filter(change -> prefixes.stream().anyMatch(change.key()::startsWith))
+                .allMatch(change -> !timeline.mayRunOut(change.key())
+                        && (change.operation().revision() > 0 && change.operation().ok() || wasSeen(change, timeline)));
+    }
+
+    private static boolean wasSeen(Changes.Change change, Timeline timeline) {
+        return timeline.of(change.key()).stream().anyMatch(place -> place.attempts().size() == 1
+                && place.attempts().get(0).index() == change.operation().index());
     }
 
     /** Returns the key space that contains the watch's keys, or else its own prefix. */

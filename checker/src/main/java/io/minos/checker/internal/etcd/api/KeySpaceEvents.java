@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +33,8 @@ public final class KeySpaceEvents {
     private final OmittedFields omitted;
     private final Timeline timeline;
     private final Map<Long, List<WatchEvent>> certain = new HashMap<>();
+    /** The acknowledged calls that made a revision, by that revision. */
+    private final Map<Long, ModelledCall> makers = new HashMap<>();
     /** By key and value, the first invocation that may have put it. */
     private final Map<List<String>, Long> firstPuts = new HashMap<>();
 
@@ -41,6 +45,9 @@ public final class KeySpaceEvents {
         List<WatchStream> watches = history.watches().stream()
                 .filter(watch -> watch.watch().binary() && watch.watch().prefix().startsWith(space.prefix())).toList();
         for (ModelledCall call : space.calls()) {
+            if (call.call().madeRevision()) {
+                makers.put(call.operation().revision(), call);
+            }
             for (Request request : call.operation().failed() ? List.<Request>of() : call.request().leaves()) {
                 if (request instanceof Request.Put put) {
                     firstPuts.putIfAbsent(List.of(put.key(), put.value()), call.operation().index());
@@ -102,6 +109,24 @@ public final class KeySpaceEvents {
     /** Returns whether the event shows a state within a transaction; see {@link RewrittenKeys}. */
     public boolean isWithinTransaction(WatchEvent event) {
         return rewritten.contains(event);
+    }
+
+    /** Returns the transaction of two events of one revision, if it made the second one before the first. */
+    public Optional<Operation> reversedBy(WatchEvent first, WatchEvent second) {
+        return Optional.ofNullable(makers.get(first.revision())).filter(call -> {
+            List<Request> requests = call.performed().stream().map(ModelledCall.Part::request).toList();
+            OptionalInt earliest = places(requests, first).min();
+            OptionalInt latest = places(requests, second).max();
+            return earliest.isPresent() && latest.isPresent() && latest.getAsInt() < earliest.getAsInt();
+        }).map(ModelledCall::operation);
+    }
+
+    /** Returns the places of the requests that can have made the event. */
+    private static IntStream places(List<Request> requests, WatchEvent event) {
+        String key = ByteText.expandOrKeep(event.kv().key());
+        return IntStream.range(0, requests.size()).filter(i -> event.delete()
+                ? requests.get(i) instanceof Request.DeleteRange delete && delete.range().contains(key)
+                : requests.get(i) instanceof Request.Put put && put.key().equals(key));
     }
 
     /** Returns whether the replay knows what the event's revision changed. */
