@@ -31,8 +31,11 @@ public final class EtcdReport {
      */
     public record Step(long line, String process, String type, String f, Datum value, Datum error, long nanos) {}
 
-    /** @param place the report's directory, or the one file that was read */
-    public record Content(Path place, List<Step> steps, List<String> remarks) {}
+    /**
+     * @param place the report's directory, or the one file that was read
+     * @param watches each as {@link ReportedWatch#of} reads it
+     */
+    public record Content(Path place, List<Step> steps, List<Datum> watches, List<String> remarks) {}
 
     /** Reads the JSON objects of a file. */
     public interface JsonSource {
@@ -47,6 +50,7 @@ public final class EtcdReport {
     private record Timed(Step step, Datum request) {}
 
     private final List<Timed> events = new ArrayList<>();
+    private final List<Datum> watches = new ArrayList<>();
     private final Map<String, Long> lastReturn = new HashMap<>();
     private final Map<String, Integer> indeterminate = new HashMap<>();
     private final RevisionCandidates candidates = new RevisionCandidates();
@@ -91,14 +95,15 @@ public final class EtcdReport {
             source.read(each, report::add).forEach(remark -> remarks.add(inReport ? each + ": " + remark : remark));
         }
         List<Path> watches = inReport ? ofClients(client.getParent(), "watch.json") : List.of();
-        watches.forEach(each -> source.read(each, (watch, line) -> report.addWatch(watch)));
+        watches.forEach(each -> source.read(each, (watch, line) -> report.addWatch(each, watch)));
         report.events.sort(Comparator.comparing(Timed::step,
                 Comparator.comparingLong(Step::nanos).thenComparing(step -> !step.type().equals("invoke"))));
         if (files.size() > 1) {
             remarks.add("the operations of all " + files.size() + " clients of the report are checked together");
         }
         if (!watches.isEmpty()) remarks.add("its watches (watch.json) place indeterminate writes, and are not checked");
-        return new Content(directory, report.events.stream().map(report::withCandidates).toList(), remarks);
+        return new Content(directory, report.events.stream().map(report::withCandidates).toList(), report.watches,
+                remarks);
     }
 
     private void add(Datum operation, long line) {
@@ -130,15 +135,14 @@ public final class EtcdReport {
         }
     }
 
-    private void addWatch(Datum watch) {
+    private void addWatch(Path file, Datum watch) {
         try {
-            for (Datum response : watch.field("Responses").itemsOrNone()) {
-                for (Datum event : response.field("Events").itemsOrNone()) {
-                    boolean put = event.field("Type").equals(Datum.of("put-operation"));
-                    candidates.addChange(event.field("Revision").number(0), event.field("Key").someText(),
-                            put ? EtcdReportOperation.value(event).toString() : null);
-                }
-            }
+            Map<String, Datum> fields = new HashMap<>(watch.fieldsOrNone());
+            fields.put(ReportedWatch.CLIENT, Datum.of(String.valueOf(file.getParent().getFileName())));
+            Datum named = new Datum.Fields(fields);
+            ReportedWatch.of(named).events().forEach(
+                    event -> candidates.addChange(event.revision(), event.update().key(), event.update().value()));
+            watches.add(named);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("this is not a watch of an etcd report: " + e.getMessage(), e);
         }
