@@ -276,6 +276,13 @@ final class StreamJudge {
         leftOut(summary, deletion.key(), deletion.after(), deletion.by(), true, null, List.of(proof));
     }
 
+    /** Reports a put that no response shows, and that follows from another event of its transaction. */
+    void missingFromTransaction(Known put) {
+        long start = first > 0 ? first : firstDelivered;
+        boolean due = start > 0 && start <= put.revision() && put.revision() <= covered() && wants(put.key(), false);
+        if (due && !replaced.arePossible()) missing(put, put.revision());
+    }
+
     /** Gives a change of unknown revision the shapes of {@link #missing(Known, long)}, by which known bugs are recognised. */
     private void leftOut(String summary, String key, long after, long by, boolean deletion, @Nullable Response at, List<Known> knowns) {
         boolean below = after < timeline.compactRevisionMax();

@@ -81,6 +81,7 @@ public final class WatchCheck implements Check {
         List<WatchStream> negative = history.watches().stream().filter(WatchCheck::wasAcceptedFromNegativeRevision).toList();
         long healed = EventIndex.of(history).allHealedNanos();
         List<UndatedDeletions.Deletion> undated = UndatedDeletions.of(history);
+        List<Timeline.Known> implied = RevisionOwners.check(history, ruling);
         long events = 0;
         long expected = 0;
         long progress = 0;
@@ -93,6 +94,7 @@ public final class WatchCheck implements Check {
             judge.received();
             expected += judge.missing();
             undated.forEach(judge::missing);
+            implied.forEach(judge::missingFromTransaction);
             excused += judge.prevsExcused();
             skipped += judge.skipped();
             judge.late(new WatchDelays(history, stream, liveBoundNanos, healed));
