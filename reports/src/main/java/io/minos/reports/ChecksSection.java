@@ -36,7 +36,8 @@ record ChecksSection(Markup page, Judgement judgement) {
         if (check.verdict() == Verdict.VALID) {
             page.leaf("span", check.passed(), "class", check.proved() ? "passed proved" : "passed").text(" ");
         }
-        page.text(check.reason()).close().close();
+        String losses = check.lostWriteCount() == 0 ? "" : " (" + Units.count(check.lostWriteCount(), "lost write") + ")";
+        page.text(check.reason() + losses).close().close();
         page.leaf("p", check.promise());
         if (check.lostWriteCount() > 0) {
             page.leaf("p", "The guarantee holds if faults undid these writes:").open("ul", "class", "lost-writes");

@@ -73,7 +73,8 @@ record VerdictHeader(Markup page, RunReport report) {
             page.leaf("p", judgement.reason(), "class", "seen");
         }
         page.leaf("p", switch (judgement.verdict()) {
-            case VALID -> "This run gives no reason to doubt the store. " + proofs(judgement) + "A passed test is not a proof that the store is correct.";
+            case VALID -> (judgement.checksWithLostWrites().isEmpty() ? "This run gives no reason to doubt the store. " : "")
+                    + proofs(judgement) + "A passed test is not a proof that the store is correct.";
             case INVALID -> "The store violated its guarantees.";
             case UNKNOWN -> judgement.failed() ? "This is neither a pass nor a violation of the store." : "This is not a pass: the run showed too little, or a check could not finish.";
         }, "class", "meaning");

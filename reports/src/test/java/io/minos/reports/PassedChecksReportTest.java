@@ -30,8 +30,10 @@ class PassedChecksReportTest {
 
     @Test
     void every_report_says_how_each_check_passed() {
-        assertThat(Summary.markdown(PASSED)).contains("| watch | no anomaly found: it held |", "| set | proved: it held |");
-        assertThat(JunitXml.of(PASSED)).contains("<system-out>no anomaly found: it held<", "<system-out>proved: it held");
+        assertThat(Summary.markdown(PASSED))
+                .contains("| watch | no anomaly found: it held |", "| set | proved: it held |");
+        assertThat(JunitXml.of(PASSED))
+                .contains("<system-out>no anomaly found: it held<", "<system-out>proved: it held");
         assertThat(html()).containsSubsequence("watch", ">no anomaly found<", "set", ">proved<");
     }
 
@@ -39,7 +41,8 @@ class PassedChecksReportTest {
     void every_report_lists_the_lost_writes() {
         assertThat(Headline.of(PASSED).sentence()).contains("The store lost writes");
         assertThat(Caveats.of(PASSED)).extracting(Caveats.Caveat::sentence)
-                .containsExactly("The check set explains the history by 5 lost writes: add 1; add 2; add 3; and 2 more.");
+                .containsExactly(
+                        "The check set explains the history by 5 lost writes: add 1; add 2; add 3; and 2 more.");
         assertThat(Summary.markdown(PASSED)).contains("- add \\<4\\>\n- and 1 more");
         assertThat(JunitXml.of(PASSED)).contains("- add &lt;4&gt;");
         assertThat(html()).contains("<li>add &lt;4&gt;</li>");

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 
 class RequiredProofsTest {
     private static final History ONE_WRITE =
-            History.of(List.of(new Event(0, 0, "0", null, Event.Type.INVOKE, F.WRITE, new Action.Write("x", "1"), null, null)));
+            History.of(List.of(new Event(0, 0, "0", null, Event.Type.INVOKE, F.WRITE,
+                    new Action.Write("x", "1"), null, null)));
     private static final List<Check> CHECKS =
             List.of(new StatingCheck("proving", Ruling::proved), new StatingCheck("silent", ruling -> {}));
 
@@ -33,7 +34,8 @@ class RequiredProofsTest {
     }
 
     private static Judgement judge(String... proofs) {
-        return new Judge(Runnable::run, Duration.ofMinutes(1)).requiringProofs(List.of(proofs)).judge(ONE_WRITE, CHECKS);
+        return new Judge(Runnable::run, Duration.ofMinutes(1)).requiringProofs(List.of(proofs))
+                .judge(ONE_WRITE, CHECKS);
     }
 
     @Test
@@ -51,6 +53,7 @@ class RequiredProofsTest {
 
     @Test
     void a_required_proof_of_a_check_that_does_not_run_is_unknown() {
-        assertThat(judge("absent").reason()).isEqualTo("absent: a proof is required, and the check did not run on this history");
+        assertThat(judge("absent").reason())
+                .isEqualTo("absent: a proof is required, and the check did not run on this history");
     }
 }

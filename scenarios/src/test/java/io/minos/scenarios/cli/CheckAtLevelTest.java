@@ -116,7 +116,8 @@ class CheckAtLevelTest {
         assertThat(minos("levels @" + file)).as(printed).isZero();
         assertThat(printed).containsPattern("\n  snapshot-isolation +proved +proved +proved\\R")
                 .containsPattern("\n  serializable( +violated: G2-item){3}\\R")
-                .contains("Strongest levels that hold: strong-snapshot-isolation (proved)", "Violated: repeatable-read. T1 ");
+                .contains("Strongest levels that hold: strong-snapshot-isolation (proved)",
+                        "Violated: repeatable-read. T1 ");
 
         assertThat(minos("levels --json @" + file)).isZero();
         assertThat(json().get("strongestSatisfied")).hasToString("[\"strong-snapshot-isolation\"]");
@@ -142,7 +143,8 @@ class CheckAtLevelTest {
 
         assertThat(directory.resolve("run/result.json")).hasContent(result);
         assertThat(directory.resolve("run/history.jsonl")).hasContent(RUN);
-        assertThat(directory.resolve("other/result.json")).content().contains("\"recordedWith\"", "snapshot-isolation");
+        assertThat(directory.resolve("other/result.json")).content()
+                .contains("\"recordedWith\"", "snapshot-isolation");
         assertThat(minos("recheck @other")).isEqualTo(1);
     }
 

@@ -60,7 +60,7 @@ public record LevelTable(Map<ConsistencyModel, CheckResult> results) {
                 model.terms(), model.keys(), model.refused()).check(recording).check(history, budget.share(2));
         Map<ConsistencyModel, CheckResult> results = new EnumMap<>(ConsistencyModel.class);
         if (weakest.verdict() != Verdict.INVALID) {
-            Transactions.Kind kind = model.model().equals(LISTS) ? Transactions.Kind.LISTS : Transactions.Kind.REGISTERS;
+            var kind = model.model().equals(LISTS) ? Transactions.Kind.LISTS : Transactions.Kind.REGISTERS;
             results.putAll(new TxnsCheck(model.model(), recording, kind, model.consistency()).levels(history, budget));
         }
         if (weakest.verdict() != Verdict.VALID) {

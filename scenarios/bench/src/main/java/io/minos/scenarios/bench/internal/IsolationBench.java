@@ -90,13 +90,15 @@ public record IsolationBench(OptionalInt transactions, Duration limit, long seed
         boolean valid = result.verdict() == Verdict.VALID;
         out.accept(String.format(Locale.ROOT, "%-19s %,12d  %-16s %7.1f  %11.1f  %,8d  %s", kind.level, size(kind),
                 valid ? result.passed() : result.verdict(), seconds, processorSeconds, heapBytes >> 20,
-                stronger.anomalies().isEmpty() ? "-" : kind.stronger + " (" + stronger.anomalies().get(0).kind() + ")"));
+                stronger.anomalies().isEmpty() ? "-"
+                        : kind.stronger + " (" + stronger.anomalies().get(0).kind() + ")"));
         if (!valid) out.accept("  " + result.reason());
         return result.verdict() != Verdict.INVALID;
     }
 
     private CheckResult check(Txns txns, ConsistencyModel level) {
-        Budget budget = new Budget(System::nanoTime, limit.toNanos(), Runtime.getRuntime().maxMemory() / Long.BYTES / 4);
+        long wordsMax = Runtime.getRuntime().maxMemory() / Long.BYTES / 4;
+        Budget budget = new Budget(System::nanoTime, limit.toNanos(), wordsMax);
         return new TxnsCheck("rw-register", txns, level).check(History.of(List.of()), budget);
     }
 

@@ -99,8 +99,8 @@ public final class GuaranteeOptions {
      * check {@code isolation} still judges their transactions, as registers.
      */
     private static void skipGuardedUpdates(History history, ObjectNode run) {
-        List<String> guarded = history.operations(Action.Txn.class).stream().filter(txn -> txn.f().equals(F.GUARDED_TXN))
-                .map(txn -> txn.action().firstKey()).distinct().toList();
+        List<String> guarded = history.operations(Action.Txn.class).stream()
+                .filter(txn -> txn.f().equals(F.GUARDED_TXN)).map(txn -> txn.action().firstKey()).distinct().toList();
         run.path(PlannedWorkloads.PREFIXES).properties().stream()
                 .filter(workload -> guarded.stream().anyMatch(key -> key.startsWith(workload.getKey())))
                 .map(workload -> workload.getValue().asText()).filter(Set.of("list-append", "counter")::contains)

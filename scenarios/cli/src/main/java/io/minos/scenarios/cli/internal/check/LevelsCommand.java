@@ -59,7 +59,8 @@ public final class LevelsCommand extends Subcommand {
     @Override
     public Integer call() {
         if (model != null && !MODELS.contains(model)) {
-            throw new ScenarioException("--model cannot be \"" + model + "\"; allowed are " + String.join(", ", MODELS));
+            throw new ScenarioException("--model cannot be \"" + model + "\"; allowed are " + LevelTable.LISTS
+                    + " and " + LevelTable.REGISTERS);
         }
         long nanos = Overrides.duration(timeLimit).toNanos();
         Budget budget = new Budget(System::nanoTime, nanos, Runtime.getRuntime().maxMemory() / Long.BYTES / 4);
