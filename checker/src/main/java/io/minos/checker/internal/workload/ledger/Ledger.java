@@ -122,6 +122,11 @@ record Ledger(List<String> keys, boolean ofAccounts, List<Posting> postings, Los
         return until;
     }
 
+    /** Returns the key in words, with the others if there are any. */
+    String subject(int key) {
+        return keys.get(key) + (keys.size() == 1 ? "" : " and the other " + (ofAccounts ? "accounts" : "counters"));
+    }
+
     /** Returns the state of the keys that the posting reads, as in {@code a=3, b is missing}. */
     String describe(long[] state, Posting reader) {
         return reader.conditions().stream().map(Condition::key)

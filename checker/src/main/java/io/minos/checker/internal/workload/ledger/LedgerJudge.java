@@ -124,7 +124,7 @@ public final class LedgerJudge {
     private void noteUnidentifiedLoss(Ledger ledger) {
         ruling.fact(Ruling.LOST_WRITE_COUNT, 1);
         ruling.fact(Ruling.LOST_WRITES,
-                List.of("at least one write to " + ledger.keys().get(0) + ", which the search did not identify"));
+                List.of("at least one write to " + ledger.subject(0) + ", which the search did not identify"));
     }
 
     private LedgerFinding decideAsIs(Ledger ledger) {
@@ -169,7 +169,10 @@ public final class LedgerJudge {
                 && !ruling.hasAnomalies()) {
             Ledger joint = Ledger.joined(ledgers);
             LedgerFinding finding = search(lost.isEmpty() ? joint.withoutLosses() : joint);
-            if (finding instanceof Refuted && lost.isEmpty() && !joint.windows().isEmpty()) finding = search(joint);
+            if (finding instanceof Refuted && lost.isEmpty() && !windows.isEmpty()) {
+                finding = search(joint);
+                if (finding instanceof Undecided) noteUnidentifiedLoss(joint);
+            }
             if (finding instanceof Undecided) apart = ", each by itself";
             else lost.clear();
             record(finding);

@@ -27,7 +27,8 @@ public record LedgerLevel(String name, View view, boolean session, boolean realT
     /** Returns the level of operations outside transactions. */
     public static LedgerLevel of(Guarantees.Reads reads) {
         return switch (reads) {
-            case LINEARIZABLE, SEQUENTIAL -> of(reads.defaultIsolation());
+            case LINEARIZABLE -> new LedgerLevel(reads.toString(), View.SNAPSHOT, true, true);
+            case SEQUENTIAL -> new LedgerLevel(reads.toString(), View.SNAPSHOT, true, false);
             case READ_YOUR_WRITES -> new LedgerLevel(reads.toString(), View.ANY_SUBSET, true, false);
             case EVENTUAL -> new LedgerLevel(reads.toString(), View.ANY_SUBSET, false, false);
         };

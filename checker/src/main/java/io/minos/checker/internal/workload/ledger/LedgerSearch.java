@@ -402,11 +402,11 @@ final class LedgerSearch {
         }
         String state = ledger.describe(deadEnd.state, culprit);
         steps.add(culprit.operation().describe() + ". It cannot come next, because then " + state + ".");
-        String key = ledger.keys().get(culprit.conditions().get(0).key());
-        String summary = "No order of the operations on " + key + (ledger.keys().size() == 1 ? ""
-                : ledger.ofAccounts() ? " and the other accounts" : " and the other counters")
+        int number = culprit.conditions().get(0).key();
+        String key = ledger.keys().get(number);
+        String summary = "No order of the operations on " + ledger.subject(number)
                 + (level.realTime() ? " respects real time"
-                        : level.session() ? " keeps each client's order" : " is " + level.name())
+                        : level.session() ? " keeps each client's order" : " satisfies " + level.name())
                 + " and explains their responses up to #" + culprit.invoked()
                 + (ledger.windows().isEmpty() ? "." : ", whichever writes the faults undid.");
         List<Long> operations = involved.stream().sorted().toList();
