@@ -71,17 +71,17 @@ final class ViewSearch {
             Posting next = postings.get(i);
             if (has(placed, i)) {
                 if (next.writes() && !has(undone, i) && mayUndo(next, pending)
-                        && write(next, true, placed, undone | 1L << i)) {
+                        && write(next, true, placed, undone | (1L << i))) {
                     return true;
                 }
             } else if (waits(next, pending)) {
                 continue;
             } else if (next.writes()) {
                 boolean funded = next.conditions().stream().allMatch(one -> holds(next, one, order.size() - 1));
-                if (funded && write(next, false, placed | 1L << i, undone)) return true;
+                if (funded && write(next, false, placed | (1L << i), undone)) return true;
             } else if ((onlyReadsLeft && next.equals(pending.get(0))) || holdsBackWrites(next)) {
                 // A read that is placed later has more views, so it waits unless a write waits for it.
-                if (read(next, new int[next.conditions().size()], 0, placed | 1L << i, undone)) return true;
+                if (read(next, new int[next.conditions().size()], 0, placed | (1L << i), undone)) return true;
                 if (next.completed() > blocked.completed()) blocked = next;
             }
         }
@@ -89,7 +89,7 @@ final class ViewSearch {
     }
 
     private static boolean has(long set, int bit) {
-        return (set >> bit & 1) != 0;
+        return ((set >> bit) & 1) != 0;
     }
 
     /** A write need not wait for an earlier read of its keys, because the read can choose a point before it. */
@@ -168,7 +168,7 @@ final class ViewSearch {
     }
 
     private boolean place(Posting posting, boolean undo, long past, long placed, long undone) {
-        order.add(new Step(posting, undo, past | 1L << order.size(), posting.applied(state(), undo)));
+        order.add(new Step(posting, undo, past | (1L << order.size()), posting.applied(state(), undo)));
         if (extend(placed, undone)) return true;
         order.remove(order.size() - 1);
         return false;

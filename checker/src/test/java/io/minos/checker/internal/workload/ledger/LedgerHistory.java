@@ -97,12 +97,16 @@ final class LedgerHistory {
         event(process, indeterminate ? Event.Type.INFO : Event.Type.OK, indeterminate ? request : response);
     }
 
+    History history() {
+        return History.of(events);
+    }
+
     CheckResult checked() {
         return checked(Budget.unlimited());
     }
 
     CheckResult checked(Budget budget) {
-        History history = History.of(events);
+        History history = history();
         return (new BankCheck().concerns(history) ? new BankCheck() : new CounterCheck()).check(history, budget);
     }
 }
