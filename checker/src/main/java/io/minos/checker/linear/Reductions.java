@@ -6,6 +6,7 @@ import io.minos.checker.model.Model;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -55,18 +56,28 @@ public final class Reductions {
     }
 
     private static <A> List<Span<A>> drop(List<Span<A>> spans, Model<?, A> model, Set<String> keys) {
-        List<Span<A>> kept = spans;
+        Set<Fact> certainlyObserved = new HashSet<>();
+        Set<String> certainlySensed = new HashSet<>();
+        Map<Span<A>, Footprint> kept = new IdentityHashMap<>();
+        for (Span<A> span : spans) {
+            Footprint footprint = model.footprint(span.action(), keys);
+            if (span.optional()) {
+                kept.put(span, footprint);
+            } else {
+                certainlyObserved.addAll(footprint.observes());
+                certainlySensed.addAll(footprint.senses());
+            }
+        }
         while (true) {
-            Set<Fact> observed = new HashSet<>();
-            Set<String> sensed = new HashSet<>();
-            for (Span<A> span : kept) {
-                Footprint footprint = model.footprint(span.action(), keys);
+            Set<Fact> observed = new HashSet<>(certainlyObserved);
+            Set<String> sensed = new HashSet<>(certainlySensed);
+            for (Footprint footprint : kept.values()) {
                 observed.addAll(footprint.observes());
                 sensed.addAll(footprint.senses());
             }
-            List<Span<A>> next = kept.stream().filter(span -> !span.optional() || matters(model.footprint(span.action()), observed, sensed)).toList();
-            if (next.size() == kept.size()) return next;
-            kept = next;
+            if (!kept.values().removeIf(footprint -> !matters(footprint, observed, sensed))) {
+                return spans.stream().filter(span -> !span.optional() || kept.containsKey(span)).toList();
+            }
         }
     }
 

@@ -100,14 +100,20 @@ public final class FiniteSet implements Model<SortedSet<String>, FiniteSet.Actio
         return Collections.unmodifiableSortedSet(next);
     }
 
+    /** A read of the whole lists only what it has. For what it lacks, every removal changes the set that it senses. */
     @Override
     public Footprint footprint(Action action, Set<String> keys) {
-        return action instanceof Action.Read read ? whole(read, keys) : footprint(action);
+        if (action instanceof Action.Read read) {
+            return new Footprint(List.of(), read.seen().stream().filter(keys::contains).map(element -> fact(element, true)).toList(), List.of(name));
+        }
+        Footprint own = footprint(action);
+        if (!(action instanceof Action.Remove) || own.pure()) return own;
+        return new Footprint(List.of(own.produces().get(0), new Fact(name, null)), own.observes(), own.senses());
     }
 
     @Override
     public Footprint footprint(Action action) {
-        if (action instanceof Action.Read read) return whole(read, universe);
+        if (action instanceof Action.Read read) return whole(read);
         if (action instanceof Action.Contains contains) return new Footprint(List.of(), List.of(fact(contains.element(), contains.in())), List.of());
         return action instanceof Action.Add add ? change(add.element(), true, add.added()) : change(element(action), false, ((Action.Remove) action).removed());
     }
@@ -118,9 +124,9 @@ public final class FiniteSet implements Model<SortedSet<String>, FiniteSet.Actio
     }
 
     /** It senses the set itself, so that it belongs somewhere when no element was ever named. */
-    private Footprint whole(Action.Read read, Set<String> elements) {
-        List<Fact> facts = new ArrayList<>(elements.size());
-        for (String element : elements) facts.add(fact(element, read.seen().contains(element)));
+    private Footprint whole(Action.Read read) {
+        List<Fact> facts = new ArrayList<>(universe.size());
+        for (String element : universe) facts.add(fact(element, read.seen().contains(element)));
         return new Footprint(List.of(), facts, List.of(name));
     }
 

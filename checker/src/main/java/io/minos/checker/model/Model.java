@@ -35,7 +35,7 @@ public interface Model<S, A> {
     /** Which values the action leaves behind and which it looks at. */
     Footprint footprint(A action);
 
-    /** Returns the footprint, in which what the action observes of other keys than these may be missing. */
+    /** Returns a footprint that may be coarser and cheaper, but still shows which changes of these keys can be seen. */
     default Footprint footprint(A action, Set<String> keys) {
         return footprint(action);
     }

@@ -1,12 +1,12 @@
 package io.minos.checker.linear.zones;
 
-import io.minos.checker.internal.distinct.DirectDecision;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.linear.Certificate;
 import io.minos.checker.linear.Counterexample;
 import io.minos.checker.linear.Engine;
 import io.minos.checker.linear.Finding;
 import io.minos.checker.linear.Span;
+import io.minos.checker.linear.internal.DirectDecision;
 import io.minos.checker.model.Model;
 import java.util.List;
 import java.util.Optional;

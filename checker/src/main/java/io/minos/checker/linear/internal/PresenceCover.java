@@ -1,4 +1,4 @@
-package io.minos.checker.internal.distinct;
+package io.minos.checker.linear.internal;
 
 import java.util.ArrayList;
 import java.util.Comparator;

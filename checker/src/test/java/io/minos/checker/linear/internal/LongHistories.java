@@ -1,4 +1,4 @@
-package io.minos.checker.internal.distinct;
+package io.minos.checker.linear.internal;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
-package io.minos.checker.internal.distinct;
+package io.minos.checker.linear.internal;
 
-import static io.minos.checker.internal.distinct.Violation.before;
-import static io.minos.checker.internal.distinct.Violation.name;
+import static io.minos.checker.linear.internal.Violation.before;
+import static io.minos.checker.linear.internal.Violation.name;
 
 import io.minos.checker.linear.Span;
 import io.minos.checker.model.VersionedRegister.Action;

@@ -1,4 +1,4 @@
-package io.minos.checker.internal.distinct;
+package io.minos.checker.linear.internal;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;

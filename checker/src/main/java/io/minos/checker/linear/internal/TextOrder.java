@@ -1,11 +1,11 @@
-package io.minos.checker.internal.distinct;
+package io.minos.checker.linear.internal;
 
-import static io.minos.checker.internal.distinct.Violation.before;
-import static io.minos.checker.internal.distinct.Violation.name;
+import static io.minos.checker.linear.internal.Violation.before;
+import static io.minos.checker.linear.internal.Violation.name;
 
-import io.minos.checker.internal.distinct.IntervalOrders.Axis;
-import io.minos.checker.internal.distinct.IntervalOrders.Precedence;
 import io.minos.checker.linear.Span;
+import io.minos.checker.linear.internal.IntervalOrders.Axis;
+import io.minos.checker.linear.internal.IntervalOrders.Precedence;
 import io.minos.checker.model.AppendRegister.Action;
 import java.util.ArrayList;
 import java.util.Comparator;

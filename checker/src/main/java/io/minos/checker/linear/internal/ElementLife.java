@@ -1,4 +1,4 @@
-package io.minos.checker.internal.distinct;
+package io.minos.checker.linear.internal;
 
 import io.minos.checker.linear.Span;
 import io.minos.checker.model.FiniteSet.Action;
