@@ -63,6 +63,7 @@ public final class OnlineJudge {
             // The window has no faults, so it cannot tell what they excuse.
             if (!PER_PERIOD.contains(check.name()) || check instanceof ExcusingCheck excusing
                     && injected.stream().anyMatch(kind -> excusing.isExcusedBy(kind, Guarantees.of(history)))) continue;
+            if (check.modelsLosses() && !injected.isEmpty() && !Guarantees.of(history).durable()) continue;
             CheckResult result = check.check(history, budgets.get());
             if (result.verdict() == Verdict.INVALID) return Optional.of(result);
         }

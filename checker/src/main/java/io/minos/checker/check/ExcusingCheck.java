@@ -5,7 +5,6 @@ import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.excuse.Excuse;
 import io.minos.checker.internal.excuse.ViolationExcuses;
 import io.minos.checker.linear.Budget;
-import io.minos.checker.txn.Phenomenon;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
@@ -116,13 +115,10 @@ public record ExcusingCheck(Check check, Scope scope, boolean violatedByLoss) im
 
     /**
      * Returns whether no lost write can explain the anomaly. A lost write does not come back, so it does not explain a
-     * read that missed what a later one observed. Nor does it add to a counter, repeat an element of a list, or
-     * grant a lease.
+     * read that missed what a later one observed. Nor does it grant a lease.
      */
     public static boolean isBeyondLoss(Anomaly anomaly) {
-        return anomaly.kind().equals("stale") || anomaly.kind().equals(NEVER_ADDED)
-                || anomaly.kind().equals("never-granted")
-                || anomaly.kind().equals(Phenomenon.DUPLICATE_ELEMENTS.toString());
+        return anomaly.kind().equals("stale") || anomaly.kind().equals("never-granted");
     }
 
     /** A waiver of the violations that stand must clear neither the check's doubts nor the violations that were left out. */

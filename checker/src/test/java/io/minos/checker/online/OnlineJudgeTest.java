@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
@@ -56,6 +57,18 @@ class OnlineJudgeTest {
         Found found = watched(judge(1_000), events, lie + 1, 1_000).orElseThrow();
         assertThat(found.afterEvents()).isEqualTo(lie + 1);
         assertThat(found.result().check()).isEqualTo("watch");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', true", "fault f1 kill n1 | , false"})
+    void a_write_that_is_not_durable_may_be_lost_after_a_fault(String fault, boolean isFound) {
+        List<Event> events = new ArrayList<>(Notation.events("nodes n1 | 0 w x 1 | " + fault + " 0 r x -"));
+        ObjectNode run = events.get(0).value().deepCopy();
+        Guarantees all = Guarantees.UNSTATED;
+        new Guarantees(all.reads(), all.isolation(), false, all.faults(), all.settle(), true).writeTo(run);
+        events.set(0, new Event(0, 0, Event.RUNNER, null, Event.Type.INFO, F.RUN, run, null, null));
+
+        assertThat(watched(judge(400), events, events.size(), 400).isPresent()).isEqualTo(isFound);
     }
 
     @Test

@@ -406,14 +406,16 @@ class PromisesTest {
     void a_fault_may_undo_only_the_writes_that_precede_the_end_of_its_window(String level, String expected,
             String line) {
         Reads reads = Reads.named(level);
-        var promises = new Guarantees(reads, reads.defaultIsolation(), false, Coverage.ALL, Duration.ofSeconds(10), true);
+        var promises =
+                new Guarantees(reads, reads.defaultIsolation(), false, Coverage.ALL, Duration.ofSeconds(10), true);
         String check = reads == Reads.READ_YOUR_WRITES ? level : reads != Reads.LINEARIZABLE ? level + "-reads"
                 : line.contains("add") ? "set" : line.contains("txn") ? "linearizable-txn" : "linearizable-register";
 
         CheckResult result = result(judged(promises, line.replace("KILL", "fault f1 kill n1 | healed f1 true")), check);
 
         assertThat(result.verdict() == Verdict.VALID ? result.facts().getOrDefault(Ruling.LOST_WRITE_COUNT, 0) + " lost"
-                : result.anomalies().stream().map(Anomaly::kind).findFirst().orElse(result.reason())).isEqualTo(expected);
+                : result.anomalies().stream().map(Anomaly::kind).findFirst().orElse(result.reason()))
+                .isEqualTo(expected);
         assertThat(result.facts().get(Ruling.PASSED)).isEqualTo(expected.endsWith(" lost") ? Ruling.PROVED : null);
     }
 

@@ -14,9 +14,9 @@ import io.minos.checker.internal.facts.RegisterAccess;
 import io.minos.checker.internal.facts.RegisterAccess.Condition;
 import io.minos.checker.internal.facts.Workloads;
 import io.minos.checker.internal.isolation.Decision;
-import io.minos.checker.internal.weak.KeyAccesses;
-import io.minos.checker.internal.weak.KeyAccesses.Cause;
-import io.minos.checker.internal.weak.KeyAccesses.Explanation;
+import io.minos.checker.internal.weak.AccessHistory;
+import io.minos.checker.internal.weak.AccessHistory.Cause;
+import io.minos.checker.internal.weak.AccessHistory.Explanation;
 import io.minos.checker.internal.weak.WeakReads;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.txn.ConsistencyModel;
@@ -69,14 +69,13 @@ public final class DurableWrites implements Check {
         Map<String, List<Changes.Change>> writes = writes(history);
         writes.values().removeIf(ofKey -> ofKey.stream().noneMatch(write -> write.operation().ok()));
         long judged = 0;
-        for (KeyAccesses key : KeyAccesses.Index.of(history).keys()) {
+        for (AccessHistory key : AccessHistory.Index.of(history).keys()) {
             if (writes.containsKey(key.key()) && judge(key, levels(guarantees), ruling, budget)) judged++;
         }
         for (List<Changes.Change> ofKey : writes.values()) {
-            if (Workloads.of(history).txns().keys().contains(ofKey.get(0).key()) && judge(ofTransactions(ofKey, history),
-                    List.of(guarantees.isStrictlySerializable() ? REAL_TIME : SESSIONS), ruling, budget)) {
-                judged++;
-            }
+            if (!Workloads.of(history).txns().keys().contains(ofKey.get(0).key())) continue;
+            ConsistencyModel level = guarantees.isStrictlySerializable() ? REAL_TIME : SESSIONS;
+            if (judge(ofTransactions(ofKey, history), List.of(level), ruling, budget)) judged++;
         }
         long unread = writes.size() - judged;
         if (unread > 0) ruling.noAnomalyFound();
@@ -107,7 +106,7 @@ public final class DurableWrites implements Check {
     }
 
     /** Returns the writes and final reads of a key. What transactions read is left to the check of their level. */
-    private static KeyAccesses ofTransactions(List<Changes.Change> writes, History history) {
+    private static AccessHistory ofTransactions(List<Changes.Change> writes, History history) {
         String key = writes.get(0).key();
         FinalValues finals = FinalValues.of(history);
         Operation last = writes.stream().map(Changes.Change::operation).filter(Operation::ok)
@@ -118,15 +117,15 @@ public final class DurableWrites implements Check {
         finals.of(key).stream().filter(shown -> shown.read().index() > last.completed() && (shown.value() == null
                 || writes.stream().anyMatch(write -> shown.value().equals(write.value())))).forEach(shown ->
                 accesses.add(new RegisterAccess(shown.read(), key, Condition.EQUAL, shown.value(), false, null)));
-        return new KeyAccesses(history, accesses, access -> !access.writes(),
+        return new AccessHistory(history, accesses, access -> !access.writes(),
                 read -> finals.isDue(last, read.operation()));
     }
 
     /** Returns whether a final read covers the key. */
-    private static boolean judge(KeyAccesses key, List<ConsistencyModel> levels, Ruling ruling, Budget budget) {
+    private static boolean judge(AccessHistory key, List<ConsistencyModel> levels, Ruling ruling, Budget budget) {
         Runnable report = null;
         for (String value : key.finalReads().stream().map(RegisterAccess::expected).distinct().toList()) {
-            KeyAccesses ending = key.withFinalReads(read -> Objects.equals(read.expected(), value));
+            AccessHistory ending = key.withFinalReads(read -> Objects.equals(read.expected(), value));
             Explanation explanation = explain(ending, levels, budget);
             if (explanation.cause() == Cause.NONE || explanation.cause() == Cause.RESPONSES) {
                 if (explanation.decision() instanceof Decision.Proved) ruling.proved();
@@ -142,7 +141,7 @@ public final class DurableWrites implements Check {
         return report != null;
     }
 
-    private static Explanation explain(KeyAccesses key, List<ConsistencyModel> levels, Budget budget) {
+    private static Explanation explain(AccessHistory key, List<ConsistencyModel> levels, Budget budget) {
         Explanation first = key.explain(levels.get(0), budget);
         return first.cause() == Cause.RESPONSES && levels.size() > 1 ? key.explain(levels.get(1), budget) : first;
     }

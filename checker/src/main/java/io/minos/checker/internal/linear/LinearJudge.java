@@ -95,7 +95,8 @@ public final class LinearJudge {
         List<Named<S, A>> searched = new ArrayList<>();
         for (Named<S, A> group : all) {
             if (settledByWitness(group)) continue;
-            searched.add(windows.isEmpty() ? group : new Named<>(group.name, byValue(group.spans, group.model), group.model));
+            searched.add(windows.isEmpty() ? group
+                    : new Named<>(group.name, byValue(group.spans, group.model), group.model));
         }
         Predicate<Operation> isFinal = SettledReads.finalAmong(operations, history);
         searched.sort(Comparator.comparing(group -> group.name.startsWith(Anomaly.PROBE_PREFIX))); // only the first few are made small
@@ -129,7 +130,8 @@ public final class LinearJudge {
         }
         Decision decision = AccessSearch.decide(accesses, ConsistencyModel.STRICT_SERIALIZABLE,
                 access -> isFinal.test(access.operation()), history, share);
-        if (decision instanceof Decision.Refuted && precedeLosses(not.blocked().stream().map(Finding.Blocked::id).toList())) {
+        if (decision instanceof Decision.Refuted
+                && precedeLosses(not.blocked().stream().map(Finding.Blocked::id).toList())) {
             rule(group.name, group.spans, reduced, not, group.model);
             return;
         }
@@ -145,16 +147,16 @@ public final class LinearJudge {
             ruling.proved();
             ruling.lost(proved.lost());
         } else if (decision instanceof Decision.Refuted refuted) {
-            ruling.anomaly("nonlinearizable", "No order of the operations on " + group.name + " explains their responses,"
-                    + " whichever writes the faults undid.", group.name, refuted.anomaly().operations(),
+            ruling.anomaly("nonlinearizable", "No order of the operations on " + group.name + " explains their"
+                    + " responses, whichever writes the faults undid.", group.name, refuted.anomaly().operations(),
                     refuted.anomaly().steps());
         }
     }
 
     /** Returns whether these operations completed before any fault could undo a write. */
     private boolean precedeLosses(List<Long> operations) {
-        return windows.isEmpty() || operations.stream().map(history::operation).flatMap(Optional::stream).allMatch(
-                operation -> (operation.ok() ? operation.completed() : operation.index()) < windows.all().get(0).from());
+        return windows.isEmpty() || operations.stream().map(history::operation).flatMap(Optional::stream)
+                .allMatch(one -> (one.ok() ? one.completed() : one.index()) < windows.all().get(0).from());
     }
 
     private boolean settledByWitness(Named<?, ?> group) {

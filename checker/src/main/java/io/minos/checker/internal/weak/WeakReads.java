@@ -6,18 +6,18 @@ import io.minos.checker.check.Guarantees.Reads;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
+import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.facts.FinalReads;
 import io.minos.checker.internal.facts.FinalValues;
 import io.minos.checker.internal.facts.RegisterAccess;
 import io.minos.checker.internal.facts.Workloads;
 import io.minos.checker.internal.isolation.Decision;
-import io.minos.checker.internal.weak.KeyAccesses.Cause;
-import io.minos.checker.internal.weak.KeyAccesses.Explanation;
+import io.minos.checker.internal.weak.AccessHistory.Cause;
+import io.minos.checker.internal.weak.AccessHistory.Explanation;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
-import io.minos.checker.history.Quantity;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -76,13 +76,14 @@ public final class WeakReads implements Check {
     @Override
     public CheckResult check(History history, Budget budget) {
         Ruling ruling = new Ruling(name(), guarantee(), history);
-        KeyAccesses.Index index = KeyAccesses.Index.of(history);
+        AccessHistory.Index index = AccessHistory.Index.of(history);
         for (RegisterAccess read : index.unwritten()) {
-            if (KeyAccesses.isMarked(read.operation())) {
+            if (AccessHistory.isMarked(read.operation())) {
                 ruling.noAnomalyFound(); // The check of responses reports it.
             } else {
                 ruling.anomaly("unwritten", "#" + read.operation().index() + " observed " + read.key() + "="
-                        + read.expected() + ", which no request can have written by then.", read.key(), read.operation());
+                        + read.expected() + ", which no request can have written by then.", read.key(),
+                        read.operation());
             }
         }
         if (level == Reads.SEQUENTIAL) {
@@ -94,8 +95,8 @@ public final class WeakReads implements Check {
         return summary(index.keys(), ruling);
     }
 
-    private void judgeTogether(List<KeyAccesses> keys, History history, Ruling ruling, Budget budget) {
-        KeyAccesses all = KeyAccesses.joined(keys, history);
+    private void judgeTogether(List<AccessHistory> keys, History history, Ruling ruling, Budget budget) {
+        AccessHistory all = AccessHistory.joined(keys, history);
         ConsistencyModel model = levelOfKey(level);
         Explanation whole = all.explain(model, budget.share(2));
         if (whole.decision() instanceof Decision.Proved) {
@@ -104,7 +105,7 @@ public final class WeakReads implements Check {
         }
         // What one key shows is easier to read, and names each key that is wrong.
         boolean isNamed = false;
-        for (KeyAccesses key : keys) {
+        for (AccessHistory key : keys) {
             Explanation one = key.explain(model, budget);
             if (one.cause() != Cause.NONE) judge(key, one, ruling, budget);
             isNamed |= one.cause() == whole.cause();
@@ -118,7 +119,7 @@ public final class WeakReads implements Check {
         }
     }
 
-    private void judge(KeyAccesses key, Explanation explanation, Ruling ruling, Budget budget) {
+    private void judge(AccessHistory key, Explanation explanation, Ruling ruling, Budget budget) {
         if (explanation.decision() instanceof Decision.Proved proved) {
             ruling.proved();
             ruling.lost(proved.lost());
@@ -132,12 +133,12 @@ public final class WeakReads implements Check {
     }
 
     /** Names a contradiction on one key by the weakest guarantee that it violates. */
-    private void describe(KeyAccesses key, Explanation explanation, Ruling ruling, Budget budget) {
+    private void describe(AccessHistory key, Explanation explanation, Ruling ruling, Budget budget) {
         Explanation own = level != Reads.SEQUENTIAL ? explanation
                 : key.withFinalReads(read -> false).explain(levelOfKey(Reads.READ_YOUR_WRITES), budget);
         boolean isOwn = own.cause() == Cause.RESPONSES;
         List<RegisterAccess> involved = key.in((isOwn ? own : explanation).anomaly());
-        Operation[] operations = KeyAccesses.operations(involved.stream());
+        Operation[] operations = AccessHistory.operations(involved.stream());
         String process = "Process " + operations[operations.length - 1].process();
         if (level == Reads.EVENTUAL) {
             ruling.anomaly(explanation.anomaly().about(key.key()));
@@ -150,19 +151,19 @@ public final class WeakReads implements Check {
             ruling.anomaly("own-write", "A process wrote " + key.key() + " and then found it missing, and no delete can"
                     + " have come after the write.", key.key(), operations);
         } else {
-            ruling.anomaly("own-write", "A process read a value of " + key.key() + " that is older than its own write, in"
-                    + " whatever order the writes took effect.", key.key(), operations);
+            ruling.anomaly("own-write", "A process read a value of " + key.key() + " that is older than its own"
+                    + " write, in whatever order the writes took effect.", key.key(), operations);
         }
     }
 
-    private static boolean isElement(KeyAccesses key) {
+    private static boolean isElement(AccessHistory key) {
         return Workloads.of(key.history()).sets().keys().contains(key.key());
     }
 
-    private static void notSequential(KeyAccesses accesses, Explanation explanation, Ruling ruling) {
+    private static void notSequential(AccessHistory accesses, Explanation explanation, Ruling ruling) {
         Anomaly found = explanation.anomaly();
         List<String> keys = accesses.in(found).stream().map(RegisterAccess::key).distinct().toList();
-        List<Operation> operations = List.of(KeyAccesses.operations(accesses.in(found).stream()));
+        List<Operation> operations = List.of(AccessHistory.operations(accesses.in(found).stream()));
         ruling.anomaly("not-sequential", "No order of " + Quantity.of(operations.size(), "operation")
                 + " keeps each process's own order and explains the responses"
                 + (explanation.cause() == Cause.RESPONSES ? "." : " and the final reads."),
@@ -170,11 +171,12 @@ public final class WeakReads implements Check {
     }
 
     /** Reports a final state that no order reaches, unless {@code durable-writes} or {@code convergence} does. */
-    private void describeFinalState(KeyAccesses key, Explanation explanation, Ruling ruling) {
+    private void describeFinalState(AccessHistory key, Explanation explanation, Ruling ruling) {
         History history = key.history();
         FinalValues finals = FinalValues.of(history);
         List<RegisterAccess> involved = key.in(explanation.anomaly());
-        List<FinalValues.Shown> shown = Stream.concat(involved.stream().filter(key.isFinal()), key.finalReads().stream())
+        List<FinalValues.Shown> shown = Stream
+                .concat(involved.stream().filter(key.isFinal()), key.finalReads().stream())
                 .map(read -> new FinalValues.Shown(read.operation(), read.expected())).toList();
         ruling.noAnomalyFound();
         if (!differ(shown)) {
@@ -191,7 +193,7 @@ public final class WeakReads implements Check {
     }
 
     /** Eventual consistency says little about other reads, so a pass needs final reads that can disagree. */
-    private static void requireFinalReads(KeyAccesses key, Ruling ruling) {
+    private static void requireFinalReads(AccessHistory key, Ruling ruling) {
         FinalValues finals = FinalValues.of(key.history());
         List<FinalValues.Shown> shown = finals.of(key.key());
         if (shown.isEmpty()) {
@@ -204,17 +206,17 @@ public final class WeakReads implements Check {
         }
     }
 
-    private CheckResult summary(List<KeyAccesses> keys, Ruling ruling) {
+    private CheckResult summary(List<AccessHistory> keys, Ruling ruling) {
         Set<Long> reads = new HashSet<>();
         Set<Long> stale = new HashSet<>();
         boolean readsOwnWrite = false;
-        for (KeyAccesses key : keys) {
+        for (AccessHistory key : keys) {
             MissedWrites missed = new MissedWrites(key.all());
             Set<String> writers = new HashSet<>();
             for (RegisterAccess access : key.all()) {
                 Operation operation = access.operation();
                 if (access.observes() && !operation.action().serializable()
-                        && (isElement(key) || !KeyAccesses.isMarked(operation))) {
+                        && (isElement(key) || !AccessHistory.isMarked(operation))) {
                     reads.add(operation.index());
                     readsOwnWrite |= writers.contains(operation.process());
                     if (missed.by(operation, access.expected()).findAny().isPresent()) stale.add(operation.index());

@@ -43,7 +43,8 @@ class WeakReadsTest {
             boolean ordered = hasOrder(accesses, new HashMap<>());
 
             assertThat(AccessSearch.decide(accesses, WeakReads.levelOfKey(Reads.SEQUENTIAL), read -> false, history,
-                    Budget.unlimited())).as(line).isInstanceOf(ordered ? Decision.Proved.class : Decision.Refuted.class);
+                    Budget.unlimited())).as(line)
+                    .isInstanceOf(ordered ? Decision.Proved.class : Decision.Refuted.class);
             if (ordered) valid++;
             if (ordered) {
                 assertThat(check(Reads.READ_YOUR_WRITES, history).verdict()).as(line).isNotEqualTo(Verdict.INVALID);

@@ -81,7 +81,8 @@ public final class SetCheck implements Check {
         if (!judged) ruling.doubt("no read of the whole set was answered");
         else if (presence.unread > 0 && history.isWhole()) ruling.doubt("no read follows the addition of " + Quantity.of(presence.unread, "element") + ", so a loss would not show");
         ruling.proved();
-        String lost = presence.undone == 0 ? "none lost, " : presence.undone + " undone by faults, none otherwise lost, ";
+        String lost = presence.undone == 0 ? "none lost, "
+                : presence.undone + " undone by faults, none otherwise lost, ";
         return ruling.result(Quantity.of(acknowledged, "element") + " added, " + lost + "stale or duplicated in " + Quantity.of(reads.size(), "read"));
     }
 

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * @param isFinal whether a read came after the last write, and either is marked as final or the store had to settle
  * @param isDue whether a final read had to show every acknowledged write
  */
-public record KeyAccesses(History history, List<RegisterAccess> all, Predicate<RegisterAccess> isFinal,
+public record AccessHistory(History history, List<RegisterAccess> all, Predicate<RegisterAccess> isFinal,
         Predicate<RegisterAccess> isDue) {
     /** What a contradiction depends on. */
     public enum Cause {
@@ -63,9 +63,9 @@ public record KeyAccesses(History history, List<RegisterAccess> all, Predicate<R
      *
      * @param unwritten the accesses that observe a value which nobody wrote; in {@code keys} they observe nothing
      */
-    public record Index(List<KeyAccesses> keys, List<RegisterAccess> unwritten) {
+    public record Index(List<AccessHistory> keys, List<RegisterAccess> unwritten) {
         public static Index of(History history) {
-            return history.derived(Index.class, KeyAccesses::index);
+            return history.derived(Index.class, AccessHistory::index);
         }
     }
 
@@ -103,7 +103,7 @@ public record KeyAccesses(History history, List<RegisterAccess> all, Predicate<R
             Predicate<RegisterAccess> isFinal = read -> read.observes() && read.operation().index() > written
                     && (isMarked(read.operation()) || settled.contains(read.operation().index()))
                     && !leased.contains(read.key());
-            return new KeyAccesses(history, all, isFinal,
+            return new AccessHistory(history, all, isFinal,
                     read -> linearizable || settled.contains(read.operation().index()));
         }).toList(), unwritten);
     }
@@ -119,13 +119,13 @@ public record KeyAccesses(History history, List<RegisterAccess> all, Predicate<R
     }
 
     /** Returns the accesses to all these keys together. A final read of them follows the writes to them all. */
-    static KeyAccesses joined(List<KeyAccesses> keys, History history) {
-        Map<String, KeyAccesses> byKey = new LinkedHashMap<>();
+    static AccessHistory joined(List<AccessHistory> keys, History history) {
+        Map<String, AccessHistory> byKey = new LinkedHashMap<>();
         keys.forEach(key -> byKey.put(key.key(), key));
         List<RegisterAccess> all = keys.stream().flatMap(key -> key.all().stream()).toList();
         long written = all.stream().filter(RegisterAccess::isAcknowledgedWrite)
                 .mapToLong(write -> write.operation().completed()).max().orElse(-1);
-        return new KeyAccesses(history, all, read -> read.operation().index() > written
+        return new AccessHistory(history, all, read -> read.operation().index() > written
                 && Objects.requireNonNull(byKey.get(read.key())).isFinal().test(read),
                 read -> Objects.requireNonNull(byKey.get(read.key())).isDue().test(read));
     }
@@ -140,8 +140,8 @@ public record KeyAccesses(History history, List<RegisterAccess> all, Predicate<R
     }
 
     /** Returns the same accesses, of which only these reads are final. */
-    public KeyAccesses withFinalReads(Predicate<RegisterAccess> chosen) {
-        return new KeyAccesses(history, all, isFinal.and(chosen), isDue);
+    public AccessHistory withFinalReads(Predicate<RegisterAccess> chosen) {
+        return new AccessHistory(history, all, isFinal.and(chosen), isDue);
     }
 
     /** Searches for an order that satisfies the level and ends in the state that the final reads show. */
@@ -189,9 +189,10 @@ public record KeyAccesses(History history, List<RegisterAccess> all, Predicate<R
                 && Objects.equals(write.written(), read.expected()) && write.operation().index() < lost.get().index());
         String state = key() + " is " + (isBack && read.expected() != null ? "back at " : "")
                 + RegisterAccess.inWords(read.expected());
-        ruling.anomaly("lost", lost.map(write -> "A lost write: " + write.says() + " was acknowledged, and in the end no"
-                + " node has it; " + state + ".").orElse("A lost write: in the end " + state + ", which no order of the"
-                + " writes leaves."), key(), operations(Stream.concat(involved.stream(), Stream.of(read))));
+        String summary = lost.map(write -> write.says() + " was acknowledged, and in the end no node has it; " + state)
+                .orElse("in the end " + state + ", which no order of the writes leaves");
+        ruling.anomaly("lost", "A lost write: " + summary + ".", key(),
+                operations(Stream.concat(involved.stream(), Stream.of(read))));
     }
 
     private static Optional<RegisterAccess> last(Stream<RegisterAccess> accesses) {
