@@ -267,7 +267,7 @@ class OwnClientWeakGuaranteesTest extends OwnClientFixture {
 
         settle();
         ok("list-txn", "'ops':[{'key':'l','append':null}]", ",'lists':[{'elements':['1','2']}]");
-        assertOnly("list-append", Verdict.INVALID, "#3 failed to append 2 to l");
+        assertOnly("list-append", Verdict.INVALID, "T2 appended 2 to l and failed");
     }
 
     @ParameterizedTest
@@ -297,6 +297,6 @@ class OwnClientWeakGuaranteesTest extends OwnClientFixture {
         process++;
         ok("list-txn", "'ops':[{'key':'l','append':'1'}]", ",'lists':[]");
 
-        assertOnly("list-append", Verdict.INVALID, "before #3 wrote 1");
+        assertOnly("list-append", Verdict.INVALID, "before T2 appended 1 to l");
     }
 }

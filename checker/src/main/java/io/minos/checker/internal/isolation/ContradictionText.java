@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -116,16 +117,25 @@ final class ContradictionText {
         if (!windows.isEmpty()) lines.add(aboutLosses(txns));
         lines.add("No order satisfies all of this.");
         String summary = facts.size() > FACTS_IN_SUMMARY_MAX
-                ? "No order of these " + txns.size() + " transactions satisfies " + level + "."
+                ? missedWrite() + "No order of these " + words.ids().size() + " transactions satisfies " + level + "."
                 : capital(String.join("; ", facts)) + (windows.isEmpty() ? ": a contradiction." : ": a contradiction that no loss explains.");
         List<Integer> keys = txns.stream().flatMap(txn -> micros(txn).boxed()).map(part::key).distinct().toList();
         String key = keys.size() == 1 ? words.key(origin.applyAsInt(part.firstMicro(txns.first()))) : null;
         Anomaly anomaly = Stream.of(FRACTURED_READ, CAUSALITY_VIOLATION).filter(own -> own.id().equals(kind)).findFirst()
                 .map(own -> new Anomaly(own, summary, key, words.ids(), lines))
                 .orElseGet(() -> new Anomaly(kind, summary, key, words.ids(), lines));
+        return lastMiss().map(one -> part.id(events.sources.owner(constraints.micro(one))))
+                .map(reader -> anomaly.with(new Impossible(reader, null, null))).orElse(anomaly);
+    }
+
+    /** Returns the constraint of the last read that missed a write. */
+    private Optional<Integer> lastMiss() {
         return Arrays.stream(core).filter(one -> constraints.rule(one) == Rule.MISSED || constraints.rule(one) == Rule.MUST_SEE)
-                .map(one -> events.sources.owner(constraints.micro(one))).boxed().max(Comparator.comparingLong(part::completed))
-                .map(reader -> anomaly.with(new Impossible(part.id(reader), null, null))).orElse(anomaly);
+                .boxed().max(Comparator.comparingLong(one -> part.completed(events.sources.owner(constraints.micro(one)))));
+    }
+
+    private String missedWrite() {
+        return lastMiss().map(one -> did(constraints.micro(one)) + ", although " + did(constraints.write(one)) + ". ").orElse("");
     }
 
     private int lastTxn(int constraint) {

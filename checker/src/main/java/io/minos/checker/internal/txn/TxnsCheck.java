@@ -143,11 +143,14 @@ public final class TxnsCheck implements Check {
         String subject = Quantity.of(report.transactions(), "transaction") + ", " + models;
         // A loss may explain what the analysis finds, and only the search knows.
         boolean mayLose = !LossWindows.of(history).isEmpty();
-        if (!mayLose && report.counts().keySet().stream().anyMatch(this::forbidden)) return described(report, history, ruling);
+        boolean describable = !mayLose && report.counts().keySet().stream().anyMatch(this::forbidden);
+        // The analysis takes a read of a write for a sign that the write committed, which a dirty read is not.
+        if (describable && levels.stream().allMatch(level -> level.forbids(Phenomenon.G1A))) return described(report, history, ruling);
         boolean proved = true;
         boolean lost = false;
         for (ConsistencyModel level : levels) {
             Decision decision = search.apply(level);
+            if (describable && !(decision instanceof Decision.Proved)) return described(report, history, ruling);
             if (decision instanceof Decision.Refuted refuted) {
                 ruling.anomaly(refuted.anomaly());
                 SerializableTxn.tell(report, true, ruling);
@@ -161,7 +164,7 @@ public final class TxnsCheck implements Check {
                 fallBack(report, level, mayLose, undecided.reason(), ruling);
             }
         }
-        SerializableTxn.tell(report, !lost, ruling);
+        SerializableTxn.tell(report, !lost && !describable, ruling);
         if (!proved) return ruling.result(subject);
         ruling.proved();
         if (lost) return ruling.result(subject + ", with losses that the faults explain");
