@@ -229,7 +229,7 @@ public final class LinearJudge {
         }
         Optional<Linearization> order = Optional.empty();
         if (shrinks) {
-            order = LongestOrder.of(small.spans(), model);
+            if (!small.excerpt()) order = LongestOrder.of(small.spans(), model);
         } else if (contradicted <= ORDERED_MAX) {
             List<Long> blocked = not.blocked().stream().map(Finding.Blocked::id).toList();
             order = LongestOrder.stuckAt(blocked, byValue, model).or(() -> LongestOrder.of(values instanceof Finding.NotLinearizable ? byValue : spans, model));

@@ -1,5 +1,6 @@
 package io.minos.checker.internal.linear;
 
+import io.minos.checker.linear.Certificate;
 import io.minos.checker.linear.Span;
 import io.minos.checker.model.Model;
 import java.util.ArrayList;
@@ -20,6 +21,10 @@ final class LinearizationReplay {
     static <S, A> boolean holds(List<Long> order, List<Span<A>> spans, Model<S, A> model) {
         Map<Long, List<Span<A>>> unplaced = new HashMap<>();
         spans.forEach(span -> unplaced.computeIfAbsent(span.id(), absent -> new ArrayList<>()).add(span));
+        // The certificate does not copy a large state in every step, but it needs an id for each span.
+        if (unplaced.size() == spans.size()) {
+            return Certificate.holds(order, spans, model);
+        }
         S state = model.initial();
         long invokedMax = Long.MIN_VALUE;
         for (long id : order) {

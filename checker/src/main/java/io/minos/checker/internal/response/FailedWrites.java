@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +25,9 @@ import java.util.stream.Stream;
 public final class FailedWrites {
     private static final Set<String> KINDS = Set.of("nonlinearizable", "revision-order", "phantom");
     private static final Set<String> COUNTER_KINDS = Set.of("out-of-bounds", "wrong-sum");
+
+    /** Each operation of an anomaly costs a pass over the history, and no budget bounds that. */
+    private static final int OPERATIONS_MAX = 200;
 
     private final Recording recording;
     private final Map<Long, Recorded> byIndex = new HashMap<>();
@@ -44,14 +48,19 @@ public final class FailedWrites {
 
     private Anomaly named(Anomaly anomaly) {
         if (COUNTER_KINDS.contains(anomaly.kind())) return withFailedAdditions(anomaly);
-        if (!KINDS.contains(anomaly.kind())) return anomaly;
+        if (!KINDS.contains(anomaly.kind()) || anomaly.operations().size() > OPERATIONS_MAX) return anomaly;
         for (long index : anomaly.operations()) {
             Recorded read = byIndex.get(index);
             if (read == null) continue;
             List<Recorded> writes = earlierWrites(read);
             if (anomaly.operations().size() == 1 && readsUnwrittenValue(read, writes)) return garbageRead(anomaly, read);
-            if (writes.stream().noneMatch(Recorded::failed)) continue;
+            List<Recorded> failedWrites = writes.stream().filter(Recorded::failed).toList();
+            if (failedWrites.isEmpty()) continue;
+            boolean appends = failedWrites.stream().anyMatch(write -> write.f().equals("append"));
+            Set<String> failedValues = failedWrites.stream().flatMap(write -> Accesses.written(write).stream())
+                    .collect(Collectors.toSet());
             for (String value : Accesses.observed(read)) {
+                if (!appends && !failedValues.contains(value)) continue;
                 // A phantom is about one element of the read, which is its key.
                 if (anomaly.kind().equals("phantom") && !value.equals(anomaly.key())) continue;
                 Optional<Recorded> failed = onlyFailedWriter(value, writes);
