@@ -172,7 +172,8 @@ class CheckCommandTest {
         }
         assertThat(check(file("keyed.edn", keyed.toString()), "--model", "register", "--jobs", "3")).isZero();
         assertThat(out.toString()).contains("40 operations on 20 objects, each linearizable");
-        assertThat(check(file("keyed.edn", keyed.toString()), "--model", "register", "--keys", "none")).isEqualTo(Main.USAGE);
+        assertThat(check(file("keyed.edn", keyed.toString()), "--model", "register", "--keys", "none")).isZero();
+        assertThat(out.toString()).as("one register that holds vectors").contains("40 operations on register, linearizable");
     }
 
     @Test

@@ -86,6 +86,7 @@ class ManualCommandsTest {
             "(examples|docs)/", "../$1/",
             "path/to/my\\.yaml|mine\\.yaml|smaller\\.yaml", "DIR/small.yaml",
             "store/\\*/history\\.edn", "DIR/lists.edn",
+            "history\\.edn --model rw-register", "history.json --model rw-register",
             "history\\.edn", "DIR/registers.edn",
             "history\\.jsonl", "DIR/run/history.jsonl",
             "history\\.json\\b", "DIR/registers.json",

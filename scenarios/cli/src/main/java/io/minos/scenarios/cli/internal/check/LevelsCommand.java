@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -104,7 +105,8 @@ public final class LevelsCommand extends Subcommand {
 
     private static boolean appends(Recording recording) {
         return recording.by(Recording.Keys.AUTO).operations().stream()
-                .anyMatch(operation -> operation.asked().toString().contains("[append "));
+                .flatMap(operation -> Stream.of(operation.asked(), operation.answered()))
+                .anyMatch(micros -> micros.toString().contains("[append "));
     }
 
     private ScenarioException noTransactions(Path file) {
