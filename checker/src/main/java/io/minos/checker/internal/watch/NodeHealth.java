@@ -6,18 +6,19 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Sorted;
+import io.minos.checker.history.WatchStream;
 import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.events.RecordedFault;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Divides a run into periods, by what the faults allow a node to do for its watches. */
 final class NodeHealth {
@@ -36,7 +37,7 @@ final class NodeHealth {
     private final History history;
     private final EventIndex events;
     private final boolean servesOwnState;
-    private final Map<String, List<Period>> byNode = new ConcurrentHashMap<>();
+    private final Map<String, List<Period>> byNode = new HashMap<>();
 
     static NodeHealth of(History history) {
         return history.derived(NodeHealth.class, NodeHealth::new);
@@ -47,6 +48,7 @@ final class NodeHealth {
         events = EventIndex.of(history);
         servesOwnState = events.header().backends().isEmpty()
                 && WatchLimits.of(history).delay().compareTo(WatchLimits.OF_ETCD.delay()) <= 0;
+        history.watches().forEach(stream -> byNode.computeIfAbsent(node(stream), this::divide));
     }
 
     /**
@@ -57,9 +59,13 @@ final class NodeHealth {
         return servesOwnState;
     }
 
-    /** Returns periods that follow each other and cover all time. */
-    List<Period> periods(@Nullable String node) {
-        return byNode.computeIfAbsent(node == null ? "" : node, this::divide);
+    /** Returns the periods of the watch's node, which follow each other and cover all time. */
+    List<Period> periods(WatchStream stream) {
+        return Objects.requireNonNull(byNode.get(node(stream)));
+    }
+
+    private static String node(WatchStream stream) {
+        return Objects.requireNonNullElse(stream.request().node(), "");
     }
 
     /** Returns when the last fault up to this time was injected, or 0. */

@@ -44,7 +44,7 @@ final class WatchDelays {
         this.stream = stream;
         this.healedNanos = healedNanos;
         health = NodeHealth.of(history);
-        periods = health.periods(stream.request().node());
+        periods = health.periods(stream);
         allowedNanos = boundNanos + stream.watch().readPauseMillis() * 1_000_000;
     }
 
