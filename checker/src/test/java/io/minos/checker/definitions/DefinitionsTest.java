@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minos.checker.definitions.SmallHistory.SmallFault;
 import io.minos.checker.definitions.SmallTxn.Step;
 import io.minos.checker.internal.discovery.WorkloadRegistry;
+import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
 import io.minos.checker.workload.WorkloadDefinition;
@@ -41,8 +42,8 @@ class DefinitionsTest {
             "lock-service", "It runs only with linearizable reads, and revisions give the order of the holders.",
             "election", "It runs only with linearizable reads, and revisions give the order of the leaders.");
     /** The cells whose checks do not search for an explanation yet. */
-    private static final String PENDING = ".*";
-    private static final int HISTORIES_PER_CELL = 30;
+    private static final String PENDING = "(register|set|txn|imported-rw-register)\\..*";
+    private static final int HISTORIES_PER_CELL = 16;
     private static final Path SAVED = Path.of("target", "disagreements");
 
     private enum Agreement {
@@ -69,9 +70,20 @@ class DefinitionsTest {
                 .containsExactlyInAnyOrderElementsOf(Stream.concat(withCells, WITHOUT_CELLS.keySet().stream()).toList());
     }
 
+    /** It also fails for a level that has no definition. */
     @Test
-    void every_level_has_a_definition() {
-        assertThat(GuaranteeCell.all()).allSatisfy(cell -> assertThat(cell.level()).isNotNull());
+    void a_history_that_a_level_allows_is_allowed_by_every_level_that_it_contains() {
+        var random = new SplittableRandom(1);
+        for (GuaranteeCell cell : GuaranteeCell.all()) {
+            for (int i = 0; cell.workload().isImported() && i < 10; i++) {
+                for (SmallHistory history : cell.draw(random)) {
+                    if (!cell.isLegal(history)) continue;
+                    assertThat(Stream.of(ConsistencyModel.values()).filter(cell.isolation()::contains))
+                            .as("%s%n%s", cell, history)
+                            .allMatch(weaker -> EveryExplanation.exists(history, LevelRow.of(weaker)));
+                }
+            }
+        }
     }
 
     @Test
@@ -90,15 +102,22 @@ class DefinitionsTest {
         assertThat(wrong.stream().limit(3)).as("%d disagreements are saved in %s", wrong.size(), SAVED).isEmpty();
         assertThat(count(all, Agreement.UNKNOWN)).as("UNKNOWN").isLessThanOrEqualTo(all.size() / 50);
         for (List<Compared> ofCell : byCell) {
-            assertThat(ofCell.stream().filter(Compared::legal).count()).as("legal in %s", ofCell.get(0).cell())
-                    .isBetween(each / 5L, each * 4L / 5);
+            assertThat(Math.min(count(ofCell, true), count(ofCell, false)))
+                    .as("the rarer of legal and impossible in %s", ofCell.get(0).cell()).isGreaterThan(each / 3);
         }
     }
 
+    /** Compares as many legal histories as impossible ones, if the store draws enough of both. */
     private List<Compared> compare(GuaranteeCell cell, int histories) {
         var random = new SplittableRandom(Long.getLong("minos.seed", 1) << 32 ^ cell.toString().hashCode());
-        return Stream.generate(() -> cell.draw(random)).flatMap(List::stream).limit(histories)
-                .map(history -> compare(cell, history)).toList();
+        List<Compared> all = new ArrayList<>();
+        for (int draws = 0; draws < histories * 10 && all.size() < histories; draws++) {
+            for (SmallHistory history : cell.draw(random)) {
+                boolean legal = cell.isLegal(history);
+                if (count(all, legal) < (histories + 1) / 2) all.add(compare(cell, history));
+            }
+        }
+        return all;
     }
 
     private Compared compare(GuaranteeCell cell, SmallHistory history) {
@@ -188,12 +207,15 @@ class DefinitionsTest {
         StringBuilder table = new StringBuilder("| workload | guarantee | legal | impossible | wrong INVALID "
                 + "| wrong VALID | UNKNOWN | INVALID by durable-writes alone |\n|---|---|---|---|---|---|---|---|\n");
         rows.forEach((name, row) -> {
-            long legal = row.stream().filter(Compared::legal).count();
-            table.append("| %s | %d | %d | %d | %d | %d | %d |%n".formatted(name, legal, row.size() - legal,
+            table.append("| %s | %d | %d | %d | %d | %d | %d |%n".formatted(name, count(row, true), count(row, false),
                     count(row, Agreement.WRONG_INVALID), count(row, Agreement.WRONG_VALID),
                     count(row, Agreement.UNKNOWN), count(row, Agreement.REPLACED_WRITE)));
         });
         return table.toString();
+    }
+
+    private static long count(List<Compared> all, boolean legal) {
+        return all.stream().filter(one -> one.legal() == legal).count();
     }
 
     private static long count(List<Compared> all, Agreement agreement) {

@@ -270,8 +270,10 @@ final class EveryExplanation {
 
     private boolean allowsDirtyValue(int t, int at) {
         Step read = txns.get(t).steps().get(at);
+        boolean replaces = ownWrites(txns.get(t), at).isEmpty() && txns.get(t).writes(read.key());
         return read.value().equals(after(List.of(), ownWrites(txns.get(t), at)))
-                || isWrittenByAnother(t, new Step(Verb.WRITE, read.key(), read.value()));
+                || members(otherWriters(t, new Step(Verb.WRITE, read.key(), read.value())))
+                        .anyMatch(writer -> !replaces || !txns.get(writer).ok() || commit[writer] < commit[t]);
     }
 
     private boolean allowsDirtyList(int t, int at) {
@@ -283,15 +285,15 @@ final class EveryExplanation {
         List<Integer> shown = list.stream().filter(definite).toList();
         return Set.copyOf(list).size() == list.size() && list.containsAll(own)
                 && list.stream().allMatch(element -> own.contains(element)
-                        || isWrittenByAnother(t, new Step(Verb.APPEND, key, List.of(element))))
+                        || otherWriters(t, new Step(Verb.APPEND, key, List.of(element))) != 0)
                 && order.stream()
                         .takeWhile(point -> point.undoneBy() == null || point.undoneBy().injected() < txns.get(t).end())
                         .anyMatch(point -> shown.equals(
                                 point.values().get(key).stream().filter(definite).limit(shown.size()).toList()));
     }
 
-    private boolean isWrittenByAnother(int t, Step write) {
-        return (those(txn -> txn.steps().contains(write) && !isFuture(txn, txns.get(t))) & ~(1 << t)) != 0;
+    private int otherWriters(int t, Step write) {
+        return those(txn -> txn.steps().contains(write) && !isFuture(txn, txns.get(t))) & ~(1 << t);
     }
 
     private boolean commitsAfter(int point, Predicate<SmallTxn> which) {
