@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,12 +43,14 @@ class DefinitionsTest {
             "lock-service", "It runs only with linearizable reads, and revisions give the order of the holders.",
             "election", "It runs only with linearizable reads, and revisions give the order of the leaders.");
     /** The cells whose checks do not search for an explanation yet. */
-    private static final String PENDING = "(register|set|txn|imported-rw-register)\\..*";
+    private static final String PENDING = "txn\\..*|.*read-uncommitted.*";
     private static final int HISTORIES_PER_CELL = 16;
     private static final Path SAVED = Path.of("target", "disagreements");
 
     private enum Agreement {
         RIGHT, WRONG_INVALID, WRONG_VALID, UNKNOWN,
+        /** The history is VALID, but lost writes are not listed exactly when only a loss explains it. */
+        WRONG_LOSSES,
         /**
          * The isolation level allows the history, and only {@code durable-writes} rejects it. That check demands of the
          * final values that a write replaces earlier ones, also at a level that has no session or real-time order.
@@ -67,7 +70,8 @@ class DefinitionsTest {
 
         assertThat(WorkloadRegistry.all().stream().filter(workload -> workload.getClass().getName()
                 .startsWith("io.minos.checker.internal.")).map(WorkloadDefinition::kind))
-                .containsExactlyInAnyOrderElementsOf(Stream.concat(withCells, WITHOUT_CELLS.keySet().stream()).toList());
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.concat(withCells, WITHOUT_CELLS.keySet().stream()).toList());
     }
 
     /** It also fails for a level that has no definition. */
@@ -129,10 +133,16 @@ class DefinitionsTest {
                 .equals(List.of("durable-writes")) && !EveryExplanation.exists(history, LevelRow.STRICT);
         Verdict verdict = results.stream().map(CheckResult::verdict).reduce(Verdict.VALID, Verdict::and);
         return new Compared(cell, history, legal, switch (verdict) {
-            case VALID -> legal ? Agreement.RIGHT : Agreement.WRONG_VALID;
+            case VALID -> !legal ? Agreement.WRONG_VALID
+                    : results.stream().anyMatch(result -> result.facts().containsKey("lostWrites"))
+                            == needsLoss(cell, history) ? Agreement.RIGHT : Agreement.WRONG_LOSSES;
             case INVALID -> !legal ? Agreement.RIGHT : replaced ? Agreement.REPLACED_WRITE : Agreement.WRONG_INVALID;
             case UNKNOWN -> Agreement.UNKNOWN;
         });
+    }
+
+    private static boolean needsLoss(GuaranteeCell cell, SmallHistory history) {
+        return !history.durable() && !cell.isLegal(history.asDurable());
     }
 
     /** Returns the descriptions of the wrong verdicts that it has saved, the shortest first. */
@@ -142,14 +152,15 @@ class DefinitionsTest {
         }
         List<String> wrong = new ArrayList<>();
         for (List<Compared> ofCell : byCell) {
-            for (Agreement kind : List.of(Agreement.WRONG_INVALID, Agreement.WRONG_VALID, Agreement.UNKNOWN)) {
+            for (Agreement kind : EnumSet.range(Agreement.WRONG_INVALID, Agreement.WRONG_LOSSES)) {
                 Compared one = ofCell.stream().filter(any -> any.agreement() == kind)
                         .min(Comparator.comparingInt(any -> any.history().toString().length())).orElse(null);
                 if (one == null) continue;
                 // A history that shrinks to nothing would be UNKNOWN for another reason.
                 if (kind != Agreement.UNKNOWN) one = shrink(one);
                 String name = one.cell() + "." + kind;
-                String description = name + ", in " + count(ofCell, kind) + " of " + ofCell.size() + "\n" + describe(one);
+                String description = name + ", in " + count(ofCell, kind) + " of " + ofCell.size() + "\n"
+                        + describe(one);
                 Files.writeString(SAVED.resolve(name + ".txt"), description);
                 Files.writeString(SAVED.resolve(name + (one.cell().workload().isImported() ? ".edn" : ".jsonl")),
                         one.cell().text(one.history()));
@@ -201,7 +212,8 @@ class DefinitionsTest {
 
     private static String table(List<Compared> all) {
         Map<String, List<Compared>> rows = all.stream().collect(Collectors.groupingBy(
-                one -> one.cell().workload() + " | " + one.cell().guarantee(), LinkedHashMap::new, Collectors.toList()));
+                one -> one.cell().workload() + " | " + one.cell().guarantee(),
+                LinkedHashMap::new, Collectors.toList()));
         all.forEach(one -> rows.computeIfAbsent(one.cell().workload() + " | all", row -> new ArrayList<>()).add(one));
         rows.put("all | all", all);
         StringBuilder table = new StringBuilder("| workload | guarantee | legal | impossible | wrong INVALID "

@@ -49,11 +49,12 @@ final class EveryExplanation {
     /** The event at which each transaction has committed; 0 if it has not. */
     private final int[] commit;
 
-    private EveryExplanation(SmallHistory history, LevelRow level) {
+    private EveryExplanation(SmallHistory history, LevelRow level, IntPredicate keys) {
         this.history = history;
         this.level = level;
         for (SmallTxn txn : history.txns()) {
-            if (txn.f().equals("members") || (txn.f().equals("final-read") && !history.workload().hasAtomicFinalRead())) {
+            boolean atomic = history.workload().hasAtomicFinalRead();
+            if (txn.f().equals("members") || (txn.f().equals("final-read") && !atomic)) {
                 txn.steps().forEach(step -> txns.add(txn.with(List.of(step))));
             } else {
                 txns.add(txn);
@@ -64,6 +65,7 @@ final class EveryExplanation {
                         List.of(new Step(Verb.WRITE, txn.steps().get(0).key(), List.of()))));
             }
         }
+        txns.removeIf(txn -> !keys.test(txn.steps().get(0).key()));
         txns.sort(Comparator.comparing(SmallTxn::writes));
         acknowledged = those(SmallTxn::ok);
         finals = those(history::isFinal);
@@ -73,7 +75,9 @@ final class EveryExplanation {
     }
 
     static boolean exists(SmallHistory history, LevelRow level) {
-        return new EveryExplanation(history, level).extend(0);
+        if (!level.isOfEachKey()) return new EveryExplanation(history, level, any -> true).extend(0);
+        return IntStream.range(0, KEYS)
+                .allMatch(key -> new EveryExplanation(history, level, any -> any == key).extend(0));
     }
 
     private boolean extend(int committed) {
@@ -204,8 +208,7 @@ final class EveryExplanation {
 
     /** An indeterminate transaction may run at any time after its invocation. */
     private boolean isFuture(SmallTxn writer, SmallTxn reader) {
-        boolean timesAreReal = !history.workload().isImported() || level.respects() == Respects.REAL_TIME;
-        return timesAreReal && reader.ok() && writer.start() > reader.end();
+        return !history.workload().isImported() && reader.ok() && writer.start() > reader.end();
     }
 
     /** A read observes the last writer of a register or an account, and every writer of a list. */
@@ -270,10 +273,8 @@ final class EveryExplanation {
 
     private boolean allowsDirtyValue(int t, int at) {
         Step read = txns.get(t).steps().get(at);
-        boolean replaces = ownWrites(txns.get(t), at).isEmpty() && txns.get(t).writes(read.key());
         return read.value().equals(after(List.of(), ownWrites(txns.get(t), at)))
-                || members(otherWriters(t, new Step(Verb.WRITE, read.key(), read.value())))
-                        .anyMatch(writer -> !replaces || !txns.get(writer).ok() || commit[writer] < commit[t]);
+                || otherWriters(t, new Step(Verb.WRITE, read.key(), read.value())) != 0;
     }
 
     private boolean allowsDirtyList(int t, int at) {

@@ -85,7 +85,7 @@ record GuaranteeCell(SmallWorkload workload, Reads reads, ConsistencyModel isola
         List<SmallHistory> drawn = List.of();
         for (int i = 0; drawn.isEmpty() || i < (loses || workload.followsReads() ? DRAWS_MAX / 8 : DRAWS_MAX); i++) {
             drawn = drawAtTheBoundary(random);
-            if (drawn.stream().anyMatch(history -> isLegal(history) != (loses ? isLegal(history.withFaults(List.of()))
+            if (drawn.stream().anyMatch(history -> isLegal(history) != (loses ? isLegal(history.asDurable())
                     : isLegal(history, rival)))) {
                 break;
             }

@@ -71,7 +71,8 @@ class PaperAxiomsTest {
             for (int at = 0; at < txn.steps().size(); at++) {
                 List<Integer> own = EveryExplanation.after(List.of(), EveryExplanation.ownWrites(txn, at));
                 List<Integer> read = txn.steps().get(at).value();
-                boolean missesOwn = read.size() < own.size() || !read.subList(read.size() - own.size(), read.size()).equals(own);
+                boolean missesOwn = read.size() < own.size()
+                        || !read.subList(read.size() - own.size(), read.size()).equals(own);
                 if (!txn.ok() || (!txn.steps().get(at).writes() && missesOwn)) return false;
             }
         }
@@ -147,7 +148,8 @@ class PaperAxiomsTest {
         BiPredicate<Integer, Integer> anti = (a, b) -> !a.equals(b) && reads.stream()
                 .anyMatch(read -> read.reader() == a && isNext(chosen.get(read.key()), read.writer(), b));
         BiPredicate<Integer, Integer> edge = switch (level) {
-            case "snapshot-isolation" -> depends.or((a, c) -> all().anyMatch(b -> depends.test(a, b) && anti.test(b, c)));
+            case "snapshot-isolation" ->
+                    depends.or((a, c) -> all().anyMatch(b -> depends.test(a, b) && anti.test(b, c)));
             case "serializable" -> depends.or(anti);
             default -> depends;
         };

@@ -48,7 +48,10 @@ final class SloppyStore {
             txns.add(new SmallTxn(40, "open-accounts", Ending.OK, 1400, 1401,
                     IntStream.range(0, keys).mapToObj(key -> new Step(Verb.WRITE, key, List.of(3))).toList()));
         }
-        int end = invoke(plain ? 4 + random.nextInt(2) : 3 + random.nextInt(4), faults > 0 && !durable ? 3 : 4);
+        boolean loses = faults > 0 && !durable;
+        boolean isLong = !loses && oneIn(10);
+        int count = isLong ? 8 : plain ? 4 + random.nextInt(2) : 3 + random.nextInt(4);
+        int end = invoke(count, isLong ? 5 : loses ? 3 : 4);
         int settle = oneIn(3) ? 22 : 1002;
         List<SmallFault> windows = new ArrayList<>();
         for (int i = 0; i < faults; i++) {
@@ -91,10 +94,12 @@ final class SloppyStore {
             int client = random.nextInt(process.length);
             now = Math.max(now, busyUntil[client] / 10 * 10) + 10;
             busyUntil[client] = now + 1 + (concurrent || oneIn(5) ? 10 * random.nextInt(5) : 0);
-            Ending ending = plain && !oneIn(4) ? Ending.OK : oneIn(7) ? Ending.INFO : oneIn(12) ? Ending.FAIL : Ending.OK;
+            Ending ending = plain && !oneIn(4) ? Ending.OK
+                    : oneIn(7) ? Ending.INFO : oneIn(12) ? Ending.FAIL : Ending.OK;
             long writers = txns.stream().filter(txn -> txn.writes() && txn.start() > 1500).count();
             boolean writes = writers < writersMax
-                    && (plain ? writers < 2 || oneIn(3) : (writers == 0 || random.nextInt(count) >= i - 1) && !oneIn(4));
+                    && (plain ? writers < 2 || oneIn(3)
+                            : (writers == 0 || random.nextInt(count) >= i - 1) && !oneIn(4));
             List<Step> steps = new ArrayList<>();
             String f = request(writes, (int) writers, steps);
             txns.add(new SmallTxn(process[client], f, writes || oneIn(4) ? ending : Ending.OK, now, busyUntil[client],
@@ -213,7 +218,8 @@ final class SloppyStore {
         for (int at = 0; at < steps.size(); at++) {
             Step step = steps.get(at);
             if (step.writes() || (!wholly && at != only)) continue;
-            List<Integer> value = EveryExplanation.after(valueOf(step.key(), view), EveryExplanation.ownWrites(txn, at));
+            List<Integer> value =
+                    EveryExplanation.after(valueOf(step.key(), view), EveryExplanation.ownWrites(txn, at));
             if (!wholly && oneIn(10)) value = damaged(value, step.key(), view);
             if (step.verb() == Verb.READ && !txn.f().equals("delete")) {
                 steps.set(at, new Step(Verb.READ, step.key(), value));
@@ -239,7 +245,8 @@ final class SloppyStore {
 
     private List<Integer> valueOf(int key, int view) {
         return EveryExplanation.after(workload.initial(), log.stream().filter(t -> (view & 1 << t) != 0)
-                .flatMap(t -> txns.get(t).steps().stream()).filter(step -> step.writes() && step.key() == key).toList());
+                .flatMap(t -> txns.get(t).steps().stream())
+                .filter(step -> step.writes() && step.key() == key).toList());
     }
 
     /** Returns a value without the own writes, or one that is intermediate, out of order or never written. */

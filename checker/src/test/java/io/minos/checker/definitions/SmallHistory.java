@@ -27,6 +27,10 @@ record SmallHistory(SmallWorkload workload, List<SmallTxn> txns, Reads reads, bo
         return new SmallHistory(workload, txns, reads, durable, others, settle, finalPhase);
     }
 
+    SmallHistory asDurable() {
+        return new SmallHistory(workload, txns, reads, true, faults, settle, finalPhase);
+    }
+
     /** Returns whether the transaction only reads, and begins after every fault and acknowledged write has settled. */
     boolean isFinal(SmallTxn read) {
         return read.ok() && !read.writes() && !workload.isImported()

@@ -42,7 +42,8 @@ final class SmallHistoryText {
     private void pad() {
         List<Integer> one = List.of(1);
         if (workload == SmallWorkload.BANK) {
-            pad("open-accounts", new Step(Verb.WRITE, PADDING, List.of(3)), new Step(Verb.WRITE, PADDING + 1, List.of(3)));
+            pad("open-accounts", new Step(Verb.WRITE, PADDING, List.of(3)),
+                    new Step(Verb.WRITE, PADDING + 1, List.of(3)));
         }
         for (int i = 0; i < (workload.passesWithOneWrite() ? 1 : 10); i++) {
             int key = PADDING + (workload == SmallWorkload.LONG_FORK ? i * 2 : 0);
