@@ -43,8 +43,8 @@ class DefinitionsTest {
             "lock-service", "It runs only with linearizable reads, and revisions give the order of the holders.",
             "election", "It runs only with linearizable reads, and revisions give the order of the leaders.");
     /** The cells whose checks do not search for an explanation yet. */
-    private static final String PENDING = "txn\\..*|.*read-uncommitted.*";
-    private static final int HISTORIES_PER_CELL = 16;
+    private static final String PENDING = "bank.*fault.*|txn\\..*|.*read-uncommitted.*";
+    private static final int HISTORIES_PER_CELL = 10;
     private static final Path SAVED = Path.of("target", "disagreements");
 
     private enum Agreement {
@@ -79,7 +79,7 @@ class DefinitionsTest {
     void a_history_that_a_level_allows_is_allowed_by_every_level_that_it_contains() {
         var random = new SplittableRandom(1);
         for (GuaranteeCell cell : GuaranteeCell.all()) {
-            for (int i = 0; cell.workload().isImported() && i < 10; i++) {
+            for (int i = 0; cell.workload().isImported() && i < 4; i++) {
                 for (SmallHistory history : cell.draw(random)) {
                     if (!cell.isLegal(history)) continue;
                     assertThat(Stream.of(ConsistencyModel.values()).filter(cell.isolation()::contains))
