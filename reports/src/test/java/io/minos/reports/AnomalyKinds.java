@@ -1,6 +1,7 @@
 package io.minos.reports;
 
 import com.sun.source.tree.BinaryTree;
+import com.sun.source.tree.CaseTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.ExpressionTree;
@@ -146,6 +147,12 @@ final class AnomalyKinds {
     /** Takes the branches of a conditional, and nothing of a call or a concatenation. */
     private void addTexts(ExpressionTree expression) {
         new TreeScanner<Void, Void>() {
+            /** A label such as {@code FUTURE} is no kind, even if a text constant has the same name. */
+            @Override
+            public Void visitCase(CaseTree branch, Void none) {
+                return branch.getBody() != null ? scan(branch.getBody(), none) : scan(branch.getStatements(), none);
+            }
+
             @Override
             public Void scan(Tree tree, Void none) {
                 Object value = tree instanceof LiteralTree literal ? literal.getValue()
