@@ -106,6 +106,8 @@ class PromisesTest {
             eventual;         unwritten;          0! w x 1 | 1 r x 1
             sequential;       unwritten;          1 r x 1 | 0 w x 1
             eventual;         diverged;           0 w x 1 | 1 r x 1 | +11000 | 8:n1 final x x=1 | 9:n2 final x
+            eventual;         diverged;           0 w x 1 | 1 del x 0 | +11000 | 8:n1 final x x=1 | 9:n2 final x
+            eventual;         VALID;              0 w x 1 | 1 del x 0 | +11000 | 8:n1 final x | 9:n2 final x
             eventual;         UNKNOWN;            0 w x 1 | 1 r x 1 | 8:n1 final x x=1 | 9:n2 final x
             eventual;         UNKNOWN;            0 w x 1 | 1 r x 1
             sequential;       VALID;              0 w x 1 | 1 w x 1 | 0 r x 1

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Judges registers and sets of a store whose reads are weaker than linearizable. A client is a process of the history.
@@ -123,12 +124,28 @@ public final class WeakReads implements Check {
         if (explanation.decision() instanceof Decision.Proved proved) {
             ruling.proved();
             ruling.lost(proved.lost());
+            if (level != Reads.SEQUENTIAL) compareTombstones(key, ruling);
         } else if (explanation.decision() instanceof Decision.Undecided undecided) {
             ruling.unfinished(undecided.reason());
         } else if (explanation.cause() == Cause.RESPONSES) {
             describe(key, explanation, ruling, budget);
         } else {
             describeFinalState(key, explanation, ruling);
+        }
+    }
+
+    /**
+     * The search takes the tombstone of a delete that found nothing for an indeterminate write. But the delete was
+     * acknowledged, so its tombstone cannot arrive between two final reads.
+     */
+    private void compareTombstones(AccessHistory key, Ruling ruling) {
+        Set<@Nullable String> indeterminate = new HashSet<>();
+        key.all().stream().filter(write -> write.writes() && !write.operation().ok())
+                .forEach(write -> indeterminate.add(write.written()));
+        List<RegisterAccess> reads =
+                key.finalReads().stream().filter(read -> !indeterminate.contains(read.expected())).toList();
+        if (differ(shown(reads.stream()))) {
+            diverged(key, shown(reads.stream()), reads.stream().allMatch(key.isDue()), ruling);
         }
     }
 
@@ -175,17 +192,25 @@ public final class WeakReads implements Check {
         History history = key.history();
         FinalValues finals = FinalValues.of(history);
         List<RegisterAccess> involved = key.in(explanation.anomaly());
-        List<FinalValues.Shown> shown = Stream
-                .concat(involved.stream().filter(key.isFinal()), key.finalReads().stream())
-                .map(read -> new FinalValues.Shown(read.operation(), read.expected())).toList();
+        List<FinalValues.Shown> shown =
+                shown(Stream.concat(involved.stream().filter(key.isFinal()), key.finalReads().stream()));
         ruling.noAnomalyFound();
-        if (!differ(shown)) {
-            if (!Guarantees.of(history).durable() || !(FinalReads.areDue(history) || finals.hasSettledReads())) {
-                key.reportLoss(explanation, ruling);
-            }
-        } else if (level == Reads.EVENTUAL || !finals.hasSettledReads() || !differ(finals.of(key.key()))) {
-            FinalAgreement.judge(key.key(), shown, read -> explanation.cause() == Cause.FINAL_STATE, ruling);
+        if (differ(shown)) {
+            diverged(key, shown, explanation.cause() == Cause.FINAL_STATE, ruling);
+        } else if (!Guarantees.of(history).durable() || !(FinalReads.areDue(history) || finals.hasSettledReads())) {
+            key.reportLoss(explanation, ruling);
         }
+    }
+
+    private void diverged(AccessHistory key, List<FinalValues.Shown> shown, boolean isDue, Ruling ruling) {
+        FinalValues finals = FinalValues.of(key.history());
+        if (level == Reads.EVENTUAL || !finals.hasSettledReads() || !differ(finals.of(key.key()))) {
+            FinalAgreement.judge(key.key(), shown, read -> isDue, ruling);
+        }
+    }
+
+    private static List<FinalValues.Shown> shown(Stream<RegisterAccess> reads) {
+        return reads.map(read -> new FinalValues.Shown(read.operation(), read.expected())).toList();
     }
 
     private static boolean differ(List<FinalValues.Shown> shown) {
