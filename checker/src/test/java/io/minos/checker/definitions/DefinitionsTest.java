@@ -43,7 +43,7 @@ class DefinitionsTest {
             "lock-service", "It runs only with linearizable reads, and revisions give the order of the holders.",
             "election", "It runs only with linearizable reads, and revisions give the order of the leaders.");
     /** The cells whose checks do not search for an explanation yet. */
-    private static final String PENDING = "bank.*fault.*|txn\\..*|.*read-uncommitted.*";
+    private static final String PENDING = "imported.*strong-read-uncommitted.durable";
     private static final int HISTORIES_PER_CELL = 10;
     private static final Path SAVED = Path.of("target", "disagreements");
 

@@ -155,7 +155,8 @@ final class EveryExplanation {
             place(t, 0, isTransfer ? last : earliest(t), last, new ArrayList<>(), views);
             return views;
         }
-        for (int snapshot = last; snapshot >= (level.rule() == Rule.SERIAL ? last : earliest(t)); snapshot--) {
+        int first = level.rule() == Rule.SERIAL ? last : earliest(t);
+        for (int snapshot = last; snapshot >= first && views.isEmpty(); snapshot--) {
             if (level.rule() == Rule.SNAPSHOT && commitsAfter(snapshot, txns.get(t)::conflictsWith)) break;
             place(t, 0, snapshot, snapshot, new ArrayList<>(), views);
         }
@@ -194,12 +195,15 @@ final class EveryExplanation {
             }
             return;
         }
-        for (int p = last; p >= first; p--) {
+        int tried = -1;
+        for (int p = last; p >= first && (views.isEmpty() || level.isTransitive()); p--) {
             if (!step.accepts(after(order.get(p).values().get(step.key()), own))) continue;
             if (!own.isEmpty() && commitsAfter(p, other -> other.writes(step.key()))) continue;
             int observed = observed(p, step.key());
-            int shown = history.workload().hasSums() ? changes(p, step.key()) : observed;
+            if (observed == tried) continue; // Of two points that show the same, the later is never worse.
+            int shown = history.workload().hasSums() ? inEffect(p, step.key()) : observed;
             if (members(shown).anyMatch(event -> isFuture(txnAt(event), txn))) continue;
+            tried = observed;
             placed.add(new Placed(at, step.key(), p, observed));
             place(t, at + 1, first, last, placed, views);
             placed.remove(placed.size() - 1);
@@ -208,17 +212,23 @@ final class EveryExplanation {
 
     /** An indeterminate transaction may run at any time after its invocation. */
     private boolean isFuture(SmallTxn writer, SmallTxn reader) {
-        return !history.workload().isImported() && reader.ok() && writer.start() > reader.end();
+        boolean timesAreReal = !history.workload().isImported() || level.respects() == Respects.REAL_TIME;
+        return timesAreReal && reader.ok() && writer.start() > reader.end();
     }
 
     /** A read observes the last writer of a register or an account, and every writer of a list. */
     private int observed(int point, int key) {
         if (history.workload().hasSums()) return Integer.highestOneBit(changes(point, key));
+        return history.workload().hasLists() ? inEffect(point, key) : Integer.highestOneBit(inEffect(point, key));
+    }
+
+    /** Returns the commits that have written a key by a point, and are not undone there. */
+    private int inEffect(int point, int key) {
         int writers = 0;
         for (int t : order.get(point).live()) {
             if (txns.get(t).writes(key)) writers |= 1 << commit[t];
         }
-        return history.workload().hasLists() ? writers : Integer.highestOneBit(writers);
+        return writers;
     }
 
     /** Returns the commits and undos that have changed a key by a point. */
@@ -249,7 +259,9 @@ final class EveryExplanation {
     private boolean allows(SmallTxn txn, List<Placed> placed, int mustSee) {
         int seen = mustSee;
         for (Placed read : placed) {
-            if ((seen & events(event -> event > read.point() && txnAt(event).writes(read.key()))) != 0) return false;
+            if (seen != 0 && (seen & events(event -> event > read.point() && txnAt(event).writes(read.key()))) != 0) {
+                return false;
+            }
             if (level.rule() == Rule.MONOTONIC) seen |= read.observed();
             if (level.rule() == Rule.CURSOR && commitsAfter(read.point(), other -> other.writes(read.key()))
                     && txn.with(txn.steps().subList(read.step(), txn.steps().size())).writes(read.key())) {
@@ -273,8 +285,14 @@ final class EveryExplanation {
 
     private boolean allowsDirtyValue(int t, int at) {
         Step read = txns.get(t).steps().get(at);
-        return read.value().equals(after(List.of(), ownWrites(txns.get(t), at)))
-                || otherWriters(t, new Step(Verb.WRITE, read.key(), read.value())) != 0;
+        List<Step> own = ownWrites(txns.get(t), at);
+        if (read.value().equals(after(List.of(), own))) return true;
+        Step write = new Step(Verb.WRITE, read.key(), read.value());
+        // A transaction that replaces what it read commits after the one writer of that value.
+        int writers = those(txn -> txn.steps().contains(write));
+        boolean replaces = own.isEmpty() && txns.get(t).writes(read.key()) && Integer.bitCount(writers) == 1;
+        return members(otherWriters(t, write))
+                .anyMatch(writer -> !replaces || !txns.get(writer).ok() || commit[writer] < commit[t]);
     }
 
     private boolean allowsDirtyList(int t, int at) {
@@ -284,13 +302,20 @@ final class EveryExplanation {
         Predicate<Integer> definite = element -> those(txn -> txn.ok()
                 && txn.steps().contains(new Step(Verb.APPEND, key, List.of(element)))) != 0;
         List<Integer> shown = list.stream().filter(definite).toList();
-        return Set.copyOf(list).size() == list.size() && list.containsAll(own)
-                && list.stream().allMatch(element -> own.contains(element)
-                        || otherWriters(t, new Step(Verb.APPEND, key, List.of(element))) != 0)
-                && order.stream()
-                        .takeWhile(point -> point.undoneBy() == null || point.undoneBy().injected() < txns.get(t).end())
-                        .anyMatch(point -> shown.equals(
-                                point.values().get(key).stream().filter(definite).limit(shown.size()).toList()));
+        if (Set.copyOf(list).size() < list.size() || !list.containsAll(own) || !list.stream().allMatch(element ->
+                own.contains(element) || otherWriters(t, new Step(Verb.APPEND, key, List.of(element))) != 0)) {
+            return false;
+        }
+        List<Integer> before = List.of();
+        for (Point point : order) {
+            if (point.undoneBy() != null && point.undoneBy().injected() > txns.get(t).end()) break;
+            List<Integer> state = point.values().get(key).stream().filter(definite).toList();
+            // The read may also fall within the appends of a commit.
+            int least = Math.min(before.size(), state.size());
+            if (shown.size() >= least && shown.equals(state.stream().limit(shown.size()).toList())) return true;
+            before = state;
+        }
+        return false;
     }
 
     private int otherWriters(int t, Step write) {
