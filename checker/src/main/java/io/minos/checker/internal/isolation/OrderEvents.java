@@ -54,7 +54,7 @@ final class OrderEvents {
         this.table = table;
         this.rules = rules;
         this.windows = windows.all();
-        sources = new ReadSources(table, rules.reads() == Reads.DIRTY, meter);
+        sources = new ReadSources(table, rules, meter);
         starts = new int[table.size()];
         losses = IntList.none(table.size());
         points = IntList.none(table.micros());

@@ -47,6 +47,7 @@ final class ReadSources {
 
     private final TxnTable table;
     private final boolean allowsDirtyReads;
+    private final boolean trustsTimes;
     private final StepMeter meter;
     private final int[] owners;
     /** By write: the install that stands for it, its transaction's next write of the key, and another of its value. */
@@ -73,9 +74,10 @@ final class ReadSources {
     private final int[] latestWrites;
 
     /** @throws ImpossibleRead for the first read that is wrong by itself */
-    ReadSources(TxnTable table, boolean allowsDirtyReads, StepMeter meter) {
+    ReadSources(TxnTable table, IsolationRules rules, StepMeter meter) {
         this.table = table;
-        this.allowsDirtyReads = allowsDirtyReads;
+        allowsDirtyReads = rules.reads() == IsolationRules.Reads.DIRTY;
+        trustsTimes = table.isTimed() || rules.order() == IsolationRules.Order.REAL_TIME;
         this.meter = meter;
         owners = new int[table.micros()];
         installs = IntList.none(table.micros());
@@ -308,7 +310,7 @@ final class ReadSources {
     }
 
     private boolean isTooLate(int write, int read) {
-        return table.isTimed() && table.invoked(owners[write]) > table.completed(owners[read]);
+        return trustsTimes && table.invoked(owners[write]) > table.completed(owners[read]);
     }
 
     boolean isDirty(int read) {
