@@ -3,6 +3,7 @@ package io.minos.checker.judge;
 import io.minos.checker.check.Check;
 import io.minos.checker.check.told.NamedCheck;
 import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.internal.etcd.watch.ReportedWatchCheck;
 import io.minos.checker.internal.evidence.RecordedCheck;
 import io.minos.checker.internal.linear.ObjectOrders;
 import io.minos.checker.interop.Recording;
@@ -93,8 +94,10 @@ public record ModelSpec(String model, @Nullable String initial, List<Consistency
     public Check check(Recording prepared, Engine engine, Optional<Engine> second, Crew crew) {
         ModelDefinition definition = CheckRegistry.model(model).orElseThrow(() -> new IllegalArgumentException(
                 "there is no model " + model + "; there are " + String.join(", ", names())));
-        return new RecordedCheck(prepared, model.equals("set"), recording -> definition.factory().apply(recording,
+        Check check = new RecordedCheck(prepared, model.equals("set"), recording -> definition.factory().apply(recording,
                 new ModelDefinition.Settings(consistency, terms, refusals(recording), engine, second, crew)));
+        return prepared.watches().isEmpty() ? check
+                : new ReportedWatchCheck(check, prepared.operations(), prepared.watches());
     }
 
     private Refusals refusals(Recording recording) {

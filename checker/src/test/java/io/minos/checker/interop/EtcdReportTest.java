@@ -14,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,7 +89,7 @@ class EtcdReportTest {
         assertThat(judged(report).reason()).isEqualTo("8 operations on etcd, linearizable");
         assertThat(judged(second).verdict()).isEqualTo(Verdict.VALID);
         assertThat(HistoryFile.read(report, null).remarks())
-                .contains("its watches (watch.json) place indeterminate writes, and are not checked");
+                .containsExactly("the operations of all 2 clients of the report are checked together");
         assertThat(DeclaredModel.of(HistoryFile.in(report))).contains(new DeclaredModel("etcd", null));
     }
 
@@ -120,16 +122,77 @@ class EtcdReportTest {
             operations.append(operation(i, 10, 20, txn("", put("k" + i % 4, "v" + i, 0)), "'Error': 'timeout'"));
             if (i >= 12) continue;
             String kv = "'Key': 'k" + i % 4 + "', 'Value': {'Value': 'v" + i + "'}";
-            events.add("{'Type': 'put-operation', " + kv + ", 'Revision': " + (13 - i) + "}");
+            events.add(0, "{'Type': 'put-operation', " + kv + ", 'Revision': " + (13 - i) + ", 'IsCreate': " + (i >= 8)
+                    + "}");
             if (i < 4) kvs.add("{" + kv + ", 'ModRevision': " + (13 - i) + ", 'Version': 3}");
         }
         operations.append(operation(40, 30, 40, "'Type': 'range', 'Range': {'Start': 'k', 'End': 'l'}",
                 "'Range': {'KVs': " + kvs + ", 'Count': 4}, 'Revision': 13"));
         Path file = write("client-1", operations.toString());
-        String watch = "{'Request': {}, 'Responses': [{'Events': " + events + "}]}";
+        String watch = "{'Request': {'WithPrefix': true}, 'Responses': [{'Events': " + events + "}]}";
         Files.writeString(file.resolveSibling("watch.json"), watch.replace('\'', '"'));
 
         assertThat(judged(report).verdict()).isEqualTo(Verdict.VALID);
+    }
+
+    /**
+     * Revisions: 2 puts b and then a, 3 and 4 put a (3 indeterminately), 5 deletes b, and 6 puts c. In a stream, a
+     * comma ends a response, {@code +} marks a creation, {@code <} a previous value, and {@code p} a progress report.
+     */
+    @ParameterizedTest(name = "{0}: {2}")
+    @CsvSource(delimiter = ';', textBlock = """
+            valid;        * 2; +b=1@2 +a=1@2, a=2@3<1@2 a=3@4<2@3 -b@5<1@2, p5, +c=1@6
+            valid;        * 0; a=3@4 -b@5
+            valid;        a 0; p3, a=3@4, p6
+            reliable;     * 2; +b=1@2 +a=1@2, a=2@3, -b@5
+            reliable;     * 2; +b=1@2 +a=1@2, a=3@4
+            reliable;     * 2; +b=1@2
+            reliable;     b 2; +b=1@2, p5
+            reliable;     a 0; p3, p4
+            resumable;    b 2; -b@5
+            resumable;    b 3; +b=1@2
+            filter;       b 2; +b=1@2 +a=1@2
+            ordered;      * 2; +a=1@2 +b=1@2
+            ordered;      * 4; -b@5 a=3@4
+            unique;       b 2; +b=1@2, +b=1@2
+            atomic;       * 2; +b=1@2, +a=1@2
+            bookmarkable; b 2; p2, +b=1@2
+            bookmarkable; b 2; +b=1@2 -b@5, p4
+            phantom;      c 2; +c=7@6
+            phantom;      a 4; a=3@4 a=2@7 a=2@8
+            create-flag;  a 4; +a=3@4
+            create-flag;  * 2; +b=1@2 a=1@2
+            prev-value;   a 3; a=2@3 a=3@4<1@2
+            prev-value;   b 3; -b@5<9@2
+            """)
+    void watches_are_compared_with_the_writes(String expected, String request, String stream) throws IOException {
+        String done = "'Txn': {'Results': [{'Deleted': 1}]}, 'Revision': ";
+        Path file = write("client-1", operation(0, 10, 20, txn("", put("b", "1", 0) + ", " + put("a", "1", 0)),
+                "'Txn': {'Results': [{}, {}]}, 'Revision': 2")
+                + operation(0, 30, 40, txn("", put("a", "2", 0)), "'Error': 'timeout'")
+                + operation(1, 50, 60, txn("", put("a", "3", 0)), done + 4)
+                + operation(1, 70, 80, txn("", "{'Type': 'delete-operation', 'Delete': {'Key': 'b'}}"), done + 5)
+                + operation(1, 90, 100, txn("", put("c", "1", 0)), done + 6)
+                + operation(1, 110, 120, "'Type': 'range', 'Range': {'Start': 'b'}", "'Range': {}, 'Revision': 6"));
+        String keys = request.startsWith("*") ? "'WithPrefix': true" : "'Key': '" + request.charAt(0) + "'";
+        String watch = "{'Request': {" + keys + ", 'WithPrevKV': true, 'Revision': " + request.substring(2)
+                + "}, 'Responses': " + Stream.of(stream.split(", ")).map(EtcdReportTest::response).toList() + "}";
+        Files.writeString(file.resolveSibling("watch.json"), watch.replace('\'', '"'));
+
+        CheckResult result = judged(report);
+
+        assertThat(result.anomalies().isEmpty() ? result.verdict().name().toLowerCase(Locale.ROOT)
+                : result.anomalies().get(0).kind()).as(result.reason()).isEqualTo(expected);
+    }
+
+    private static String response(String words) {
+        return words.startsWith("p") ? "{'IsProgressNotify': true, 'Revision': " + words.substring(1) + "}"
+                : "{'Events': " + Stream.of(words.split(" ")).map(event -> event
+                        .replaceAll("<(.)@(.)", ", 'PrevValue': {'Value': {'Value': '$1'}, 'ModRevision': $2}")
+                        .replaceAll("(.)=(.)@", "'Type': 'put-operation', 'Key': '$1', 'Value': {'Value': '$2'}@")
+                        .replaceAll("^-(.)", "'Type': 'delete-operation', 'Key': '$1'")
+                        .replace("@", ", 'Revision': ").replace("+", "'IsCreate': true, "))
+                        .map(fields -> "{" + fields + "}").toList() + "}";
     }
 
     @Test

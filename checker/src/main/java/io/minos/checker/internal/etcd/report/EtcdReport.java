@@ -101,7 +101,6 @@ public final class EtcdReport {
         if (files.size() > 1) {
             remarks.add("the operations of all " + files.size() + " clients of the report are checked together");
         }
-        if (!watches.isEmpty()) remarks.add("its watches (watch.json) place indeterminate writes, and are not checked");
         return new Content(directory, report.events.stream().map(report::withCandidates).toList(), report.watches,
                 remarks);
     }
