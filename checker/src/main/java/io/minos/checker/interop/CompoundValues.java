@@ -32,7 +32,8 @@ final class CompoundValues {
             if (Accesses.needsArgument(operation)) values.inValue(operation.f(), operation.argument());
         }
         return !values.found ? recording : recording.with(recording.each(operation -> operation.about(operation.key(),
-                values.inValue(operation.f(), operation.asked()), values.inValue(operation.f(), operation.answered()))));
+                values.inValue(operation.f(), operation.asked()),
+                values.inValue(operation.f(), operation.answered()))));
     }
 
     /** Knows where the operations of each model have the object's values. */
@@ -54,7 +55,8 @@ final class CompoundValues {
     }
 
     private static Datum each(Datum value, UnaryOperator<Datum> change) {
-        return value instanceof Datum.Items parts ? new Datum.Items(parts.items().stream().map(change).toList()) : value;
+        if (!(value instanceof Datum.Items parts)) return value;
+        return new Datum.Items(parts.items().stream().map(change).toList());
     }
 
     private static Datum at(Datum value, int position, UnaryOperator<Datum> change) {
@@ -76,7 +78,8 @@ final class CompoundValues {
             return parts.items().stream().map(CompoundValues::edn).collect(Collectors.joining(" ", "[", "]"));
         }
         if (value instanceof Datum.Fields map) {
-            return map.fields().entrySet().stream().map(field -> edn(Datum.of(field.getKey())) + " " + edn(field.getValue()))
+            return map.fields().entrySet().stream()
+                    .map(field -> edn(Datum.of(field.getKey())) + " " + edn(field.getValue()))
                     .collect(Collectors.joining(", ", "{", "}"));
         }
         String text = value.toString();

@@ -135,7 +135,7 @@ public final class Shrinker<S, A> {
 
     /** @param pure of spans that change nothing, or of all others */
     private Counterexample<A> forgetAnswers(Counterexample<A> from, boolean pure) {
-        List<Span<A>> order = spans.stream().filter(span -> !span.optional() && model.footprint(span.action()).pure() == pure).sorted(Comparator.comparingLong(Span::invoked)).toList();
+        List<Span<A>> order = spans.stream().filter(span -> !span.optional() && model.footprint(span.action(), Set.of()).pure() == pure).sorted(Comparator.comparingLong(Span::invoked)).toList();
         Counterexample<A> smallest = from;
         for (int size = Math.max(1, order.size() / 2); size >= 1; size /= 2) smallest = forgetAnswers(smallest, order, size);
         return smallest;

@@ -34,7 +34,7 @@ final class WglSearch<S, A> {
         this.pending = new Pending(given);
         this.spans = pending.order(given);
         this.pure = new boolean[spans.size()];
-        for (int i = 0; i < pure.length; i++) pure[i] = model.footprint(spans.get(i).action()).pure();
+        for (int i = 0; i < pure.length; i++) pure[i] = model.footprint(spans.get(i).action(), Set.of()).pure();
         this.visited = new Visited<>(pending);
         this.state = model.initial();
     }

@@ -100,6 +100,7 @@ class PastedTextTest {
 
     @Test
     void an_event_with_something_before_it_is_not_taken_for_a_title() {
-        assertThatThrownBy(() -> read("> " + HISTORIES.get(1))).hasMessageContaining("line 1: this looks like an event");
+        assertThatThrownBy(() -> read("> " + HISTORIES.get(1)))
+                .hasMessageContaining("line 1: this looks like an event");
     }
 }

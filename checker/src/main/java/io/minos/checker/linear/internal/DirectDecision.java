@@ -10,6 +10,7 @@ import io.minos.checker.model.FiniteSet;
 import io.minos.checker.model.Model;
 import io.minos.checker.model.MultiRegister;
 import io.minos.checker.model.Mutex;
+import io.minos.checker.model.Register;
 import io.minos.checker.model.UnorderedQueue;
 import io.minos.checker.model.VersionedRegister;
 import java.util.List;
@@ -37,7 +38,8 @@ public final class DirectDecision {
     /** Returns the operations that show a violation, or empty if the algorithm finds none. */
     public static <S, A> Optional<Counterexample<A>> excerpt(List<Span<A>> spans, Model<S, A> model) {
         try {
-            order(spans, model);
+            if (model instanceof Register) SpuriousRefusals.refute(typed(spans));
+            else order(spans, model);
             return Optional.empty();
         } catch (Violation violation) {
             if (model instanceof MultiRegister) {
@@ -62,8 +64,17 @@ public final class DirectDecision {
         if (model instanceof AppendRegister) return TextOrder.of(typed(spans));
         if (model instanceof VersionedRegister) return VersionChain.of(typed(spans));
         if (model instanceof MultiRegister) return ReadsFromOrder.of(typed(spans));
+        if (model instanceof Register && spans.stream().anyMatch(DirectDecision::isRefusal)) {
+            SpuriousRefusals.refute(typed(spans));
+            return ReadsFromOrder.withRefusals(typed(spans));
+        }
         if (model instanceof Mutex mutex) return HoldOrder.of(typed(spans), mutex.reentrant());
         return Optional.empty();
+    }
+
+    /** Returns whether the span is a register's compare-and-set that found another value. */
+    public static boolean isRefusal(Span<?> span) {
+        return ReadsFromOrder.isRefusal(span.action());
     }
 
     @SuppressWarnings("unchecked") // The class of the model fixes the type of its actions.

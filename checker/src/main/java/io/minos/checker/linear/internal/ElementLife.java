@@ -51,21 +51,33 @@ final class ElementLife {
         addBy = addition.returned();
         if (removal != null) {
             removeFrom = Math.max(addFrom, removal.invoked());
-            removeBy = removal.returned();
+            boolean mayFindNothing = changed(removal) == null && removal.invoked() <= seenBy;
+            if (!mayFindNothing) removeBy = removal.returned();
         }
         for (Span<Action> span : operations) {
-            if (!observes(span) || !findsPresent(span)) continue;
+            if (!observes(span, removal) || !findsPresent(span)) continue;
             addBy = Math.min(addBy, span.returned());
             removeFrom = Math.max(removeFrom, span.invoked());
         }
         for (Span<Action> span : operations) {
-            if (!observes(span) || findsPresent(span)) continue;
+            if (!observes(span, removal) || findsPresent(span)) continue;
             if (span.returned() < Math.max(removeFrom, seenFrom)) addFrom = Math.max(addFrom, span.invoked());
             else if (span.invoked() > seenBy) removeBy = Math.min(removeBy, span.returned());
         }
         addBy = Math.min(addBy, removeBy);
         removeFrom = Math.max(removeFrom, addFrom);
         return addFrom <= addBy && removeFrom <= removeBy;
+    }
+
+    /** Returns the earliest point of the removal, if the element is still there at this time. */
+    long removedAfter(long time) {
+        Span<Action> later = removalAfter(time);
+        return later == null ? Span.NEVER : Math.max(Math.max(removeFrom, time), later.invoked());
+    }
+
+    /** A removal that has returned by then came before the addition, and found nothing. */
+    private @Nullable Span<Action> removalAfter(long time) {
+        return removal == null || removal.returned() >= time ? removal : effective(false, time);
     }
 
     /** Returns the change that reports its effect, or else the first of those that can take effect from then on. */
@@ -89,21 +101,24 @@ final class ElementLife {
         return span.action() instanceof Action.Contains contains ? contains.in() : span.action() instanceof Action.Add;
     }
 
-    private boolean observes(Span<Action> span) {
-        return !span.optional() && span != addition && span != removal;
+    private boolean observes(Span<Action> span, @Nullable Span<Action> remover) {
+        return !span.optional() && span != addition && span != remover;
     }
 
     /**
      * Adds the points of the element's operations. Returns false if one that missed the element lies between the
      * addition and the removal; the addition is then bounded to follow it.
      *
+     * @param lastRead the point of the last read that has the element; the addition's, if none has
      * @param addStep the step of the addition; the steps next to it and to {@code removeStep} are free
      */
-    boolean place(long added, long addStep, long removed, long removeStep, LinearizationPoints points) {
+    boolean place(long added, long addStep, long lastRead, long removeStep, LinearizationPoints points) {
+        Span<Action> remover = removalAfter(lastRead);
+        long removed = removedAfter(lastRead);
         if (addition != null) points.add(addition, added, addStep);
         boolean fits = true;
         for (Span<Action> span : operations) {
-            if (!observes(span)) continue;
+            if (!observes(span, remover)) continue;
             if (findsPresent(span)) {
                 points.add(span, Math.max(added, span.invoked()), addStep);
             } else if (span.invoked() <= added) {
@@ -115,7 +130,7 @@ final class ElementLife {
                 fits = false;
             }
         }
-        if (removal != null) points.add(removal, removed, removeStep);
+        if (remover != null) points.add(remover, removed, removeStep);
         return fits;
     }
 }

@@ -189,9 +189,10 @@ final class HoldOrder {
                 .anyMatch(hold -> last.stream().allMatch(other -> other.heldUntil() <= hold.first.returned())
                         && next.stream().allMatch(other -> hold.heldUntil() <= other.first.returned()));
         if (possible || later.isEmpty() && abandoned != null && abandoned.invoked() <= refusal.returned()) return;
-        throw new Violation(name(refusal) + " was refused, but no process can have held the lock then",
-                Stream.of(refusal, last.map(hold -> hold.release).orElse(null), next.map(hold -> hold.first).orElse(null))
-                        .filter(Objects::nonNull).toList());
+        List<Span<Action>> culprits = new ArrayList<>(List.of(refusal));
+        last.map(hold -> hold.release).ifPresent(culprits::add);
+        next.map(hold -> hold.first).ifPresent(culprits::add);
+        throw new Violation(name(refusal) + " was refused, but no process can have held the lock then", culprits);
     }
 
     private static Violation conflict(List<Precedence<Hold>> cycle) {

@@ -1,12 +1,15 @@
 package io.minos.checker.linear.internal;
 
 import io.minos.checker.linear.Span;
+import io.minos.checker.model.Cell;
 import io.minos.checker.model.Footprint.Fact;
 import io.minos.checker.model.MultiRegister.Action;
 import io.minos.checker.model.MultiRegister.Part;
 import io.minos.checker.model.Register;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -26,10 +29,13 @@ import org.jspecify.annotations.Nullable;
  * <p>Each read then names its writer. A transaction may come next if its writers are placed, and if it overwrites no
  * value that is still to be read. What can follow depends only on the set of placed transactions, so the work is
  * linear in the length of the history, and exponential only in the number of transactions that overlap.
+ *
+ * <p>It also finds orders for a single register with refused compare-and-sets. A refusal may come next unless the value
+ * that it expected is there; an indeterminate write that nobody read is the last resort to replace that value.
  */
 final class ReadsFromOrder {
     /** After so many steps without getting further, the transactions around that place are examined by themselves. */
-    private static final int STEPS_WITHOUT_PROGRESS_MAX = 20_000;
+    private static final int STEPS_WITHOUT_PROGRESS_MAX = 100_000;
     private static final int[] NEIGHBOURS = {0, 30, 300};
 
     private static final class Key {
@@ -44,6 +50,8 @@ final class ReadsFromOrder {
         private @Nullable Txn lastReader;
         private int unplacedReaders;
         private @Nullable Version replaced;
+        /** An indeterminate compare-and-set that expects this version, and whose own value nobody read. */
+        private @Nullable Txn spareCas;
 
         private Version(Key key, @Nullable Txn writer) {
             this.key = key;
@@ -56,6 +64,8 @@ final class ReadsFromOrder {
         private final Span<Action> span;
         private final List<Version> reads = new ArrayList<>(2);
         private final List<Version> writes = new ArrayList<>(2);
+        /** The version that was not there, according to a refusal. */
+        private @Nullable Version refused;
         /** Its return, or that of an earlier reader; {@link Span#NEVER} if it need not take effect. */
         private long deadline;
 
@@ -76,6 +86,9 @@ final class ReadsFromOrder {
     private final List<Txn> placed = new ArrayList<>();
     /** The transactions that could not come next after the longest order, and those that were in their way. */
     private final Set<Txn> stuck = new LinkedHashSet<>();
+    /** The indeterminate writes that nobody read and that are not placed. */
+    private final TreeSet<Txn> spares = new TreeSet<>(Comparator.comparingInt(txn -> txn.number));
+    private boolean hasRefusals;
     private int stuckAt;
     private boolean exhausted;
 
@@ -97,6 +110,30 @@ final class ReadsFromOrder {
                 .map(txn -> txn.span).toList());
     }
 
+    /** Returns an order of a register's operations if it finds one. */
+    static Optional<List<Long>> withRefusals(List<Span<Register.Action>> spans) {
+        ReadsFromOrder register = new ReadsFromOrder();
+        register.hasRefusals = true;
+        List<Span<Action>> txns = spans.stream().map(span -> new Span<>(span.id(), span.invoked(), span.returned(),
+                new Action(parts(span.action()).map(action -> new Part("", action)).toList()))).toList();
+        try {
+            if (!register.index(txns) || !register.search()) return Optional.empty();
+        } catch (Violation ofOneRead) {
+            return Optional.empty();
+        }
+        return Optional.of(register.placed.stream().map(txn -> txn.span.id()).toList());
+    }
+
+    private static Stream<Register.Action> parts(Register.Action action) {
+        if (!(action instanceof Register.Action.Cas cas) || isRefusal(cas)) return Stream.of(action);
+        return Stream.of(new Register.Action.Read(new Cell(cas.expect(), 0)),
+                new Register.Action.Write(cas.value(), cas.mod(), null));
+    }
+
+    static boolean isRefusal(Object action) {
+        return action instanceof Register.Action.Cas cas && Boolean.FALSE.equals(cas.succeeded());
+    }
+
     private boolean index(List<Span<Action>> spans) throws Violation {
         for (Span<Action> span : spans.stream().sorted(Comparator.comparingLong(Span::invoked)).toList()) {
             Txn txn = new Txn(txns.size(), span);
@@ -105,7 +142,8 @@ final class ReadsFromOrder {
             for (Part part : span.action().parts()) {
                 if (part.action() instanceof Register.Action.Write write && write.prev() == null) {
                     last.put(part.key(), write.value());
-                } else if (span.optional() || !(part.action() instanceof Register.Action.Read)) {
+                } else if (part.action() instanceof Register.Action.Read ? span.optional() && !hasRefusals
+                        : !hasRefusals || !isRefusal(part.action())) {
                     return false;
                 }
             }
@@ -115,23 +153,43 @@ final class ReadsFromOrder {
                 if (versions.put(new Fact(write.getKey(), write.getValue()), version) != null) return false;
             }
         }
-        for (Txn txn : txns) indexReads(txn);
-        txns.stream().filter(txn -> txn.deadline != Span.NEVER).forEach(this::awaitPlacement);
+        Deque<Txn> committed = new ArrayDeque<>(txns.stream().filter(txn -> !txn.span.optional()).toList());
+        while (!committed.isEmpty()) indexReads(committed.remove(), committed);
+        for (Txn txn : txns) {
+            if (txn.deadline != Span.NEVER) awaitPlacement(txn);
+            else if (hasRefusals && !txn.writes.isEmpty()) indexSpare(txn);
+        }
         return true;
+    }
+
+    private void indexSpare(Txn txn) {
+        Part first = txn.span.action().parts().get(0);
+        if (first.action() instanceof Register.Action.Read read) {
+            Version expected = version(first.key(), read.seen().value());
+            if (expected != null && expected.spareCas == null) expected.spareCas = txn;
+        } else {
+            spares.add(txn);
+        }
+    }
+
+    private @Nullable Version version(String key, @Nullable String value) {
+        return value == null ? key(key).initial : versions.get(new Fact(key, value));
     }
 
     private Key key(String name) {
         return keys.computeIfAbsent(name, absent -> new Key());
     }
 
-    private void indexReads(Txn txn) throws Violation {
+    /** @param committed gets the indeterminate writers that this transaction is the first to read from */
+    private void indexReads(Txn txn, Deque<Txn> committed) throws Violation {
         Map<String, String> own = new HashMap<>();
         for (Part part : txn.span.action().parts()) {
             if (part.action() instanceof Register.Action.Write write) own.put(part.key(), write.value());
+            if (part.action() instanceof Register.Action.Cas cas) txn.refused = version(part.key(), cas.expect());
             if (!(part.action() instanceof Register.Action.Read read)) continue;
             String value = read.seen().value();
             if (value != null && value.equals(own.get(part.key()))) continue;
-            Version version = value == null ? key(part.key()).initial : versions.get(new Fact(part.key(), value));
+            Version version = version(part.key(), value);
             if (version == null || own.containsKey(part.key())) {
                 List<Part> parts = txn.span.action().parts().stream()
                         .filter(other -> other == part || other.action() instanceof Register.Action.Write).toList();
@@ -141,25 +199,27 @@ final class ReadsFromOrder {
             }
             if (txn.reads.contains(version)) continue;
             txn.reads.add(version);
-            version.lastReader = txn;
-            if (version.writer != null) version.writer.deadline = Math.min(version.writer.deadline, txn.span.returned());
+            if (version.lastReader == null || version.lastReader.number < txn.number) version.lastReader = txn;
+            Txn writer = version.writer;
+            if (writer != null && writer.deadline == Span.NEVER) committed.add(writer);
+            if (writer != null) writer.deadline = Math.min(writer.deadline, txn.deadline);
         }
     }
 
     private boolean search() {
         Set<List<Integer>> deadEnds = new HashSet<>();
         List<List<Txn>> alternatives = new ArrayList<>();
-        int deepest = -1;
+        int fewestLeft = Integer.MAX_VALUE;
         for (int steps = 0; steps < STEPS_WITHOUT_PROGRESS_MAX; steps++) {
             if (unplaced.isEmpty()) return true;
             if (alternatives.size() == placed.size()) {
                 List<Txn> window = window();
                 boolean known = !deadEnds.isEmpty() && deadEnds.contains(identity(window));
                 alternatives.add(known ? new ArrayList<>() : choices(window));
-                if (placed.size() > deepest) {
-                    deepest = placed.size();
+                if (unplaced.size() < fewestLeft) {
+                    fewestLeft = unplaced.size();
                     steps = 0;
-                    if (alternatives.get(deepest).isEmpty()) noteStuck(window);
+                    if (alternatives.get(placed.size()).isEmpty()) noteStuck(window);
                 }
             }
             List<Txn> choices = alternatives.get(placed.size());
@@ -189,8 +249,15 @@ final class ReadsFromOrder {
         return window;
     }
 
-    private static List<Integer> identity(List<Txn> window) {
-        return window.stream().map(txn -> txn.number).toList();
+    /** Refusals also depend on a value that nobody is going to read, and on the writes that are left to replace it. */
+    private List<Integer> identity(List<Txn> window) {
+        List<Integer> identity = new ArrayList<>(window.size() + 2);
+        window.forEach(txn -> identity.add(txn.number));
+        if (hasRefusals) {
+            Txn writer = key("").current.writer;
+            identity.addAll(List.of(writer == null ? -1 : writer.number, spares.size()));
+        }
+        return identity;
     }
 
     /** A transaction whose values nobody reads stands in nobody's way, so nothing else need be tried in its place. */
@@ -198,14 +265,27 @@ final class ReadsFromOrder {
         List<Txn> choices = new ArrayList<>();
         for (Txn txn : window) {
             if (!mayComeNext(txn)) continue;
-            if (txn.writes.stream().allMatch(version -> version.lastReader == null)) return new ArrayList<>(List.of(txn));
+            boolean unread = txn.writes.stream().allMatch(version -> version.lastReader == null);
+            if (hasRefusals ? txn.writes.isEmpty() : unread) return new ArrayList<>(List.of(txn));
             choices.add(txn);
         }
         choices.sort(BY_RETURN);
+        if (hasRefusals) spare(window).ifPresent(choices::add);
         return choices;
     }
 
+    private Optional<Txn> spare(List<Txn> window) {
+        Version current = key("").current;
+        if (current.unplacedReaders > 0 || window.stream().noneMatch(txn -> txn.refused == current)) {
+            return Optional.empty();
+        }
+        return Stream.of(current.spareCas, spares.isEmpty() ? null : spares.first()).filter(Objects::nonNull)
+                .filter(spare -> window.stream().allMatch(txn -> txn.span.returned() >= spare.span.invoked()))
+                .findFirst();
+    }
+
     private static boolean mayComeNext(Txn txn) {
+        if (txn.refused != null && txn.refused.key.current == txn.refused) return false;
         for (Version version : txn.reads) {
             if (version.key.current != version) return false;
         }
@@ -221,7 +301,8 @@ final class ReadsFromOrder {
         Txn first = version.key.unplacedWriters.first();
         Txn other = first == version.writer ? version.key.unplacedWriters.higher(first) : first;
         Txn reader = version.lastReader;
-        return other != null && reader != null && other != reader && other.deadline < reader.span.invoked() ? other : null;
+        if (other == null || reader == null || other == reader) return null;
+        return other.deadline < reader.span.invoked() ? other : null;
     }
 
     private void awaitPlacement(Txn txn) {
@@ -233,6 +314,7 @@ final class ReadsFromOrder {
     private void place(Txn txn) {
         placed.add(txn);
         unplaced.remove(txn);
+        spares.remove(txn);
         txn.reads.forEach(version -> version.unplacedReaders--);
         for (Version version : txn.writes) {
             version.key.unplacedWriters.remove(txn);
@@ -244,7 +326,8 @@ final class ReadsFromOrder {
     private void takeBack() {
         Txn txn = placed.remove(placed.size() - 1);
         txn.writes.forEach(version -> version.key.current = Objects.requireNonNull(version.replaced));
-        awaitPlacement(txn);
+        if (txn.deadline != Span.NEVER) awaitPlacement(txn);
+        else if (txn.span.action().parts().size() == 1) spares.add(txn);
     }
 
     private void noteStuck(List<Txn> window) {
@@ -256,7 +339,8 @@ final class ReadsFromOrder {
                 Txn rival = rival(version);
                 Stream.of(version.lastReader, version.key.current.writer, version.key.current.lastReader, rival)
                         .filter(Objects::nonNull).forEach(stuck::add);
-                if (rival != null) rival.writes.stream().flatMap(other -> Stream.ofNullable(other.lastReader)).forEach(stuck::add);
+                if (rival == null) continue;
+                rival.writes.stream().flatMap(other -> Stream.ofNullable(other.lastReader)).forEach(stuck::add);
             }
         }
     }

@@ -169,11 +169,12 @@ final class SetOrder {
             if (missedLater && obstacles.isEmpty()) obstacles.add(element);
             if (leaving == null || element.removeBy < leaving.removeBy) leaving = element;
         }
+        long previousTime = previous == null ? Long.MIN_VALUE : previous.time();
         for (ElementLife element : previous == null ? List.<ElementLife>of() : previous.read().elements()) {
             if (element.firstRead + element.readsPlaced > position) continue;
             if (element.readsPlaced < element.reads && obstacles.isEmpty()) obstacles.add(element);
-            if (element.removeFrom > time) {
-                time = element.removeFrom;
+            if (element.removedAfter(previousTime) > time) {
+                time = element.removedAfter(previousTime);
                 delayedBy = List.of(element);
             }
         }
@@ -207,17 +208,17 @@ final class SetOrder {
         List<ElementLife> misfits = new ArrayList<>();
         for (ElementLife element : elements.values()) {
             long added = Math.min(element.addBy, element.removeFrom);
-            long removed = element.removeFrom;
+            long lastRead = added;
             int before = element.firstRead;
             int after = before + element.reads;
             if (element.reads > 0) {
                 added = Math.min(element.addBy, placed.get(before).time());
-                removed = Math.max(removed, placed.get(after - 1).time());
+                lastRead = placed.get(after - 1).time();
             } else {
                 before = readsUpTo(added);
                 after = before;
             }
-            if (!element.place(added, STEPS * before + 1, removed, STEPS * after + 1, points)) misfits.add(element);
+            if (!element.place(added, STEPS * before + 1, lastRead, STEPS * after + 1, points)) misfits.add(element);
         }
         return misfits;
     }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A model in numbers: states and actions as they are first met, and what was found out of the one by the other. */
@@ -58,7 +59,7 @@ final class Transitions<S, A> {
     }
 
     boolean pure(int action) {
-        return model.footprint(actions.get(action)).pure();
+        return model.footprint(actions.get(action), Set.of()).pure();
     }
 
     /** The state that the action leaves, whatever was there; {@link #NONE}: that depends. */

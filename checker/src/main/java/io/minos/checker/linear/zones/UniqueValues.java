@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /**
  * Decides a register by zones and other objects by {@link DirectDecision} where that is possible, and leaves the rest to
- * another engine: values that are written twice, deletes, answers that only say what was not there, ranks.
+ * another engine: values that are written twice, deletes, ranks.
  */
 public final class UniqueValues implements Engine {
     private final Engine otherwise;
@@ -24,8 +24,14 @@ public final class UniqueValues implements Engine {
 
     @Override
     public <S, A> Finding check(List<Span<A>> spans, Model<S, A> model, Budget budget) {
-        return decide(spans, model).or(() -> DirectDecision.of(spans, model))
+        return decide(spans, model).or(() -> refuteWithoutRefusals(spans, model)).or(() -> DirectDecision.of(spans, model))
                 .orElseGet(() -> otherwise.check(spans, model, budget));
+    }
+
+    /** A refused compare-and-set changes nothing, so what is impossible without the refusals is impossible with them. */
+    private static <S, A> Optional<Finding> refuteWithoutRefusals(List<Span<A>> spans, Model<S, A> model) {
+        List<Span<A>> others = spans.stream().filter(span -> !DirectDecision.isRefusal(span)).toList();
+        return others.size() == spans.size() ? Optional.empty() : decide(others, model).filter(Finding.NotLinearizable.class::isInstance);
     }
 
     @Override

@@ -2,9 +2,12 @@ package io.minos.checker.linear.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.linear.Budget;
+import io.minos.checker.linear.Engine;
 import io.minos.checker.linear.Finding;
 import io.minos.checker.linear.Reductions;
 import io.minos.checker.linear.Span;
+import io.minos.checker.linear.zones.UniqueValues;
 import io.minos.checker.model.AppendRegister;
 import io.minos.checker.model.Cell;
 import io.minos.checker.model.FifoQueue;
@@ -19,7 +22,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -33,6 +35,13 @@ class DirectDecisionTest {
     private static final int HISTORIES = Integer.getInteger("minos.histories", 1_000);
     private static final int OPERATIONS_MAX = 10;
     private static final int PROCESSES = 4;
+
+    private static final Engine WITHOUT_SEARCH = new UniqueValues(new Engine() {
+        @Override
+        public <S, A> Finding check(List<Span<A>> spans, Model<S, A> model, Budget budget) {
+            return new Finding.Undecided(0, 0, 0);
+        }
+    });
 
     /** Draws an action with any response. A write has the value {@code fresh}, and all smaller ones may be written. */
     private interface Draw<A> {
@@ -56,7 +65,8 @@ class DirectDecisionTest {
         Draw<FiniteSet.Action> draw = (fresh, process) -> switch (random.nextInt(removes ? 12 : 10)) {
             case 0, 1 -> new FiniteSet.Action.Add("" + fresh, random.nextBoolean() ? null : true);
             case 2 -> new FiniteSet.Action.Contains(older(fresh), random.nextBoolean());
-            case 10, 11 -> new FiniteSet.Action.Remove(older(fresh), random.nextBoolean() ? null : random.nextBoolean());
+            case 10, 11 -> new FiniteSet.Action.Remove(older(fresh),
+                    random.nextBoolean() ? null : random.nextBoolean());
             default -> {
                 TreeSet<String> seen = new TreeSet<>();
                 for (int i = random.nextInt(4); i > 0; i--) seen.add(older(fresh));
@@ -125,6 +135,20 @@ class DirectDecisionTest {
         assertThat(undecided(new MultiRegister(), draw)).isZero();
     }
 
+    @Test
+    void a_register_with_refusals_is_decided_as_by_enumeration() {
+        Draw<Register.Action> draw = (fresh, process) -> {
+            String older = random.nextInt(5) == 0 ? null : older(fresh);
+            return switch (random.nextInt(8)) {
+                case 0 -> new Register.Action.Write("" + fresh, 0, null);
+                case 1, 2 -> new Register.Action.Cas(older, "" + fresh, 0, true, null);
+                case 3, 4, 5 -> new Register.Action.Cas(older, "" + fresh, 0, false, null);
+                default -> new Register.Action.Read(new Cell(older, 0));
+            };
+        };
+        assertThat(undecided(new Register("x"), draw)).isLessThanOrEqualTo(0.01);
+    }
+
     private String older(int fresh) {
         return "" + random.nextInt(Math.max(1, fresh));
     }
@@ -138,10 +162,9 @@ class DirectDecisionTest {
             boolean expected = hasOrder(spans, model.initial(), model, new HashSet<>());
             if (expected) valid++;
             for (List<Span<A>> given : List.of(spans, Reductions.apply(spans, model))) {
-                Optional<Finding> finding = DirectDecision.of(given, model);
-                if (finding.isEmpty()) undecided++;
-                finding.ifPresent(found -> assertThat(found instanceof Finding.Linearizable)
-                        .as("%s of %s", found, given).isEqualTo(expected));
+                Finding found = WITHOUT_SEARCH.check(given, model, Budget.unlimited());
+                if (found instanceof Finding.Undecided) undecided++;
+                else assertThat(found instanceof Finding.Linearizable).as("%s: %s", found, given).isEqualTo(expected);
             }
             replaysAsItSteps(spans.stream().map(Span::action).toList(), model);
         }

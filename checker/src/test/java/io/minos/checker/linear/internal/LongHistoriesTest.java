@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -31,7 +32,7 @@ class LongHistoriesTest {
     private CheckResult judged(String workload, boolean faulty) throws IOException {
         Path file = Files.writeString(directory.resolve("history.edn"), LongHistories.of(workload, OPERATIONS, faulty));
         ModelSpec spec = new ModelSpec(workload.replaceAll("\\+.*", ""), null, List.of(), NamedCheck.Terms.NONE,
-                Recording.Keys.AUTO, null);
+                Recording.Keys.AUTO, Set.of("cas", "acquire"));
         Recording prepared = spec.prepare(HistoryFile.read(file, null));
         return spec.check(prepared).check(prepared.history(), Budget.ofSteps(20_000L * OPERATIONS, 1 << 24));
     }
