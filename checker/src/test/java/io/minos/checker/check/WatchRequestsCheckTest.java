@@ -138,6 +138,7 @@ class WatchRequestsCheckTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             none      | v {key:'~/a'}; v< CREATED; v< {events:[A2,D4,A5]}
             filter    | v {key:'~/a'}; v< CREATED; v< {events:[A2,B3,D4,A5]}
+            ordered   | v {}; v< CREATED; v< {events:[A2,C3,B3]}
             reliable  | v {key:'~/a'}; v< CREATED; v< {events:[A2,A5]}
             none      | v {key:'~/b',rangeEnd:'~/c'}; v< CREATED; v< {events:[B3]}; v< {progress:true}
             filter    | v {key:'~/b',rangeEnd:'~/c'}; v< CREATED; v< {events:[B3,C3]}
