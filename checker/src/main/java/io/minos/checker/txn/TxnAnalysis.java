@@ -42,18 +42,27 @@ public final class TxnAnalysis {
 
     /** As {@link #of(Txns, Options, Budget)}, but explains up to this many anomalies of each kind. */
     public static TxnReport of(Txns txns, Options options, Budget budget, int explainedMax) {
+        return of(txns, options, budget, explainedMax, true);
+    }
+
+    /** Finds only the anomalies that need no graph of dependencies, which takes far less time and memory. */
+    public static TxnReport withoutCycles(Txns txns, Budget budget) {
+        return of(txns, Options.NOTHING_GRANTED, budget, Findings.EXPLAINED_MAX, false);
+    }
+
+    private static TxnReport of(Txns txns, Options options, Budget budget, int explainedMax, boolean withCycles) {
         TxnAnalysis analysis = new TxnAnalysis(txns, budget, explainedMax);
         boolean finished = true;
         try {
-            analysis.judge(options);
+            analysis.judge(options, withCycles);
         } catch (Pace.TimeOver e) {
             finished = false;
             analysis.doubts.add("the time budget ran out during the analysis of " + analysis.stage);
         }
-        return analysis.report(finished);
+        return analysis.report(finished, withCycles);
     }
 
-    private void judge(Options options) {
+    private void judge(Options options, boolean withCycles) {
         Writes writes = Writes.of(txns, pace);
         doubts.addAll(writes.doubts());
         ListVersions lists = ListVersions.of(txns, writes, pace);
@@ -64,6 +73,7 @@ public final class TxnAnalysis {
         OwnOrder.judge(txns, writes, lists, happened, findings, pace);
         RegisterReads.judge(txns, writes, external, findings, pace);
         LostUpdates.judge(txns, writes, lists, external, findings, pace);
+        if (!withCycles) return;
         stage = "the order of values";
         Revisions revisions = Revisions.of(txns, writes, lists, external, findings, pace);
         revisions.compareLists(lists, writes);
@@ -79,10 +89,10 @@ public final class TxnAnalysis {
         Cycles.find(graph, txns.size(), new CycleStory(txns, evidence), findings);
     }
 
-    private TxnReport report(boolean finished) {
+    private TxnReport report(boolean finished, boolean withCycles) {
         Map<String, Long> dependencies = new LinkedHashMap<>();
         for (Dependency kind : new Dependency[] {Dependency.WW, Dependency.WR, Dependency.RW}) dependencies.put(kind.toString(), edges.count(kind));
-        return new TxnReport(findings.explained(), findings.counts(), findings.byValues(), doubts, finished, happened.cardinality(), external.cardinality(), dependencies,
+        return new TxnReport(findings.explained(), findings.counts(), findings.byValues(), doubts, finished, happened.cardinality(), external.cardinality(), withCycles ? dependencies : Map.of(),
                 findings.undecided());
     }
 }

@@ -20,19 +20,21 @@ public final class IsolationSearch {
     private static final long PRUNING_STEPS = 30_000_000;
 
     final OrderEvents events;
-    private final OrderSolver solver;
     private final StepMeter meter;
     private final int @Nullable [] order;
+    private final int[] core;
 
     /** Searches. @throws ImpossibleRead, Undecidable and StepMeter.Exhausted as their names say */
     IsolationSearch(TxnTable table, IsolationRules rules, LossWindows windows, StepMeter meter) {
         this.meter = meter;
         events = new OrderEvents(table, rules, windows, meter);
-        solver = new OrderSolver(events.constraints, events.priorities(),
+        // The solver is no field, so that the verifier can have its memory.
+        var solver = new OrderSolver(events.constraints, events.priorities(),
                 event -> events.kind(event) == OrderEvents.Kind.LOSS, meter);
         int[] candidate = solver.solve();
         while (candidate != null && !new OrderReplay(events, candidate, meter).run()) candidate = solver.solve();
         order = candidate;
+        core = candidate == null ? solver.core() : new int[0];
     }
 
     /** The search allows losses only if no order without them exists. */
@@ -66,7 +68,7 @@ public final class IsolationSearch {
 
     /** Returns the constraints that contradict each other, if the history {@link #isRefuted}. */
     int[] core() {
-        return solver.core();
+        return core;
     }
 
     /** Returns the explanation, unless the history {@link #isRefuted}. */

@@ -39,6 +39,7 @@ import java.util.stream.Stream;
  */
 public final class TxnsCheck implements Check {
     private static final int EXCUSABLE_MAX = 10_000;
+    private static final int HARMLESS_CYCLES_TXNS_MAX = 100_000;
     private static final String MODELS = "models";
     /** The weakest level that each of the search's own kinds of anomaly violates. */
     private static final Map<String, ConsistencyModel> VIOLATED_BY = Map.of("fractured-read", ConsistencyModel.READ_ATOMIC,
@@ -102,7 +103,11 @@ public final class TxnsCheck implements Check {
     @Override
     public CheckResult check(History history, Budget budget) {
         LossWindows windows = LossWindows.of(history);
-        return judge(history, analyze(history, budget), level -> IsolationSearch.decide(table.get(), level, windows, budget));
+        // At a level that allows missed writes, a long history is one huge component of harmless cycles.
+        boolean needsCycles = txns.size() <= HARMLESS_CYCLES_TXNS_MAX || mayBeExcused(history)
+                || forbidden(Phenomenon.G_SINGLE);
+        TxnReport report = needsCycles ? analyze(history, budget) : TxnAnalysis.withoutCycles(txns, budget);
+        return judge(history, report, level -> IsolationSearch.decide(table.get(), level, windows, budget));
     }
 
     /** Checks every level. A proof also serves the weaker levels, and a violation the stronger ones. */
