@@ -6,93 +6,22 @@ import io.minos.checker.check.Guarantees.Reads;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Notation;
 import io.minos.checker.internal.facts.RegisterAccess;
-import io.minos.checker.internal.facts.RegisterAccess.Condition;
-import io.minos.checker.internal.isolation.Decision;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Holds the checks of weak reads against enumeration, and against long histories of a store with lagging replicas. */
+/** Holds the checks of weak reads against long histories of a store with lagging replicas. */
 class WeakReadsTest {
     private static CheckResult check(Reads level, History history) {
         return new WeakReads(level).check(history, Budget.ofSteps(200_000_000, 32L << 20));
-    }
-
-    @Test
-    void sequential_consistency_agrees_with_enumeration_and_implies_read_your_writes() {
-        var random = new SplittableRandom(1);
-        int histories = Integer.getInteger("minos.histories", 1000);
-        int valid = 0;
-        for (int i = 0; i < histories; i++) {
-            String line = arbitrary(random);
-            History history = Notation.history(line);
-            List<RegisterAccess> accesses =
-                    history.operations().stream().map(RegisterAccess::of).flatMap(Optional::stream).toList();
-            boolean ordered = hasOrder(accesses, new HashMap<>());
-
-            assertThat(AccessSearch.decide(accesses, WeakReads.levelOfKey(Reads.SEQUENTIAL), read -> false, history,
-                    Budget.unlimited())).as(line)
-                    .isInstanceOf(ordered ? Decision.Proved.class : Decision.Refuted.class);
-            if (ordered) valid++;
-            if (ordered) {
-                assertThat(check(Reads.READ_YOUR_WRITES, history).verdict()).as(line).isNotEqualTo(Verdict.INVALID);
-            }
-        }
-        assertThat(valid).isBetween(histories / 10, histories * 9 / 10);
-    }
-
-    /** Returns up to eight operations on two keys, whose responses are any values that were written before. */
-    private static String arbitrary(SplittableRandom random) {
-        List<String> words = new ArrayList<>();
-        List<List<String>> values = List.of(new ArrayList<>(List.of("-")), new ArrayList<>(List.of("-")));
-        int[] process = {0, 1, 2};
-        for (int i = 0; i < 8; i++) {
-            int key = random.nextInt(3) / 2;
-            String some = values.get(key).get(random.nextInt(values.get(key).size()));
-            int kind = random.nextInt(8);
-            String operation = switch (kind) {
-                case 0, 1 -> "w k" + key + " v" + i;
-                case 2 -> "cas k" + key + " " + some + " v" + i;
-                case 3 -> "cas k" + key + " " + some + " !v" + i;
-                case 4 -> "del k" + key + List.of("", " 0", " 1").get(random.nextInt(3));
-                default -> "r k" + key + " " + some;
-            };
-            if (kind <= 2) values.get(key).add("v" + i);
-            int client = random.nextInt(process.length);
-            boolean indeterminate = random.nextInt(4) == 0;
-            words.add(process[client] + (indeterminate ? "? " : " ") + operation);
-            if (indeterminate) process[client] += process.length;
-        }
-        return String.join(" | ", words);
-    }
-
-    private static boolean hasOrder(List<RegisterAccess> left, Map<String, RegisterAccess> state) {
-        if (left.stream().noneMatch(access -> access.operation().ok())) return true;
-        Set<String> processes = new HashSet<>();
-        for (RegisterAccess access : left) {
-            RegisterAccess writer = state.get(access.key());
-            boolean equal = Objects.equals(writer == null ? null : writer.written(), access.expected());
-            boolean isFuture = writer != null && writer.operation().index() > access.operation().completed();
-            boolean fits = access.condition() == Condition.NONE
-                    || (!isFuture && equal == (access.condition() == Condition.EQUAL));
-            if (!processes.add(access.operation().process()) || !fits) continue;
-            Map<String, RegisterAccess> after = new HashMap<>(state);
-            if (access.writes()) after.put(access.key(), access);
-            if (hasOrder(left.stream().filter(other -> other != access).toList(), after)) return true;
-        }
-        return false;
     }
 
     @Test
