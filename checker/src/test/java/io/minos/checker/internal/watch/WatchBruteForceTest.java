@@ -387,7 +387,8 @@ class WatchBruteForceTest {
             for (Notice notice : reply.notices()) {
                 String written = notice.put().value();
                 ObjectNode kv = notices.addObject().put("type", written == null ? "delete" : "put").putObject("kv");
-                kv.put("key", notice.put().key()).put("mod", notice.revision()).put("value", written == null ? "" : written);
+                kv.put("key", notice.put().key()).put("mod", notice.revision())
+                        .put("value", written == null ? "" : written);
                 value.put("revision", notice.revision());
             }
             respond(value);

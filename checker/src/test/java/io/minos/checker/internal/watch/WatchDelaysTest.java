@@ -33,7 +33,8 @@ class WatchDelaysTest {
             """)
     void a_fault_elsewhere_excuses_only_a_node_that_may_depend_on_it(String expected, String facts, String fault) {
         assertThat(firstKind(Notation.events("facts " + facts + " | " + OPEN + "fault f1 " + fault
-                + " | 0 w x 1 @2 | +9000 | 0 r y - @2 | +1000 | healed f1 true | w1 > x=1~2 | w1."))).isEqualTo(expected);
+                + " | 0 w x 1 @2 | +9000 | 0 r y - @2 | +1000 | healed f1 true | w1 > x=1~2 | w1.")))
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest(name = "{0}: {1}")
