@@ -44,13 +44,13 @@ public record Policy(String name, Map<String, Integer> scenarios, Map<String, In
         proved = List.copyOf(proved);
     }
 
-    /** Demands no proofs, and allows no lost writes. */
+    /** Demands no proofs, and allows the losses that the guarantees allow. */
     public Policy(String name, Map<String, Integer> scenarios, Map<String, Integer> targets,
             Map<String, Integer> checks, Map<Amount, Long> least, int unknown, Map<Measure, Duration> limits,
             @Nullable Performance performance, @Nullable Bugs bugs, List<Waiver> waivers, RunLimits runLimits,
             List<CoverageDemand> coverage, HuntDemand hunt) {
         this(name, scenarios, targets, checks, least, unknown, limits, performance, bugs, waivers, runLimits, coverage,
-                hunt, List.of(), false);
+                hunt, List.of(), true);
     }
 
     /** Demands no hunt. */

@@ -35,8 +35,8 @@ record WeighedRun(RecordedRun run, Verdict verdict, List<Violation> violations, 
 
     private static Optional<String> loss(RecordedRun run) {
         return run.judgement().checksWithLostWrites().stream().findFirst().map(check -> check.check() + " needs "
-                + Units.count(check.lostWriteCount(), "lost write") + " to explain it. The store's guarantees allow that; "
-                + "to count such runs, write lostWrites: allow in the policy");
+                + Units.count(check.lostWriteCount(), "lost write") + " to explain it. The store's guarantees allow that, "
+                + "but the policy has lostWrites: unknown");
     }
 
     private static Optional<String> doubt(RecordedRun run) {

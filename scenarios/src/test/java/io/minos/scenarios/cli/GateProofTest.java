@@ -27,12 +27,12 @@ class GateProofTest extends GateFixture {
     }
 
     @Test
-    void a_run_that_lost_writes_counts_only_if_the_policy_allows_it() {
+    void a_run_that_lost_writes_counts_unless_the_policy_says_otherwise() {
         run("kills", 1).withCheckFact(Ruling.LOST_WRITE_COUNT, 3).in("runs/a");
 
-        assertThat(gate("scenarios: [kills]", "runs")).isEqualTo(NOT_ENOUGH);
-        assertThat(printed).contains("watch needs 3 lost writes", "lostWrites: allow");
-        assertThat(gate("{scenarios: [kills], lostWrites: allow}", "runs")).isEqualTo(SHIP);
+        assertThat(gate("{scenarios: [kills], lostWrites: unknown}", "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(printed).contains("watch needs 3 lost writes", "lostWrites: unknown");
+        assertThat(gate("scenarios: [kills]", "runs")).isEqualTo(SHIP);
         assertThat(printed).contains("The store lost writes in 1 counted run");
     }
 

@@ -102,7 +102,7 @@ public final class PolicyFile {
             case "allow" -> true;
             case "unknown" -> false;
             default -> throw new IllegalArgumentException(text);
-        }).orElse(false);
+        }).orElse(true);
     }
 
     private static HuntDemand hunt(Fields fields) {

@@ -49,7 +49,7 @@ public final class PolicyText {
         }
         yaml.comment("At least so much in all counted runs together: half of what these runs have.");
         policy.least().forEach((amount, count) -> yaml.field(amount.text(), count));
-        yaml.comment("Runs that may be UNKNOWN. A run that lost writes is one of them, unless you write lostWrites: allow");
+        yaml.comment("Runs that may be UNKNOWN. With lostWrites: unknown, a run that lost writes is one of them.");
         yaml.field("unknown", policy.unknown());
         Map<String, String> limits = new LinkedHashMap<>();
         policy.limits().forEach((measure, limit) -> limits.put(measure.text(), YamlText.duration(limit)));
