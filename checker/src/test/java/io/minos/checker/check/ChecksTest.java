@@ -492,7 +492,7 @@ public class ChecksTest {
             revision-order;      0 txn w,x,1 @3 | 0 txn r,x,1~4 @4
             G-single-realtime;   0 txn w,x,1 @3 | 0 txn w,x,2 @4 | 1 txn r,x,1~3 @4
             G-single;            (0 txn w,x,1 w,y,1 @3 | 0) | (0 txn w,x,2 w,y,2 @4 | 1 txn r,x,2 r,y,1 @4 | 0)
-            unknown;             0 txn w,x,1 | 0 txn w,x,1 | 0 txn r,x,1
+            valid;               0 txn w,x,1 | 0 txn w,x,1 | 0 txn r,x,1
             unknown;             0 txn w,x,1 w,y,1
             """)
     void transactions_contradict_nothing(String expected, String line) {
