@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -36,17 +37,20 @@ import org.jspecify.annotations.Nullable;
 final class ReadsFromOrder {
     /** After so many steps without getting further, the transactions around that place are examined by themselves. */
     private static final int STEPS_WITHOUT_PROGRESS_MAX = 100_000;
+    private static final int LOOKAHEAD_MAX = 200;
     private static final int[] NEIGHBOURS = {0, 30, 300};
 
     private static final class Key {
         private final Version initial = new Version(this, null);
         private final TreeSet<Txn> unplacedWriters = new TreeSet<>(BY_RETURN);
+        private final TreeSet<Txn> writersByInvocation = new TreeSet<>(Comparator.comparingInt(txn -> txn.number));
         private Version current = initial;
     }
 
     private static final class Version {
         private final Key key;
         private final @Nullable Txn writer;
+        private final List<Txn> readers = new ArrayList<>(0);
         private @Nullable Txn lastReader;
         private int unplacedReaders;
         private @Nullable Version replaced;
@@ -68,6 +72,7 @@ final class ReadsFromOrder {
         private @Nullable Version refused;
         /** Its return, or that of an earlier reader; {@link Span#NEVER} if it need not take effect. */
         private long deadline;
+        private boolean isPlaced;
 
         private Txn(int number, Span<Action> span) {
             this.number = number;
@@ -199,6 +204,7 @@ final class ReadsFromOrder {
             }
             if (txn.reads.contains(version)) continue;
             txn.reads.add(version);
+            version.readers.add(txn);
             if (version.lastReader == null || version.lastReader.number < txn.number) version.lastReader = txn;
             Txn writer = version.writer;
             if (writer != null && writer.deadline == Span.NEVER) committed.add(writer);
@@ -215,7 +221,8 @@ final class ReadsFromOrder {
             if (alternatives.size() == placed.size()) {
                 List<Txn> window = window();
                 boolean known = !deadEnds.isEmpty() && deadEnds.contains(identity(window));
-                alternatives.add(known ? new ArrayList<>() : choices(window));
+                boolean wasChoice = !hasRefusals && !placed.isEmpty() && !alternatives.get(placed.size() - 1).isEmpty();
+                alternatives.add(known || wasChoice && isDeadlocked() ? new ArrayList<>() : choices(window));
                 if (unplaced.size() < fewestLeft) {
                     fewestLeft = unplaced.size();
                     steps = 0;
@@ -260,18 +267,64 @@ final class ReadsFromOrder {
         return identity;
     }
 
-    /** A transaction whose values nobody reads stands in nobody's way, so nothing else need be tried in its place. */
+    /** If a transaction stands in nobody's way, nothing else need be tried in its place. */
     private List<Txn> choices(List<Txn> window) {
         List<Txn> choices = new ArrayList<>();
         for (Txn txn : window) {
             if (!mayComeNext(txn)) continue;
-            boolean unread = txn.writes.stream().allMatch(version -> version.lastReader == null);
-            if (hasRefusals ? txn.writes.isEmpty() : unread) return new ArrayList<>(List.of(txn));
+            boolean harmless = hasRefusals ? txn.writes.isEmpty()
+                    : txn.writes.stream().allMatch(version -> version.lastReader == null || isNextWrite(version, txn));
+            if (harmless) return new ArrayList<>(List.of(txn));
             choices.add(txn);
         }
         choices.sort(BY_RETURN);
         if (hasRefusals) spare(window).ifPresent(choices::add);
         return choices;
+    }
+
+    /** Returns whether real time puts every other writer of the key later. */
+    private static boolean isNextWrite(Version version, Txn writer) {
+        NavigableSet<Txn> writers = version.key.writersByInvocation;
+        Txn other = writers.first() == writer ? writers.higher(writer) : writers.first();
+        return other == null || other.span.invoked() > writer.deadline;
+    }
+
+    /**
+     * Returns whether a reader of the last placed transaction waits for another writer of the key that it read, which
+     * in turn has to wait for that reader. Finding this early saves trying every order of the unrelated transactions.
+     */
+    private boolean isDeadlocked() {
+        for (Version version : placed.get(placed.size() - 1).writes) {
+            if (version.key.unplacedWriters.isEmpty()) continue;
+            Txn first = version.key.unplacedWriters.first();
+            Set<Txn> awaited = new HashSet<>();
+            Deque<Txn> open = new ArrayDeque<>();
+            version.readers.stream().limit(LOOKAHEAD_MAX).forEach(open::add);
+            while (!open.isEmpty() && awaited.size() < LOOKAHEAD_MAX) {
+                for (Txn earlier : predecessors(open.remove())) {
+                    if (!awaited.add(earlier)) continue;
+                    if (first.deadline < earlier.span.invoked() || version.key.unplacedWriters.contains(earlier)) {
+                        return true;
+                    }
+                    open.add(earlier);
+                }
+            }
+        }
+        return false;
+    }
+
+    /** Returns the unplaced writers that a transaction read from, and the readers of what it would replace. */
+    private static List<Txn> predecessors(Txn txn) {
+        List<Txn> earlier = new ArrayList<>();
+        for (Version version : txn.reads) {
+            if (version.writer != null) earlier.add(version.writer);
+        }
+        for (Version version : txn.writes) {
+            List<Txn> readers = version.key.current.readers;
+            earlier.addAll(readers.subList(0, Math.min(readers.size(), LOOKAHEAD_MAX)));
+        }
+        earlier.removeIf(other -> other.isPlaced || other == txn);
+        return earlier;
     }
 
     private Optional<Txn> spare(List<Txn> window) {
@@ -309,15 +362,19 @@ final class ReadsFromOrder {
         unplaced.add(txn);
         txn.reads.forEach(version -> version.unplacedReaders++);
         txn.writes.forEach(version -> version.key.unplacedWriters.add(txn));
+        txn.writes.forEach(version -> version.key.writersByInvocation.add(txn));
+        txn.isPlaced = false;
     }
 
     private void place(Txn txn) {
         placed.add(txn);
         unplaced.remove(txn);
         spares.remove(txn);
+        txn.isPlaced = true;
         txn.reads.forEach(version -> version.unplacedReaders--);
         for (Version version : txn.writes) {
             version.key.unplacedWriters.remove(txn);
+            version.key.writersByInvocation.remove(txn);
             version.replaced = version.key.current;
             version.key.current = version;
         }
