@@ -23,7 +23,9 @@ final class Beginning {
     /** @param text in EDN, of each object; a sequence is put in one after the other, except by a write; for transactions also a map with a value for each key */
     static List<Recorded> of(List<Recorded> operations, String text, String f) {
         Datum value = value(text);
-        if (value instanceof Datum.Fields && !f.equals(TXN) && !(f.equals(WRITE) && writesMaps(operations))) throw new HarnessFailure("An initial value for each key is for models with transactions, not " + text + ".");
+        if (value instanceof Datum.Fields && !f.equals(TXN) && !(f.equals(WRITE) && writesMaps(operations))) {
+            throw new HarnessFailure("An initial value for each key is for models with transactions, not " + text + ".");
+        }
         Map<@Nullable String, List<Datum>> values = f.equals(TXN) ? writes(operations, value) : puts(operations, f.equals(WRITE) ? Datum.of(value) : value);
         List<Recorded> beginning = new ArrayList<>();
         long[] place = {-2 * values.values().stream().mapToLong(List::size).sum()};
