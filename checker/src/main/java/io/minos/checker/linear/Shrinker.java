@@ -28,6 +28,8 @@ public final class Shrinker<S, A> {
     private static final int RELAXED_MAX = 16;
     /** So many spans are too many to relax a few at a time. */
     private static final int LONG = 2_000;
+    private static final int SHORT = 400;
+    private static final long SHORT_STEPS_MAX = 2_000_000;
     private static final int[] NEIGHBOURS = {0, 100, 1_000};
 
     private final Engine engine;
@@ -51,9 +53,19 @@ public final class Shrinker<S, A> {
     public Counterexample<A> shrink(List<Span<A>> all, Finding.NotLinearizable found) {
         Optional<Counterexample<A>> excerpt = all.size() > RELAXED_MAX ? engine.excerpt(all, model) : Optional.empty();
         if (excerpt.filter(Counterexample::excerpt).isPresent()) return excerpt.get();
+        if (excerpt.filter(part -> part.spans().size() <= SHORT).isPresent()) {
+            // To find this part may have taken all the time, and to shrink it takes little.
+            Shrinker<S, A> ofPart = new Shrinker<>(engine, model, Budget.ofSteps(SHORT_STEPS_MAX, WORDS_PER_ATTEMPT_MAX));
+            ofPart.spans = excerpt.get().spans();
+            return ofPart.relax(excerpt.get());
+        }
         spans = excerpt.map(Counterexample::spans).orElse(all);
         Optional<Counterexample<A>> near = spans.size() > LONG ? narrow(found) : excerpt;
-        Counterexample<A> smallest = cutFuture(near.orElseGet(() -> new Counterexample<>(Reductions.apply(all, model), found)));
+        return relax(near.orElseGet(() -> new Counterexample<>(Reductions.apply(all, model), found)));
+    }
+
+    private Counterexample<A> relax(Counterexample<A> from) {
+        Counterexample<A> smallest = cutFuture(from);
         // A change whose answer is forgotten has to stay, and may then need others to prove that it happened: it comes last.
         smallest = forgetAnswers(smallest, true);
         smallest = forgetParts(smallest);

@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 final class ReadsFromOrder {
     /** After so many steps without getting further, the transactions around that place are examined by themselves. */
     private static final int STEPS_WITHOUT_PROGRESS_MAX = 100_000;
+    private static final int STEPS_BEFORE_FIRST_LOOK = 2_000;
     private static final int LOOKAHEAD_MAX = 200;
     private static final int[] NEIGHBOURS = {0, 30, 300};
 
@@ -103,16 +104,20 @@ final class ReadsFromOrder {
     static Optional<List<Long>> of(List<Span<Action>> spans) throws Violation {
         ReadsFromOrder whole = new ReadsFromOrder();
         if (!whole.index(spans)) return Optional.empty();
-        if (whole.search()) return Optional.of(whole.placed.stream().map(txn -> txn.span.id()).toList());
+        if (whole.search(true)) return Optional.of(whole.placed.stream().map(txn -> txn.span.id()).toList());
         String why = "no order of the transactions respects both real time and the values that they read";
         for (int neighbours : NEIGHBOURS) {
             List<Span<Action>> part = whole.around(neighbours);
-            ReadsFromOrder alone = new ReadsFromOrder();
-            if (alone.index(part) && !alone.search() && alone.exhausted) throw new Violation(why, part);
+            if (hasNoOrder(part)) throw new Violation(why, part);
         }
         if (!whole.exhausted) return Optional.empty();
         throw new Violation(why, Stream.concat(whole.stuck.stream(), whole.txns.stream()).distinct()
                 .map(txn -> txn.span).toList());
+    }
+
+    private static boolean hasNoOrder(List<Span<Action>> part) throws Violation {
+        ReadsFromOrder alone = new ReadsFromOrder();
+        return alone.index(part) && !alone.search(false) && alone.exhausted;
     }
 
     /** Returns an order of a register's operations if it finds one. */
@@ -122,7 +127,7 @@ final class ReadsFromOrder {
         List<Span<Action>> txns = spans.stream().map(span -> new Span<>(span.id(), span.invoked(), span.returned(),
                 new Action(parts(span.action()).map(action -> new Part("", action)).toList()))).toList();
         try {
-            if (!register.index(txns) || !register.search()) return Optional.empty();
+            if (!register.index(txns) || !register.search(false)) return Optional.empty();
         } catch (Violation ofOneRead) {
             return Optional.empty();
         }
@@ -212,12 +217,14 @@ final class ReadsFromOrder {
         }
     }
 
-    private boolean search() {
+    /** @param looksAround whether to stop early if the stuck transactions have no order by themselves */
+    private boolean search(boolean looksAround) throws Violation {
         Set<List<Integer>> deadEnds = new HashSet<>();
         List<List<Txn>> alternatives = new ArrayList<>();
         int fewestLeft = Integer.MAX_VALUE;
         for (int steps = 0; steps < STEPS_WITHOUT_PROGRESS_MAX; steps++) {
             if (unplaced.isEmpty()) return true;
+            if (looksAround && steps == STEPS_BEFORE_FIRST_LOOK && hasNoOrder(around(0))) return false;
             if (alternatives.size() == placed.size()) {
                 List<Txn> window = window();
                 boolean known = !deadEnds.isEmpty() && deadEnds.contains(identity(window));
