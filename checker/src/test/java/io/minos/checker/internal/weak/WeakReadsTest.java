@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minos.checker.check.Guarantees.Reads;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Notation;
-import io.minos.checker.internal.facts.RegisterAccess;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
