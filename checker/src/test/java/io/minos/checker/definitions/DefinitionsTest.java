@@ -42,8 +42,6 @@ class DefinitionsTest {
             "lock", "Its guarantee is mutual exclusion, which is the same at every level.",
             "lock-service", "It runs only with linearizable reads, and revisions give the order of the holders.",
             "election", "It runs only with linearizable reads, and revisions give the order of the leaders.");
-    /** The cells whose checks do not search for an explanation yet. */
-    private static final String PENDING = "imported.*strong-read-uncommitted.durable";
     private static final int HISTORIES_PER_CELL = 10;
     private static final Path SAVED = Path.of("target", "disagreements");
 
@@ -93,8 +91,8 @@ class DefinitionsTest {
     @Test
     void minos_judges_small_histories_as_the_definitions_do() throws IOException {
         String selected = System.getProperty("minos.cells");
-        List<GuaranteeCell> cells = GuaranteeCell.all().stream().filter(cell -> selected == null
-                ? !cell.toString().matches(PENDING) : cell.toString().matches(selected)).toList();
+        List<GuaranteeCell> cells = GuaranteeCell.all().stream()
+                .filter(cell -> selected == null || cell.toString().matches(selected)).toList();
         Integer total = Integer.getInteger("minos.histories");
         int each = total == null ? HISTORIES_PER_CELL : (total + cells.size() - 1) / cells.size();
 

@@ -61,7 +61,7 @@ final class EveryExplanation {
             }
             if (txn.f().equals("delete") && !txn.writes() && level.isOfEachKey()) {
                 // A delete that found nothing may still leave a tombstone for the other replicas.
-                txns.add(new SmallTxn(txn.process(), "delete", Ending.INFO, txn.end(), txn.end(),
+                txns.add(new SmallTxn(txn.process(), "tombstone", Ending.INFO, txn.end(), txn.end(),
                         List.of(new Step(Verb.WRITE, txn.steps().get(0).key(), List.of()))));
             }
         }
@@ -85,6 +85,7 @@ final class EveryExplanation {
         for (int t = 0; t < txns.size(); t++) {
             SmallTxn txn = txns.get(t);
             if (has(committed, t) || txn.ending() == Ending.FAIL || (!txn.ok() && !txn.writes())) continue;
+            if (isTombstone(txn) && (committed & finals) != 0) continue;
             if (((predecessors[t] | due(t)) & ~committed) != 0) continue;
             for (int seen : views(t)) {
                 commit[t] = order.size();
@@ -140,6 +141,11 @@ final class EveryExplanation {
                 && txns.get(t).start() > fault.healed() + history.settle();
     }
 
+    /** It is optional, like an indeterminate write, but its request has ended before the final reads. */
+    private static boolean isTombstone(SmallTxn txn) {
+        return txn.f().equals("tombstone");
+    }
+
     /** Returns the writes that a transaction must see because it is a final read. */
     private int due(int t) {
         return has(finals, t) ? those(txn -> txn.ok() && txn.writes()) : 0;
@@ -165,7 +171,8 @@ final class EveryExplanation {
 
     /** Returns the first point that a read or a snapshot of the transaction may have. */
     private int earliest(int t) {
-        int follows = due(t) | (level.isAtLeast(Rule.PREFIX) ? predecessors[t] : 0);
+        int follows = due(t) | (has(finals, t) ? those(EveryExplanation::isTombstone) : 0)
+                | (level.isAtLeast(Rule.PREFIX) ? predecessors[t] : 0);
         for (int p = order.size() - 1; p > 0; p--) {
             SmallFault fault = order.get(p).undoneBy();
             if (fault == null ? has(follows, order.get(p).txn())
@@ -306,14 +313,16 @@ final class EveryExplanation {
                 own.contains(element) || otherWriters(t, new Step(Verb.APPEND, key, List.of(element))) != 0)) {
             return false;
         }
-        List<Integer> before = List.of();
         for (Point point : order) {
             if (point.undoneBy() != null && point.undoneBy().injected() > txns.get(t).end()) break;
             List<Integer> state = point.values().get(key).stream().filter(definite).toList();
-            // The read may also fall within the appends of a commit.
-            int least = Math.min(before.size(), state.size());
-            if (shown.size() >= least && shown.equals(state.stream().limit(shown.size()).toList())) return true;
-            before = state;
+            if (!shown.equals(state.stream().limit(shown.size()).toList())) continue;
+            if (shown.size() == state.size()) return true;
+            // The read may lack the later appends of the last transaction.
+            if (shown.isEmpty()) continue;
+            Step end = new Step(Verb.APPEND, key, List.of(shown.get(shown.size() - 1)));
+            Step last = new Step(Verb.APPEND, key, List.of(state.get(state.size() - 1)));
+            if (those(txn -> txn.steps().contains(end) && txn.steps().contains(last)) != 0) return true;
         }
         return false;
     }

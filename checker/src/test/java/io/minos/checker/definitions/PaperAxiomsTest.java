@@ -21,7 +21,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * that write distinct values and read their own writes, so the histories here have no others.
  */
 class PaperAxiomsTest {
-    private static final int HISTORIES = Integer.getInteger("minos.histories", 300);
+    private static final int HISTORIES = Integer.getInteger("minos.histories", 200);
+    /** The axioms are evaluated for every permutation. */
+    private static final int TXNS_MAX = 5;
 
     /** A read of the key by the reader's step, of what the writer wrote. Transaction 0 writes every initial value. */
     private record ReadFrom(int reader, int step, int key, int writer) {}
@@ -45,14 +47,15 @@ class PaperAxiomsTest {
         compare(SmallWorkload.IMPORTED_LISTS, level, () -> hasVersionOrders(level, new ArrayList<>()));
     }
 
+    /** Goes on until it has compared enough legal histories and enough impossible ones. */
     private void compare(SmallWorkload workload, String level, BooleanSupplier paper) {
         var random = new SplittableRandom(level.hashCode());
         int legal = 0;
-        for (int i = 0; i < HISTORIES;) {
+        for (int i = 0; i < HISTORIES || Math.min(legal, i - legal) < HISTORIES / 10;) {
             SloppyStore store = new SloppyStore(random, workload, Reads.LINEARIZABLE, true, 0);
             for (int mutations = random.nextInt(5); mutations > 0; mutations--) store.mutate();
             SmallHistory history = store.history();
-            if (!isOfThePapers(history)) continue;
+            if (history.txns().size() > TXNS_MAX || !isOfThePapers(history)) continue;
             txns.clear();
             txns.add(new SmallTxn(-1, "txn", SmallTxn.Ending.OK, 0, 0, IntStream.range(0, EveryExplanation.KEYS)
                     .mapToObj(key -> new Step(SmallTxn.Verb.WRITE, key, List.of())).toList()));
@@ -62,7 +65,6 @@ class PaperAxiomsTest {
             legal += explained ? 1 : 0;
             i++;
         }
-        assertThat(legal).isBetween(HISTORIES / 10, HISTORIES * 9 / 10);
     }
 
     private static boolean isOfThePapers(SmallHistory history) {

@@ -33,9 +33,10 @@ record SmallHistory(SmallWorkload workload, List<SmallTxn> txns, Reads reads, bo
 
     /** Returns whether the transaction only reads, and begins after every fault and acknowledged write has settled. */
     boolean isFinal(SmallTxn read) {
-        return read.ok() && !read.writes() && !workload.isImported()
+        return read.ok() && read.isReadRequest() && !workload.isImported()
                 && faults.stream().allMatch(fault -> fault.healed() + settle < read.start())
-                && txns.stream().allMatch(txn -> !txn.ok() || !txn.writes() || txn.end() + settle < read.start());
+                && txns.stream().allMatch(txn -> !txn.ok() || txn.isReadRequest()
+                        || txn.end() + settle < read.start());
     }
 
     boolean mayUndo(SmallFault fault, SmallTxn txn) {

@@ -137,10 +137,10 @@ final class SmallHistoryText {
         event(txn.end(), txn.process(), type(txn), txn.f(), value(txn, txn.ok()));
     }
 
-    /** A run repeats its final read as a serializable one, which shows the node's own state. */
+    /** A serializable final read beside the other shows the node's own state. */
     private void readOwnState(SmallTxn read) {
-        event(read.end() + 1, 59, "invoke", read.f(), value(read, false).replace("false", "true"));
-        event(read.end() + 2, 59, "ok", read.f(), value(read, true).replace("false", "true"));
+        event(read.start(), 59, "invoke", read.f(), value(read, false).replace("false", "true"));
+        event(read.end(), 59, "ok", read.f(), value(read, true).replace("false", "true"));
     }
 
     private String value(SmallTxn txn, boolean answered) {

@@ -57,6 +57,11 @@ record SmallTxn(int process, String f, Ending ending, int start, int end, List<S
         return false;
     }
 
+    /** A refused compare-and-set, and a delete that finds nothing, are still requests to write. */
+    boolean isReadRequest() {
+        return !writes() && !f.equals("cas") && !f.equals("delete");
+    }
+
     boolean writes(int key) {
         for (Step step : steps) {
             if (step.writes() && step.key() == key) return true;
