@@ -8,6 +8,7 @@ import io.minos.checker.linear.Finding;
 import io.minos.checker.linear.Span;
 import io.minos.checker.linear.internal.DirectDecision;
 import io.minos.checker.model.Model;
+import io.minos.checker.model.Register;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,6 +17,9 @@ import java.util.Optional;
  * another engine: values that are written twice, deletes, ranks.
  */
 public final class UniqueValues implements Engine {
+    /** A search decides a shorter register with refusals quickly, and names its first violation, which zones need not. */
+    private static final int LONG = 2_000;
+
     private final Engine otherwise;
 
     public UniqueValues(Engine otherwise) {
@@ -24,6 +28,7 @@ public final class UniqueValues implements Engine {
 
     @Override
     public <S, A> Finding check(List<Span<A>> spans, Model<S, A> model, Budget budget) {
+        if (isShortRegister(spans, model)) return decide(spans, model).orElseGet(() -> otherwise.check(spans, model, budget));
         return decide(spans, model).or(() -> refuteWithoutRefusals(spans, model)).or(() -> DirectDecision.of(spans, model))
                 .orElseGet(() -> otherwise.check(spans, model, budget));
     }
@@ -36,7 +41,11 @@ public final class UniqueValues implements Engine {
 
     @Override
     public <S, A> Optional<Counterexample<A>> excerpt(List<Span<A>> spans, Model<S, A> model) {
-        return DirectDecision.excerpt(spans, model);
+        return isShortRegister(spans, model) ? Optional.empty() : DirectDecision.excerpt(spans, model);
+    }
+
+    private static boolean isShortRegister(List<?> spans, Model<?, ?> model) {
+        return model instanceof Register && spans.size() < LONG;
     }
 
     /** Empty: not by zones. An order is given only when it was followed step by step; what else answers say is looked at there. */

@@ -2,12 +2,9 @@ package io.minos.checker.linear.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.linear.Budget;
-import io.minos.checker.linear.Engine;
 import io.minos.checker.linear.Finding;
 import io.minos.checker.linear.Reductions;
 import io.minos.checker.linear.Span;
-import io.minos.checker.linear.zones.UniqueValues;
 import io.minos.checker.model.AppendRegister;
 import io.minos.checker.model.Cell;
 import io.minos.checker.model.FifoQueue;
@@ -22,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -35,13 +33,6 @@ class DirectDecisionTest {
     private static final int HISTORIES = Integer.getInteger("minos.histories", 1_000);
     private static final int OPERATIONS_MAX = 10;
     private static final int PROCESSES = 4;
-
-    private static final Engine WITHOUT_SEARCH = new UniqueValues(new Engine() {
-        @Override
-        public <S, A> Finding check(List<Span<A>> spans, Model<S, A> model, Budget budget) {
-            return new Finding.Undecided(0, 0, 0);
-        }
-    });
 
     /** Draws an action with any response. A write has the value {@code fresh}, and all smaller ones may be written. */
     private interface Draw<A> {
@@ -162,9 +153,13 @@ class DirectDecisionTest {
             boolean expected = hasOrder(spans, model.initial(), model, new HashSet<>());
             if (expected) valid++;
             for (List<Span<A>> given : List.of(spans, Reductions.apply(spans, model))) {
-                Finding found = WITHOUT_SEARCH.check(given, model, Budget.unlimited());
-                if (found instanceof Finding.Undecided) undecided++;
-                else assertThat(found instanceof Finding.Linearizable).as("%s: %s", found, given).isEqualTo(expected);
+                Optional<Finding> finding = DirectDecision.of(given, model);
+                // Zones decide a register without refusals, and refute one whose refusals are not at fault.
+                boolean forZones = model instanceof Register
+                        && (!expected || given.stream().noneMatch(DirectDecision::isRefusal));
+                if (finding.isEmpty() && !forZones) undecided++;
+                finding.ifPresent(found -> assertThat(found instanceof Finding.Linearizable)
+                        .as("%s: %s", found, given).isEqualTo(expected));
             }
             replaysAsItSteps(spans.stream().map(Span::action).toList(), model);
         }

@@ -79,11 +79,11 @@ final class UniqueValuesTest {
         return List.of(
                 List.of(write, write(2, 2, 3, "a")),
                 List.of(write, new Span<>(2, 2, 3, new Action.Delete(null, null))),
-                List.of(write, write(3, 0, 1, "a"), new Span<>(2, 2, 3, new Action.Cas("b", "c", 0, false, null))),
+                List.of(write, new Span<>(2, 2, 3, new Action.Cas("b", "c", 0, false, null))),
                 List.of(write, new Span<>(2, 2, 3, new Action.Read(Cell.of("a")), Span.Rank.of(4))));
     }
 
-    /** A value written twice; a delete; a refusal among repeated values; a rank. */
+    /** A value written twice; a delete; an answer that only says what was not there; a rank. */
     @ParameterizedTest
     @MethodSource("notForZones")
     void what_zones_cannot_decide_is_left_to_the_other_engine(List<Span<Action>> spans) {
