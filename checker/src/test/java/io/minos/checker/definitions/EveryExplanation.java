@@ -61,7 +61,7 @@ final class EveryExplanation {
             }
             if (txn.f().equals("delete") && !txn.writes() && level.isOfEachKey()) {
                 // A delete that found nothing may still leave a tombstone for the other replicas.
-                txns.add(new SmallTxn(txn.process(), "tombstone", Ending.INFO, txn.end(), txn.end(),
+                txns.add(new SmallTxn(txn.process(), "delete", Ending.INFO, txn.end(), txn.end(),
                         List.of(new Step(Verb.WRITE, txn.steps().get(0).key(), List.of()))));
             }
         }
@@ -76,8 +76,16 @@ final class EveryExplanation {
 
     static boolean exists(SmallHistory history, LevelRow level) {
         if (!level.isOfEachKey()) return new EveryExplanation(history, level, any -> true).extend(0);
-        return IntStream.range(0, KEYS)
-                .allMatch(key -> new EveryExplanation(history, level, any -> any == key).extend(0));
+        return IntStream.range(0, KEYS).allMatch(key -> converges(history, key)
+                && new EveryExplanation(history, level, any -> any == key).extend(0));
+    }
+
+    /** The final reads of a key differ only by the values of indeterminate requests, and a tombstone is none. */
+    private static boolean converges(SmallHistory history, int key) {
+        return history.txns().stream().filter(history::isFinal).flatMap(txn -> txn.steps().stream())
+                .filter(read -> read.key() == key && history.txns().stream().noneMatch(txn ->
+                        txn.ending() == Ending.INFO && txn.steps().contains(new Step(Verb.WRITE, key, read.value()))))
+                .distinct().count() <= 1;
     }
 
     private boolean extend(int committed) {
@@ -85,7 +93,6 @@ final class EveryExplanation {
         for (int t = 0; t < txns.size(); t++) {
             SmallTxn txn = txns.get(t);
             if (has(committed, t) || txn.ending() == Ending.FAIL || (!txn.ok() && !txn.writes())) continue;
-            if (isTombstone(txn) && (committed & finals) != 0) continue;
             if (((predecessors[t] | due(t)) & ~committed) != 0) continue;
             for (int seen : views(t)) {
                 commit[t] = order.size();
@@ -141,11 +148,6 @@ final class EveryExplanation {
                 && txns.get(t).start() > fault.healed() + history.settle();
     }
 
-    /** It is optional, like an indeterminate write, but its request has ended before the final reads. */
-    private static boolean isTombstone(SmallTxn txn) {
-        return txn.f().equals("tombstone");
-    }
-
     /** Returns the writes that a transaction must see because it is a final read. */
     private int due(int t) {
         return has(finals, t) ? those(txn -> txn.ok() && txn.writes()) : 0;
@@ -171,8 +173,7 @@ final class EveryExplanation {
 
     /** Returns the first point that a read or a snapshot of the transaction may have. */
     private int earliest(int t) {
-        int follows = due(t) | (has(finals, t) ? those(EveryExplanation::isTombstone) : 0)
-                | (level.isAtLeast(Rule.PREFIX) ? predecessors[t] : 0);
+        int follows = due(t) | (level.isAtLeast(Rule.PREFIX) ? predecessors[t] : 0);
         for (int p = order.size() - 1; p > 0; p--) {
             SmallFault fault = order.get(p).undoneBy();
             if (fault == null ? has(follows, order.get(p).txn())
