@@ -152,10 +152,16 @@ final class ViewSearch {
     }
 
     private boolean seesAll(Posting read, int[] points, long past) {
+        // A final read follows every acknowledged write, and so also an indeterminate one that precedes any of them.
+        int settled = -1;
+        for (int at = 0; read.isFinal() && at < order.size(); at++) {
+            Step step = order.get(at);
+            if (step.undo() || (step.posting().writes() && step.posting().operation().ok())) settled = at;
+        }
         for (int i = 0; i < points.length; i++) {
             for (int later = points[i] + 1; later < order.size(); later++) {
                 Step step = order.get(later);
-                boolean due = has(past, later) || (read.isFinal() && (step.undo() || step.posting().operation().ok()));
+                boolean due = has(past, later) || later <= settled;
                 if (due && step.posting().writes(read.conditions().get(i).key())) return false;
             }
         }

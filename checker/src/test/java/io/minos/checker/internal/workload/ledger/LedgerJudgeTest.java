@@ -83,6 +83,12 @@ class LedgerJudgeTest {
         assertThat(checked(level, false, line).anomalies()).extracting(Anomaly::kind).containsExactly(kind);
     }
 
+    @Test
+    void a_final_read_sees_an_indeterminate_transfer_that_precedes_an_acknowledged_one_in_every_account() {
+        String line = "9 open xyz 3; 2 move zx 1?; 5 move zx 2; 5 move yz 3; settle; 7 sees xyz 5 0 3";
+        assertThat(checked("update-atomic", true, line).anomalies()).isNotEmpty();
+    }
+
     /** Clients 0 and 1 use two leaders at once, and the writes of the first leader are lost. */
     @Test
     void a_read_may_be_older_than_a_lost_write_that_comes_before_it_in_the_order() {
