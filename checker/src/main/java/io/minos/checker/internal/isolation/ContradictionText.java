@@ -32,6 +32,9 @@ final class ContradictionText {
     static final AnomalyKind CAUSALITY_VIOLATION = new AnomalyKind("causality-violation", "Causality violation",
             "a transaction sees an effect, and misses its cause",
             "A transaction must see everything that the transactions which it sees had seen.");
+    /** The kind of a contradiction that is too large to be classified. */
+    static final AnomalyKind NO_ORDER = new AnomalyKind("no-order", "Isolation violation",
+            "no order of the transactions explains their reads", "Transactions must have the guaranteed isolation level.");
 
     private static final int FACTS_IN_SUMMARY_MAX = 6;
     private static final int STEPS_MAX = 40;
@@ -121,7 +124,7 @@ final class ContradictionText {
                 : capital(String.join("; ", facts)) + (windows.isEmpty() ? ": a contradiction." : ": a contradiction that no loss explains.");
         List<Integer> keys = txns.stream().flatMap(txn -> micros(txn).boxed()).map(part::key).distinct().toList();
         String key = keys.size() == 1 ? words.key(origin.applyAsInt(part.firstMicro(txns.first()))) : null;
-        Anomaly anomaly = Stream.of(FRACTURED_READ, CAUSALITY_VIOLATION).filter(own -> own.id().equals(kind)).findFirst()
+        Anomaly anomaly = Stream.of(FRACTURED_READ, CAUSALITY_VIOLATION, NO_ORDER).filter(own -> own.id().equals(kind)).findFirst()
                 .map(own -> new Anomaly(own, summary, key, words.ids(), lines))
                 .orElseGet(() -> new Anomaly(kind, summary, key, words.ids(), lines));
         return lastMiss().map(one -> part.id(events.sources.owner(constraints.micro(one))))

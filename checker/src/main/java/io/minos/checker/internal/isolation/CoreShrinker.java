@@ -38,7 +38,7 @@ final class CoreShrinker {
     private final TxnTable table;
     private final ReadSources sources;
     private final LossWindows windows;
-    private final Budget budget = Budget.ofSteps(STEPS_MAX, WORDS_MAX);
+    private Budget budget = Budget.ofSteps(STEPS_MAX, WORDS_MAX);
 
     /** A refuted part of the history, with the whole's number for each of its micro-operations. */
     record Part(IsolationSearch search, List<Integer> origins) {}
@@ -53,12 +53,15 @@ final class CoreShrinker {
     Anomaly explain(ConsistencyModel level) {
         IsolationRules rules = whole.events.rules;
         Part part = refuted(microsOfCore(), rules, true);
-        if (part == null) return new ContradictionText(table, whole, micro -> micro, windows).anomaly("G2-item", level);
+        if (part == null) return new ContradictionText(table, whole, micro -> micro, windows).anomaly(ContradictionText.NO_ORDER.id(), level);
         part = shrink(part, groups(part, sources::owner));
         // A transaction's writes of a key go together, because an earlier one must not become the last.
         part = shrink(part, groups(part, micro -> table.kind(micro).writes()
                 ? List.of(sources.owner(micro), table.key(micro)) : micro));
-        return new ContradictionText(table, part.search(), part.origins()::get, windows).anomaly(kind(part), level);
+        budget = Budget.ofSteps(STEPS_MAX, WORDS_MAX);
+        String kind = kind(part);
+        return new ContradictionText(table, part.search(), part.origins()::get, windows)
+                .anomaly(budget.lasts() ? kind : ContradictionText.NO_ORDER.id(), level);
     }
 
     private List<Integer> microsOfCore() {

@@ -9,8 +9,9 @@ import io.minos.checker.internal.isolation.TxnTable.Micro;
 import io.minos.checker.linear.PairMap;
 import io.minos.checker.txn.Txns;
 import io.minos.checker.txn.internal.TxnSink;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -24,13 +25,15 @@ final class OrderVerifier {
     /** The state of a key after a commit. A list's version is -1 if no read shows it. */
     static final class KeyState {
         final int txn;
+        final int write;
         final int value;
         final long lastInvoked;
         final @Nullable KeyState before;
         int node = -1;
 
-        KeyState(int txn, int value, long lastInvoked, @Nullable KeyState before) {
+        KeyState(int txn, int write, int value, long lastInvoked, @Nullable KeyState before) {
             this.txn = txn;
+            this.write = write;
             this.value = value;
             this.lastInvoked = lastInvoked;
             this.before = before;
@@ -45,6 +48,9 @@ final class OrderVerifier {
     private final @Nullable KeyState[] observed;
     private final int[] lastCommits;
     private final int[] owners;
+    /** By micro-operation: its transaction's last write of the key before it, and the last of all. */
+    private final int[] earlierWrites;
+    private final int[] lastWrites;
     private final PairMap acknowledgedAppends = new PairMap(0);
 
     private OrderVerifier(TxnTable table, IsolationRules rules, OrderCertificate order, StepMeter meter) {
@@ -56,7 +62,20 @@ final class OrderVerifier {
         observed = new KeyState[table.micros()];
         lastCommits = IntList.none(table.keyCount());
         owners = new int[table.micros()];
-        txns().forEach(txn -> Arrays.fill(owners, table.firstMicro(txn), table.endMicro(txn), txn));
+        earlierWrites = new int[table.micros()];
+        lastWrites = new int[table.micros()];
+        int[] writes = IntList.none(table.keyCount());
+        for (int txn = 0; txn < table.size(); txn++) {
+            int first = table.firstMicro(txn);
+            for (int micro = first; micro < table.endMicro(txn); micro++) {
+                owners[micro] = txn;
+                earlierWrites[micro] = writes[table.key(micro)] < first ? -1 : writes[table.key(micro)];
+                if (table.kind(micro).writes()) writes[table.key(micro)] = micro;
+            }
+            for (int micro = first; micro < table.endMicro(txn); micro++) {
+                lastWrites[micro] = writes[table.key(micro)] < first ? -1 : writes[table.key(micro)];
+            }
+        }
         txns().filter(txn -> table.ok(txn) && rules.reads() == Reads.DIRTY).flatMap(this::micros)
                 .filter(micro -> table.kind(micro) == Micro.APPEND)
                 .forEach(append -> acknowledgedAppends.put(table.key(append), table.value(append), append));
@@ -172,48 +191,47 @@ final class OrderVerifier {
                 check(!rules.hasSnapshots() || !rules.writersConflict() || lastCommits[key] < start(txn), table, txn,
                         "overlaps another writer");
             } else if (order.points[micro] >= 0 && !isDirty(txn)) {
-                boolean guarded = lastWrite(txn, key, micro) >= 0
-                        || (rules.hasStableCursors() && lastWrite(txn, key, table.endMicro(txn)) >= 0);
+                boolean guarded = earlierWrites[micro] >= 0 || (rules.hasStableCursors() && lastWrites[micro] >= 0);
                 check(!guarded || lastCommits[key] < order.points[micro], table, txn, "loses an update");
             }
         }
         for (int micro = table.firstMicro(txn); micro < table.endMicro(txn); micro++) {
             int key = table.key(micro);
-            if (!table.kind(micro).writes() || lastCommits[key] == order.commits[txn]) continue;
-            states[key] = apply(txn, key, states[key]);
+            if (lastWrites[micro] != micro) continue;
+            states[key] = apply(micro, states[key]);
             lastCommits[key] = order.commits[txn];
         }
     }
 
-    private int lastWrite(int txn, int key, int before) {
-        int micro = before - 1;
-        while (micro >= table.firstMicro(txn) && !(table.kind(micro).writes() && table.key(micro) == key)) micro--;
-        return micro < table.firstMicro(txn) ? -1 : micro;
-    }
-
-    private KeyState apply(int txn, int key, @Nullable KeyState before) {
-        int last = lastWrite(txn, key, table.endMicro(txn));
-        if (table.kind(last) == Micro.WRITE) return new KeyState(txn, table.value(last), table.invoked(txn), before);
-        return new KeyState(txn, withAppends(before, txn, key, table.endMicro(txn)),
+    /** Applies a transaction's writes of a key, given the last of them. */
+    private KeyState apply(int last, @Nullable KeyState before) {
+        int txn = owners[last];
+        if (table.kind(last) == Micro.WRITE) return new KeyState(txn, last, table.value(last), table.invoked(txn), before);
+        return new KeyState(txn, last, withAppends(before, last),
                 Math.max(table.invoked(txn), before == null ? Long.MIN_VALUE : before.lastInvoked), before);
     }
 
-    private int withAppends(@Nullable KeyState state, int txn, int key, int before) {
+    private int withAppends(@Nullable KeyState state, int last) {
         int version = state == null ? TxnSink.EMPTY : state.value;
-        for (int micro = table.firstMicro(txn); micro < before && version >= 0; micro++) {
-            if (table.kind(micro) == Micro.APPEND && table.key(micro) == key) version = table.child(key, version, table.value(micro));
-        }
+        for (int element : appendsUpTo(last)) version = version < 0 ? -1 : table.child(table.key(last), version, element);
         return version;
+    }
+
+    private Deque<Integer> appendsUpTo(int last) {
+        Deque<Integer> elements = new ArrayDeque<>();
+        for (int append = last; append >= 0; append = earlierWrites[append]) elements.push(table.value(append));
+        meter.steps(elements.size());
+        return elements;
     }
 
     private void undo(int txn, int key) {
         var later = new IntList();
         KeyState state = states[key];
         for (; state != null && order.commits[state.txn] >= order.commits[txn]; state = state.before) {
-            if (state.txn != txn) later.add(state.txn);
+            if (state.txn != txn) later.add(state.write);
         }
         meter.steps(later.size());
-        while (!later.isEmpty()) state = apply(later.removeLast(), key, state);
+        while (!later.isEmpty()) state = apply(later.removeLast(), state);
         states[key] = state;
     }
 
@@ -225,8 +243,8 @@ final class OrderVerifier {
             check(!ofList || isDirtyPrefix(table.elements(table.value(read)), key, state), table, txn, "reads another list");
             return;
         }
-        int own = lastWrite(txn, key, read);
-        int value = ofList ? withAppends(state, txn, key, read) : own >= 0 ? table.value(own) : state == null ? Txns.NIL : state.value;
+        int own = earlierWrites[read];
+        int value = ofList ? withAppends(state, own) : own >= 0 ? table.value(own) : state == null ? Txns.NIL : state.value;
         check((value == table.value(read)) != (table.kind(read) == Micro.READ_OTHER_THAN), table, txn, "reads another value");
         if (own >= 0 && !ofList) return;
         int point = order.points[read];
@@ -237,17 +255,12 @@ final class OrderVerifier {
 
     /** Returns whether the acknowledged elements of the list begin the acknowledged elements of the state. */
     private boolean isDirtyPrefix(List<Integer> elements, int key, @Nullable KeyState state) {
-        List<Integer> expected = new ArrayList<>();
+        Deque<Integer> all = new ArrayDeque<>();
         for (KeyState at = state; at != null; at = at.before) {
-            if (table.ok(at.txn)) expected.addAll(0, appends(at.txn, key));
+            if (table.ok(at.txn)) appendsUpTo(at.write).descendingIterator().forEachRemaining(all::push);
         }
-        meter.steps(elements.size());
+        List<Integer> expected = List.copyOf(all);
         List<Integer> shown = elements.stream().filter(element -> acknowledgedAppends.get(key, element) >= 0).toList();
         return shown.size() <= expected.size() && shown.equals(expected.subList(0, shown.size()));
-    }
-
-    private List<Integer> appends(int txn, int key) {
-        return micros(txn).filter(micro -> table.kind(micro) == Micro.APPEND && table.key(micro) == key).map(table::value)
-                .boxed().toList();
     }
 }

@@ -5,7 +5,6 @@ import io.minos.checker.linear.PairMap;
 import io.minos.checker.txn.Txns;
 import io.minos.checker.txn.internal.TxnSink;
 import java.util.BitSet;
-import java.util.stream.IntStream;
 
 /**
  * Which writes each read may have observed. A transaction's last write of a key stands for all its writes of that key,
@@ -50,11 +49,11 @@ final class ReadSources {
     private final boolean trustsTimes;
     private final StepMeter meter;
     private final int[] owners;
-    /** By write: the install that stands for it, its transaction's next write of the key, and another of its value. */
+    /** By write: the install that stands for it, and another write of its value. */
     private final int[] installs;
-    private final int[] nextWrites;
     private final int[] sameValues;
-    /** By micro-operation: its transaction's last write of the key before it. */
+    /** By micro-operation: its transaction's first write of the key after it, and the last before it. */
+    private final int[] nextWrites;
     private final int[] ownWrites;
     private final PairMap writesByValue;
     private final int[] firstInstalls;
@@ -101,6 +100,7 @@ final class ReadSources {
 
     private void indexWrites() {
         int[] lastWrites = IntList.none(table.keyCount());
+        int[] laterWrites = IntList.none(table.keyCount());
         var lists = new BitSet();
         var registers = new BitSet();
         for (int txn = 0; txn < table.size(); txn++) {
@@ -112,12 +112,13 @@ final class ReadSources {
                 (kind == Micro.APPEND || kind == Micro.READ_LIST ? lists : registers).set(key);
                 if (lastWrites[key] >= table.firstMicro(txn)) ownWrites[micro] = lastWrites[key];
                 if (!kind.writes()) continue;
-                if (ownWrites[micro] >= 0) nextWrites[ownWrites[micro]] = micro;
                 lastWrites[key] = micro;
                 sameValues[micro] = writesByValue.put(key, table.value(micro), micro);
             }
-            for (int micro = table.firstMicro(txn); micro < table.endMicro(txn); micro++) {
+            for (int micro = table.endMicro(txn) - 1; micro >= table.firstMicro(txn); micro--) {
+                if (laterWrites[table.key(micro)] > micro) nextWrites[micro] = laterWrites[table.key(micro)];
                 if (!table.kind(micro).writes()) continue;
+                laterWrites[table.key(micro)] = micro;
                 installs[micro] = lastWrites[table.key(micro)];
                 if (!isInstall(micro)) continue;
                 nextInstalls[micro] = firstInstalls[table.key(micro)];
@@ -203,11 +204,9 @@ final class ReadSources {
         if (resolved[slot] < 0) resolved[slot] = sequenceOf(read, version, slot);
         int latest = latestWrites[slot];
         if (latest >= 0 && isTooLate(latest, read)) throw new ImpossibleRead(ImpossibleRead.Flaw.FUTURE, read, latest);
-        for (int later = read + 1; later < table.endMicro(owners[read]); later++) {
-            if (table.kind(later) == Micro.APPEND && table.key(later) == table.key(read) && ownWrites[later] < read
-                    && table.elements(version).contains(table.value(later))) {
-                throw new ImpossibleRead(ImpossibleRead.Flaw.FUTURE, read, later);
-            }
+        for (int later = nextWrites[read]; later >= 0 && version != TxnSink.EMPTY; later = nextWrites[later]) {
+            meter.steps(sequenceLengths.get(resolved[slot]));
+            if (table.elements(version).contains(table.value(later))) throw new ImpossibleRead(ImpossibleRead.Flaw.FUTURE, read, later);
         }
         return resolved[slot];
     }
@@ -346,8 +345,7 @@ final class ReadSources {
 
     /** Returns whether the read's transaction writes the key afterwards. */
     boolean isOverwritten(int read) {
-        return IntStream.range(read + 1, table.endMicro(owners[read]))
-                .anyMatch(later -> table.kind(later).writes() && table.key(later) == table.key(read));
+        return nextWrites[read] >= 0;
     }
 
     /** Returns whether a dirty read shows that its transaction overwrites its {@link #source}, which is acknowledged. */
