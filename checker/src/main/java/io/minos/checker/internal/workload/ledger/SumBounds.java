@@ -180,10 +180,36 @@ final class SumBounds {
                 if (earlier != null && ledger.losableUntil(posting.completed()) < 0) compare(earlier, read, anomalies);
             }
         }
+        if (level.realTime()) compareInRealTime(anomalies);
         for (Read read : finalFirst()) {
             if (!isPossible(read, Map.of(), budget)) anomalies.add(impossible(read));
         }
         return anomalies;
+    }
+
+    /** Between two reads that no window separates, only writes change the sum, whatever was lost before. */
+    private void compareInRealTime(List<Anomaly> anomalies) {
+        List<Read> exact = reads.stream().filter(SumBounds::isExact).toList();
+        for (Read later : exact) {
+            int before = Sorted.firstNotBelow(later.posting().invoked(), exact, read -> read.posting().completed()) - 1;
+            if (before < 0) continue;
+            Posting earlier = exact.get(before).posting();
+            if (ledger.losableUntil(later.posting().completed()) >= earlier.invoked()) continue;
+            long first = exact.get(before).condition().least();
+            long least = first + requested.between(-1, later.posting().completed(), false) - acknowledged.between(-1, earlier.invoked(), false);
+            long most = first + requested.between(-1, later.posting().completed(), true) - acknowledged.between(-1, earlier.invoked(), true);
+            for (Write write : writes.subList(Sorted.firstNotBelow(earlier.completed(), writes, one -> one.posting().invoked()),
+                    Sorted.firstNotBelow(later.posting().invoked(), writes, one -> one.posting().invoked()))) {
+                if (write.posting().completed() > later.posting().invoked()) continue;
+                least += Math.max(0, write.amount());
+                most += Math.min(0, write.amount());
+            }
+            long value = later.condition().least();
+            if (least <= value && value <= most) continue;
+            anomalies.add(anomaly("non-monotonic-read", says(later) + ", where #" + earlier.invoked() + " had read " + first
+                    + " and the " + noun() + " since then leave " + (value < least ? "at least " + least : "at most " + most)
+                    + ". No fault between them can undo a write.", earlier, later.posting()));
+        }
     }
 
     private static boolean isExact(Read read) {

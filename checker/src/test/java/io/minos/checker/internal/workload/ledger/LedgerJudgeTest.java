@@ -7,6 +7,8 @@ import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -87,6 +89,13 @@ class LedgerJudgeTest {
     void a_final_read_sees_an_indeterminate_transfer_that_precedes_an_acknowledged_one_in_every_account() {
         String line = "9 open xyz 3; 2 move zx 1?; 5 move zx 2; 5 move yz 3; settle; 7 sees xyz 5 0 3";
         assertThat(checked("update-atomic", true, line).anomalies()).isNotEmpty();
+    }
+
+    @Test
+    void a_loss_after_the_last_window_is_found_although_the_search_gives_up() {
+        String additions = IntStream.range(0, 60).mapToObj(i -> "0 add c " + (1 + i % 5)).collect(Collectors.joining("; "));
+        String line = additions + "; fault; settle; 0 read c 90; 0 add c 5; 0 read c 95; 1 read c 90";
+        assertThat(checked("linearizable", false, line).anomalies()).extracting(Anomaly::kind).containsExactly("non-monotonic-read");
     }
 
     /** Clients 0 and 1 use two leaders at once, and the writes of the first leader are lost. */
