@@ -91,8 +91,8 @@ final class OwnView {
         int others = txns.value(micro) - own.size();
         boolean fits = others >= 0;
         for (int i = 0; fits && i < own.size(); i++) fits = list.get(others + i) == own.get(i);
-        if (fits && base[key] != NONE) fits = sameOthers(micro, others);
         if (!fits) contradiction(micro, last[key]);
+        else if (base[key] != NONE && !sameOthers(micro, others)) contradiction(micro, base[key], own.size() > 0);
     }
 
     /** Whether the first elements of a read are those that the transaction's first read of the key gives for others'. */
@@ -103,6 +103,11 @@ final class OwnView {
         if (before != others) return false;
         if (txns.list(first) == txns.list(micro)) return true;
         return txns.lists().list(txns.list(first)).common(txns.lists().list(txns.list(micro))) >= others;
+    }
+
+    private void contradiction(int micro, int firstRead, boolean appended) {
+        if (!appended) contradiction(micro, firstRead);
+        else findings.add(Phenomenon.INTERNAL, txns.key(micro), story -> story.read(firstRead) + ", and then as " + story.seen(micro) + ", which its own appends do not explain.");
     }
 
     private void contradiction(int micro, int before) {

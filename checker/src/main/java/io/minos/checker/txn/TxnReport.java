@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What an analysis found.
@@ -52,7 +53,12 @@ public record TxnReport(List<TxnAnomaly> anomalies, Map<Phenomenon, Long> counts
         Set<ConsistencyModel> ruledOut = ruledOut(true);
         if (ruledOut.isEmpty()) return "No consistency model is ruled out.";
         String trusting = ruledOut.equals(ruledOut(false)) ? "" : ", if its revisions are right";
-        Set<ConsistencyModel> left = ConsistencyModel.mayHold(counts.keySet());
+        // Cycles say nothing for a model between read committed and consistent view, which only the search decides.
+        List<ConsistencyModel> possible = Stream.of(ConsistencyModel.values())
+                .filter(model -> ConsistencyModel.STRONG_READ_COMMITTED.contains(model) || model.forbids(Phenomenon.G_SINGLE))
+                .filter(model -> counts.keySet().stream().noneMatch(model::forbids)).toList();
+        List<ConsistencyModel> left = possible.stream()
+                .filter(model -> possible.stream().noneMatch(other -> other != model && other.contains(model))).toList();
         return "The store violated " + join(ruledOut, " and ") + trusting + "; this does not rule out " + (left.isEmpty() ? "anything weaker" : join(left, ", ")) + ".";
     }
 

@@ -184,7 +184,7 @@ class TxnAnalysisTest {
                 .containsExactly(tuple(0L, 1L, "wr"), tuple(1L, 0L, "rw"));
         assertThat(anomaly.steps()).contains("T1 is #0 of process 0: appended 1 to x, appended 1 to y.",
                 "But T2 came before T1 (rw), because T2 read y as [] before T1 appended 1 to y (T3 read y as [1]).");
-        assertThat(report.models()).isEqualTo("The store violated consistent-view and repeatable-read; this does not rule out cursor-stability, parallel-snapshot-isolation, prefix, strong-read-committed.");
+        assertThat(report.models()).isEqualTo("The store violated consistent-view and repeatable-read; this does not rule out strong-read-committed.");
     }
 
     @Test

@@ -175,7 +175,8 @@ final class ContradictionText {
             case OBSERVED -> conclude(constraint, write < 0 ? did(micro) : observed(micro, write));
             case LIST_ORDER -> conclude(constraint, did(micro));
             case LIST_LACKS, MISSED -> {
-                conclude(constraint, did(micro) + ", although " + did(write));
+                boolean own = events.sources.owner(micro) == events.sources.owner(write);
+                conclude(constraint, did(micro) + (own ? ", with its own elements last" : ", although " + did(write)));
                 if (part.isFinalRead(events.sources.owner(micro))) tellFinal(events.sources.owner(micro));
             }
             case MUST_SEE -> {

@@ -202,10 +202,11 @@ public final class TxnsCheck implements Check {
 
     /** Without a decision, the absence of cycles is a pass only at a level that cycles define. */
     private static void fallBack(TxnReport report, ConsistencyModel level, boolean mayLose, String reason, Ruling ruling) {
+        boolean decisive = !mayLose && level.forbids(Phenomenon.G_SINGLE) && report.doubts().isEmpty();
+        if (!decisive && report.finished() && !report.doubts().contains(reason)) ruling.unfinished(reason);
         SerializableTxn.doubt(report, ruling);
         report.undecided().stream().filter(level::forbids).findFirst().ifPresent(kind ->
                 ruling.doubt("the search for cycles of the kind " + kind + " reached its limit of steps"));
-        if (report.doubts().isEmpty() && (mayLose || !level.forbids(Phenomenon.G_SINGLE))) ruling.unfinished(reason);
         ruling.fact("search", reason);
         ruling.noAnomalyFound();
     }

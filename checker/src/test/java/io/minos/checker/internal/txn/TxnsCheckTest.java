@@ -62,6 +62,12 @@ class TxnsCheckTest {
     }
 
     @Test
+    void a_list_that_changes_around_an_own_append_is_shown_with_both_reads() {
+        assertThat(judged("0 x+1 | 1 x?[] x+2 x?[1 2]", "read-atomic").reason())
+                .isEqualTo("T1 read x as [], and then as [1 2], which its own appends do not explain.");
+    }
+
+    @Test
     void all_levels_at_once_have_the_verdicts_of_each_by_itself() {
         String txns = "0 x=1 | 1 y=1 | 2 x?1 y?- | 3 x?- y?1";
         Map<ConsistencyModel, CheckResult> levels = new TxnsCheck("txns", TxnNotation.txns(txns)).levels(History.of(List.of()), Budget.unlimited());
@@ -74,7 +80,7 @@ class TxnsCheckTest {
     @Test
     void it_says_what_was_kept_and_what_was_not() {
         assertThat(judged("0 x=1 | 0 x=2 | 0 x?1", "strict-serializable").facts()).containsEntry("models",
-                "The store violated strong-session-parallel-snapshot-isolation; this does not rule out serializable, strong-session-prefix, strong-read-committed.");
+                "The store violated strong-session-parallel-snapshot-isolation; this does not rule out serializable, strong-read-committed.");
         assertThat(judged("0 x=1 | 0 x=2 | 1 x?1", "strict-serializable").facts())
                 .containsEntry("models", "The store violated strong-snapshot-isolation; this does not rule out strong-session-serializable, strong-read-committed.");
         assertThat(judged("(0 x+1 y?[] | 1 y+1 x?[] | 0)", "snapshot-isolation").reason()).isEqualTo("2 transactions, snapshot-isolation, which allows the observed G2-item");
