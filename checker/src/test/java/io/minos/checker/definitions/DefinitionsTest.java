@@ -50,7 +50,7 @@ class DefinitionsTest {
         /** The history is VALID, but lost writes are not listed exactly when only a loss explains it. */
         WRONG_LOSSES,
         /**
-         * The isolation level allows the history, and only {@code durable-writes} rejects it. That check demands of the
+         * The isolation level allows the history, and only the rule of {@code durable-writes} rejects it. It demands of the
          * final values that a write replaces earlier ones, also at a level that has no session or real-time order.
          */
         REPLACED_WRITE
@@ -127,8 +127,8 @@ class DefinitionsTest {
         List<CheckResult> results = cell.judge(history, directory);
         assertThat(results).as("%s%n%s", cell, history).isNotEmpty().noneMatch(CheckResult::crashed);
         boolean replaced = legal && !cell.workload().followsReads() && results.stream()
-                .filter(result -> result.verdict() != Verdict.VALID).map(CheckResult::check).toList()
-                .equals(List.of("durable-writes")) && !EveryExplanation.exists(history, LevelRow.STRICT);
+                .filter(result -> result.verdict() != Verdict.VALID)
+                .allMatch(result -> result.reason().startsWith("A lost write: ")) && !EveryExplanation.exists(history, LevelRow.STRICT);
         Verdict verdict = results.stream().map(CheckResult::verdict).reduce(Verdict.VALID, Verdict::and);
         return new Compared(cell, history, legal, switch (verdict) {
             case VALID -> !legal ? Agreement.WRONG_VALID

@@ -73,6 +73,23 @@ class PromisesTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"+9000 | w1 > x=2~0 | +20000, VALID", "+20000, live", "+20000 | 1 r x 2 | +1000 | w1 > x=2~0, live"})
+    void a_sequential_watch_must_catch_up_although_the_history_has_no_phases(String then, String expected) {
+        assertThat(outcome(reads("sequential"), "watch",
+                "w1 watch x from 0 | w1 created @0 | 0 w x 1 | w1 > x=1~0 | 0 w x 2 | " + then + " | w1.")).isEqualTo(expected);
+    }
+
+    @Test
+    void a_level_without_sessions_hides_no_loss_that_lacks_a_fault() {
+        var guarantees = new Guarantees(Reads.LINEARIZABLE, ConsistencyModel.SNAPSHOT_ISOLATION, false, Coverage.ALL,
+                Duration.ofSeconds(1), true);
+        String writes = "0 txn w,x,1 | 0 txn w,x,2 | 0 txn r,x,2";
+        assertThat(outcome(guarantees, "isolation", writes + SETTLED + "x x=1")).isEqualTo("lost");
+        assertThat(outcome(guarantees, "isolation", writes + " | fault f1 kill n1 | healed f1 true" + SETTLED + "x x=1"))
+                .isEqualTo("VALID");
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
             VALID;           VALID;          VALID;     0 w x 1 | 0 w x 2 | 0 r x 2 | 1 r x 2
             nonlinearizable; VALID;          VALID;     0 w x 1 | 0 w x 2 | 0 r x 2 | 1 r x 1

@@ -66,23 +66,45 @@ public final class DurableWrites implements Check {
         Ruling ruling = new Ruling(NAME, "No acknowledged write is lost: the final reads show it or a value that can"
                 + " have come after it.", history);
         Guarantees guarantees = Guarantees.of(history);
-        Map<String, List<Changes.Change>> writes = writes(history);
-        writes.values().removeIf(ofKey -> ofKey.stream().noneMatch(write -> write.operation().ok()));
+        Map<String, List<Changes.Change>> writes = acknowledgedWrites(history);
         long judged = 0;
         for (AccessHistory key : AccessHistory.Index.of(history).keys()) {
             if (writes.containsKey(key.key()) && judge(key, levels(guarantees), ruling, budget)) judged++;
         }
-        for (List<Changes.Change> ofKey : writes.values()) {
-            if (!Workloads.of(history).txns().keys().contains(ofKey.get(0).key())) continue;
-            ConsistencyModel level = guarantees.isStrictlySerializable() ? REAL_TIME : SESSIONS;
-            if (judge(ofTransactions(ofKey, history), List.of(level), ruling, budget)) judged++;
-        }
+        judged += judgeTransactions(writes, history, ruling, budget);
         long unread = writes.size() - judged;
         if (unread > 0) ruling.noAnomalyFound();
         ruling.fact("keys", judged);
         if (judged == 0) ruling.doubt("no final read covers a key with an acknowledged write");
         return ruling.result(Quantity.of(judged, "key") + " with acknowledged writes, and the final reads show no loss"
                 + (unread == 0 ? "" : "; not checked: " + Quantity.of(unread, "key") + " that no final read covers"));
+    }
+
+    /**
+     * Reports the lost writes of transactions that no fault explains. It serves a store without durable writes, for
+     * which this check is skipped.
+     */
+    public static void judgeTransactions(History history, Ruling ruling, Budget budget) {
+        if (hasFinalReads(history)) judgeTransactions(acknowledgedWrites(history), history, ruling, budget);
+    }
+
+    /** Returns how many keys a final read covers. */
+    private static long judgeTransactions(Map<String, List<Changes.Change>> writes, History history, Ruling ruling,
+            Budget budget) {
+        ConsistencyModel level = Guarantees.of(history).isStrictlySerializable() ? REAL_TIME : SESSIONS;
+        long judged = 0;
+        for (List<Changes.Change> ofKey : writes.values()) {
+            if (!Workloads.of(history).txns().keys().contains(ofKey.get(0).key())) continue;
+            if (judge(ofTransactions(ofKey, history), List.of(level), ruling, budget)) judged++;
+        }
+        return judged;
+    }
+
+    /** Returns the writes of the keys that have an acknowledged one. */
+    private static Map<String, List<Changes.Change>> acknowledgedWrites(History history) {
+        Map<String, List<Changes.Change>> writes = writes(history);
+        writes.values().removeIf(ofKey -> ofKey.stream().noneMatch(write -> write.operation().ok()));
+        return writes;
     }
 
     /** Returns the writes to registers, sets and the keys of transactions, by key. */

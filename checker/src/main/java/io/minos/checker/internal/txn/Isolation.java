@@ -6,11 +6,13 @@ import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
+import io.minos.checker.internal.durability.DurableWrites;
 import io.minos.checker.internal.facts.SettledReads;
 import io.minos.checker.internal.facts.Workloads;
 import io.minos.checker.internal.isolation.TxnTable;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Verdict;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +41,12 @@ public final class Isolation implements Check {
 
     @Override
     public CheckResult check(History history, Budget budget) {
-        return check(NAME, history, budget);
+        CheckResult result = check(NAME, history, budget);
+        if (Guarantees.of(history).durable() || result.verdict() == Verdict.INVALID) return result;
+        // A level without sessions may reorder a client's writes, and that must not hide a loss without a fault.
+        var losses = new Ruling(NAME, result.promise(), history);
+        DurableWrites.judgeTransactions(history, losses, budget);
+        return losses.hasAnomalies() ? losses.result("") : result;
     }
 
     static CheckResult check(String name, History history, Budget budget) {

@@ -74,7 +74,7 @@ final class UnversionedWatches {
         }
         Guarantees guarantees = Guarantees.of(history);
         long quietNanos = history.operations().stream().filter(one -> one.ofLoad() && !one.action().readOnly())
-                .mapToLong(Operation::completedNanos).reduce(healedNanos, Math::max);
+                .mapToLong(Operation::completedNanos).reduce(EventIndex.of(history).allHealedNanos(), Math::max);
         this.settledNanos = guarantees.hasLinearizableReads() ? 0
                 : quietNanos == Long.MAX_VALUE ? quietNanos : quietNanos + guarantees.settle().toNanos();
     }
@@ -170,7 +170,7 @@ final class UnversionedWatches {
     }
 
     private void inTime(WatchStream stream, Operation change, Delivery delivery, WatchDelays delays) {
-        long waited = isRealTime() ? delays.overdueNanos(change.completedNanos(), 0, delivery.response()) : 0;
+        long waited = delays.overdueNanos(Math.max(change.completedNanos(), settledNanos), 0, delivery.response());
         if (waited == 0) return;
         anomaly("live", stream, delivery.event().kv().key(), delivery.response(), "delivered " + words(delivery.event())
                 + " only after it was due for " + waited / 1_000_000 + " ms on a healthy node", change);
@@ -262,7 +262,7 @@ final class UnversionedWatches {
 
     /** Returns for how long a change was due, if too long, or 0. A store with stale reads may lag until it settles. */
     private long overdueAfterSettling(Operation watch, Operation change) {
-        long waited = watch.completedNanos() - Math.max(change.completedNanos(), healedNanos);
+        long waited = watch.completedNanos() - Math.max(change.completedNanos(), EventIndex.of(history).allHealedNanos());
         return watch.ok() && watch.completedNanos() >= settledNanos && waited > liveBoundNanos ? waited : 0;
     }
 
