@@ -159,11 +159,14 @@ class AdapterWorkloadsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"STOPS_WATCHING, 7000, INVALID", "STOPS_WATCHING, 5000, VALID", "NONE, 7000, VALID"})
-    void a_fault_does_not_hide_that_a_watch_fell_silent_long_before_it(Bug bug, long faultMillis, Verdict verdict) {
+    @CsvSource({"STOPS_WATCHING, 7000, n1", "STOPS_WATCHING, 5000, n2", "NONE, 7000, ''"})
+    void a_fault_hides_a_silent_watch_only_on_its_own_node_and_from_then_on(Bug bug, long faultMillis, String firstNode) {
         History history = run("register watch", "8s", bug, 1).withFault("kill", faultMillis).play(Guarantees.UNSTATED);
+        CheckResult result = result("watch", history);
 
-        assertThat(result("watch", history).verdict()).isEqualTo(verdict);
+        assertThat(result.verdict()).isEqualTo(firstNode.isEmpty() ? Verdict.VALID : Verdict.INVALID);
+        assertThat(result.anomalies().stream().map(late -> history.operation(late.impossible().operation()).orElseThrow().node())
+                .findFirst().orElse("")).isEqualTo(firstNode);
     }
 
     @ParameterizedTest
