@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.check.Check;
 import io.minos.checker.check.SuccessfulRequests;
 import io.minos.checker.check.told.NamedCheck;
+import io.minos.checker.history.F;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.internal.evidence.FaultsEffective;
@@ -41,8 +42,8 @@ public final class MaelstromChecks {
         checks.add(new SuccessfulRequests(recording, history.run().path(AVAILABILITY).asDouble(0)));
         List<SkippedCheck> skipped = new ArrayList<>();
         Check faults = new FaultsEffective();
-        if (faults.concerns(history) || !history.run().path(CheckSelection.PLANNED_FAULTS).isEmpty()
-                && !history.run().has(PARTITIONS)) {
+        boolean recorded = !history.notes(F.FAULT_INJECT).isEmpty() || !history.notes(F.FAULT_MISSED).isEmpty();
+        if (history.run().has(PARTITIONS) ? recorded : faults.concerns(history)) {
             checks.add(faults);
         } else if (history.run().has(PARTITIONS)) {
             // No partition at all is recorded only if there was no message to drop.

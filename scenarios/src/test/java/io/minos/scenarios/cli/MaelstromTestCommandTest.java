@@ -175,6 +175,24 @@ class MaelstromTestCommandTest {
     }
 
     @Test
+    void nodes_that_exchange_no_messages_pass_without_a_partition() throws IOException {
+        assumeTrue(Files.isExecutable(Path.of("/usr/bin/python3")), "there is no python3");
+        Path bin = Files.writeString(directory.resolve("echo"), """
+                #!/usr/bin/python3
+                import json, sys
+                for message in map(json.loads, sys.stdin):
+                    body = message["body"]
+                    reply = dict(body, type=body["type"] + "_ok", in_reply_to=body["msg_id"])
+                    print(json.dumps({"src": message["dest"], "dest": message["src"], "body": reply}), flush=True)
+                """);
+        assertThat(bin.toFile().setExecutable(true)).isTrue();
+
+        assertThat(minos(List.of("maelstrom", "test", "-w", "echo", "--bin", bin.toString(), "--node-count", "2", "--time-limit", "1",
+                "--rate", "100", "--nemesis", "partition", "--out", directory.resolve("run").toString()))).as(out.toString()).isZero();
+        assertThat(out.toString()).contains("no node sent a message to another");
+    }
+
+    @Test
     void the_nemesis_drops_messages_and_the_final_read_of_each_node_shows_it() throws IOException {
         assertThat(broadcast("--nemesis", "partition", "--nemesis-interval", "100", "--seed", "1", "--", "-relay"))
                 .as(out.toString()).isOne();
