@@ -96,7 +96,7 @@ public final class Shrinker<S, A> {
         return Optional.empty();
     }
 
-    /** Whoever wrote what these spans observe keeps its answer too. */
+    /** The writes that these spans observe keep their responses too. */
     private List<Span<A>> forgetAllBut(Set<Long> kept, List<Span<A>> all) {
         Set<Footprint.Fact> observed = new HashSet<>();
         all.stream().filter(span -> kept.contains(span.id()))

@@ -134,7 +134,7 @@ final class Demands {
                         + Units.count(runs.own().size(), "run") + ".", excluded));
     }
 
-    /** Whoever reads a SHIP must see that it rests on less than linearizability. */
+    /** A SHIP must say that it rests on less than linearizability. */
     private void weakerPromises() {
         List<Place> places = counted.stream().flatMap(run -> Stream.ofNullable(
                 run.run().judgement().run().get(Judge.WEAKER_PROMISES)).map(weaker -> run.place(weaker.toString())))
@@ -146,7 +146,7 @@ final class Demands {
         }
     }
 
-    /** Whoever reads a SHIP must see that the store lost data. */
+    /** A SHIP must say that the store lost data. */
     private void lostWrites() {
         List<Place> places = counted.stream().flatMap(run -> run.run().judgement().checksWithLostWrites().stream().limit(1)
                 .map(check -> run.place(check.check() + ": " + Units.count(check.lostWriteCount(), "lost write")))).toList();

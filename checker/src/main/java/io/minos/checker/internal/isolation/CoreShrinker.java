@@ -119,7 +119,6 @@ final class CoreShrinker {
                 txn = sources.owner(micro);
                 part.begin(table.id(txn), numbers.ofProcess(Integer.toString(table.process(txn))), table.invoked(txn),
                         table.completed(txn), table.ok(txn), table.failed(txn));
-                if (table.isLeaf(txn)) part.leaf();
                 if (table.isOutsideSession(txn)) {
                     part.outsideSession();
                 } else if (Objects.equals(groupsOfProcesses.put(table.process(txn), table.predecessor(txn)), table.predecessor(txn))) {

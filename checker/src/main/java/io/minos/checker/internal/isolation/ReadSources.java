@@ -24,7 +24,7 @@ final class ReadSources {
 
         final Flaw flaw;
         final int read;
-        /** The write that shows the flaw or, for {@link Flaw#GARBAGE}, the value that nobody wrote. */
+        /** The write that shows the flaw or, for {@link Flaw#GARBAGE}, the value that was never written. */
         final int about;
 
         ImpossibleRead(Flaw flaw, int read, int about) {

@@ -37,7 +37,6 @@ public final class TxnTable {
     private final IntList firstMicros = new IntList();
     private final BitSet ok = new BitSet();
     private final BitSet failed = new BitSet();
-    private final BitSet leaves = new BitSet();
     private final BitSet besides = new BitSet();
     private final BitSet loners = new BitSet();
     private final IntList predecessors = new IntList();
@@ -155,11 +154,6 @@ public final class TxnTable {
             add(Micro.READ_LIST, key, version);
         }
 
-        /** States that the transaction follows its process's earlier ones, but that later ones need not follow it. */
-        public void leaf() {
-            table.leaves.set(table.size() - 1);
-        }
-
         /**
          * States that the transaction and its process's previous one are unordered, like the keys of a range that is
          * not atomic. Both follow what came before them, and the next transaction follows both.
@@ -198,7 +192,7 @@ public final class TxnTable {
                 if (!table.besides.get(txn) && !table.loners.get(txn)) beforeGroup[process] = last[process];
                 table.predecessors.add(table.loners.get(txn) ? -1 : beforeGroup[process]);
                 table.siblings.add(last[process] == beforeGroup[process] ? -1 : last[process]);
-                if (table.ok(txn) && !table.leaves.get(txn) && !table.loners.get(txn)) last[process] = txn;
+                if (table.ok(txn) && !table.loners.get(txn)) last[process] = txn;
             }
             return table;
         }
@@ -247,10 +241,6 @@ public final class TxnTable {
 
     boolean failed(int txn) {
         return failed.get(txn);
-    }
-
-    boolean isLeaf(int txn) {
-        return leaves.get(txn);
     }
 
     boolean isOutsideSession(int txn) {

@@ -116,7 +116,7 @@ public final class WatchCheck implements Check {
     }
 
     /**
-     * Returns whether the streams were compared with all changes of their keys. An indeterminate write that nobody saw,
+     * Returns whether the streams were compared with all changes of their keys. An unobserved indeterminate write,
      * or the end of a lease, may have made an event that is missing unnoticed.
      */
     private static boolean knowsEveryChange(History history) {

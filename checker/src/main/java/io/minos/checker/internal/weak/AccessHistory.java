@@ -61,7 +61,7 @@ public record AccessHistory(History history, List<RegisterAccess> all, Predicate
     /**
      * The registers and the elements of sets in a history.
      *
-     * @param unwritten the accesses that observe a value which nobody wrote; in {@code keys} they observe nothing
+     * @param unwritten the accesses that observe a value which was never written; in {@code keys} they observe nothing
      */
     public record Index(List<AccessHistory> keys, List<RegisterAccess> unwritten) {
         public static Index of(History history) {

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * linear in the length of the history, and exponential only in the number of transactions that overlap.
  *
  * <p>It also finds orders for a single register with refused compare-and-sets. A refusal may come next unless the value
- * that it expected is there; an indeterminate write that nobody read is the last resort to replace that value.
+ * that it expected is there; an unobserved indeterminate write is the last resort to replace that value.
  */
 final class ReadsFromOrder {
     /** After so many steps without getting further, the transactions around that place are examined by themselves. */
@@ -55,7 +55,7 @@ final class ReadsFromOrder {
         private @Nullable Txn lastReader;
         private int unplacedReaders;
         private @Nullable Version replaced;
-        /** An indeterminate compare-and-set that expects this version, and whose own value nobody read. */
+        /** An indeterminate compare-and-set that expects this version, and whose own value was never read. */
         private @Nullable Txn spareCas;
 
         private Version(Key key, @Nullable Txn writer) {
@@ -92,7 +92,7 @@ final class ReadsFromOrder {
     private final List<Txn> placed = new ArrayList<>();
     /** The transactions that could not come next after the longest order, and those that were in their way. */
     private final Set<Txn> stuck = new LinkedHashSet<>();
-    /** The indeterminate writes that nobody read and that are not placed. */
+    /** The unobserved indeterminate writes that are not placed. */
     private final TreeSet<Txn> spares = new TreeSet<>(Comparator.comparingInt(txn -> txn.number));
     private boolean hasRefusals;
     private int stuckAt;
@@ -263,7 +263,7 @@ final class ReadsFromOrder {
         return window;
     }
 
-    /** Refusals also depend on a value that nobody is going to read, and on the writes that are left to replace it. */
+    /** Refusals also depend on a value that no later operation reads, and on the writes that are left to replace it. */
     private List<Integer> identity(List<Txn> window) {
         List<Integer> identity = new ArrayList<>(window.size() + 2);
         window.forEach(txn -> identity.add(txn.number));
@@ -274,7 +274,7 @@ final class ReadsFromOrder {
         return identity;
     }
 
-    /** If a transaction stands in nobody's way, nothing else need be tried in its place. */
+    /** If a transaction blocks no other, nothing else need be tried in its place. */
     private List<Txn> choices(List<Txn> window) {
         List<Txn> choices = new ArrayList<>();
         for (Txn txn : window) {
