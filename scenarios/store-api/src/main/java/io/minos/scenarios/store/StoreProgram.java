@@ -261,6 +261,14 @@ public interface StoreProgram {
     }
 
     /**
+     * Returns whether only the leader serves clients. A request that ends with a definite error named {@code refused}
+     * is then sent to the other nodes in turn. {@link StoreNodes#serves} must also be true of a healthy follower.
+     */
+    default boolean leaderOnly() {
+        return false;
+    }
+
+    /**
      * Returns which of the {@linkplain Capability#ofStores capabilities of stores} its {@link StoreNodes} implement.
      * The plan skips faults that need another. The default claims all, so that such a fault is tried and found to
      * have no effect.
