@@ -1,0 +1,25 @@
+package io.minos.nemesis.fault;
+
+import java.util.Locale;
+
+/** What an operator can ask of a store. A store declares each by itself, and gets the faults that need no others. */
+public enum OperatorAction {
+    /** Makes the node a voting member. Without this action, a node that is started to join must add itself. */
+    ADD_MEMBER,
+    /** Makes the node a member that does not vote. */
+    ADD_LEARNER,
+    /** Removes the node from the members. Every fault that changes the members needs this action. */
+    REMOVE_MEMBER,
+    /** Makes a learner a voter or, in a store without {@link #ADD_LEARNER}, a standby the primary. */
+    PROMOTE,
+    /** Makes the node the leader, while the old leader is running. */
+    TRANSFER_LEADER,
+    SNAPSHOT,
+    COMPACT,
+    DEFRAGMENT;
+
+    /** Returns its name in scenario files. */
+    public String text() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}
