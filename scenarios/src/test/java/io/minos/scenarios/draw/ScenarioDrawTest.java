@@ -54,7 +54,7 @@ class ScenarioDrawTest {
     void every_seed_draws_a_file_that_reads_back_and_that_the_plan_takes_whole() throws Exception {
         for (String target : List.of("reference", "etcd", "redis", "zookeeper")) {
             ScenarioDraw draw = ScenarioDraw.of(subject("cluster: {target: " + target + "}"), List.of());
-            Offer offer = Subject.of(subject("cluster: {target: " + target + "}")).offer();
+            Offer offer = Subject.of(subject("cluster: {target: " + target + "}"), List.of()).offer();
             for (long seed = 1; seed <= 200; seed++) {
                 DrawnScenario drawn = draw.draw(seed);
                 assertThat(ScenarioFile.parse("drawn.yaml", drawn.text())).isEqualTo(drawn.scenario());
@@ -107,7 +107,7 @@ class ScenarioDrawTest {
     void every_kind_of_fault_has_a_recipe_or_a_reason() {
         Set<FaultKind> kinds = EnumSet.copyOf(FaultRecipes.NOT_DRAWN.keySet());
         FaultRecipes.RECIPES.forEach(recipe -> kinds.add(recipe.kind()));
-        kinds.add(new IoPointDraw(Subject.of(subject("")), IoPoints.NONE).recipe().kind());
+        kinds.add(new IoPointDraw(Subject.of(subject(""), List.of()), IoPoints.NONE).recipe().kind());
         assertThat(kinds).containsExactlyInAnyOrder(FaultKind.values());
     }
 

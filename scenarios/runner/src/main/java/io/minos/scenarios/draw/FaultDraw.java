@@ -30,6 +30,7 @@ final class FaultDraw {
     /** The chance that a run has episodes in which a node crashes in an operator's request. */
     private static final double WITH_CRASH_WINDOWS = 0.25;
     private static final double WITH_EXCLUSIVE = 0.35;
+    private static final double WITH_OWN_EXCLUSIVE = 0.6;
     /** The chance that all nodes restart after the last episode, so that what it left on their disks is read. */
     private static final double WITH_FINAL_RESTART = 0.35;
     private static final long RESTART_MILLIS = 2_000;
@@ -65,7 +66,10 @@ final class FaultDraw {
         double share = dice.oneOf(0.0, 0.5, 0.8, 1.0);
         sequenceShare = setup.hasRoles() && setup.nodes() >= 3 ? share : 0;
         boolean withWindows = dice.chance(WITH_CRASH_WINDOWS);
-        boolean withExclusive = dice.chance(WITH_EXCLUSIVE);
+        List<FaultRecipe> own = allowed.stream()
+                .filter(recipe -> recipe.own().isPresent() && recipe.isExclusive()).toList();
+        boolean withOwn = !own.isEmpty() && dice.chance(WITH_OWN_EXCLUSIVE);
+        boolean withExclusive = dice.chance(WITH_EXCLUSIVE) || withOwn;
         endsWithRestart = dice.chance(WITH_FINAL_RESTART);
         overlap = dice.oneOf(0.0, 0.3, 0.6, 0.9);
         outages = inPlay(allowed, Role.OUTAGE, dice.oneOf(1, 2, 2, 2, 3, 3, 4, 4));
@@ -74,7 +78,7 @@ final class FaultDraw {
         conditions = inPlay(allowed.stream().filter(recipe -> !cutsLinks || recipe.kind() != FaultKind.SLOW_LINK).toList(),
                 Role.CONDITION, dice.oneOf(0, 0, 1, 1, 1, 2));
         operations = inPlay(allowed, Role.OPERATION, dice.oneOf(0, 0, 0, 1, 1, 2));
-        exclusive = inPlay(allowed, Role.EXCLUSIVE, withExclusive ? 1 : 0);
+        exclusive = inPlay(withOwn ? own : allowed, Role.EXCLUSIVE, withExclusive ? 1 : 0);
         // A fault that waits for an event keeps its own time, so it could overlap with an exclusive one.
         moments = MomentRecipe.RECIPES.stream().filter(moment -> moment.causes().isEmpty() && dice.chance(0.4)
                 && (exclusive.isEmpty() || !(moment.example() instanceof Moment.OnEvent)) && canCome(moment)).toList();
@@ -122,7 +126,8 @@ final class FaultDraw {
                 exclusiveFrom = Long.MAX_VALUE;
                 at += faults.elections(100, 200); // The cluster has a leader again by then.
                 crashInMemberChange(exclusive.get(0).recipe().kind(), at);
-                at = add(exclusive.get(0), at, dice.scaled(1_500, 3_000));
+                at = add(exclusive.get(0), at, exclusive.get(0).recipe().own().map(fault -> fault.duration().toMillis())
+                        .filter(millis -> millis > 0).orElseGet(() -> dice.scaled(1_500, 3_000)));
             } else if (!windows.isEmpty() && dice.chance(0.6)) {
                 at = crashWindow(at);
             } else if (exclusiveFrom == Long.MAX_VALUE && dice.chance(sequenceShare)) {
@@ -220,7 +225,9 @@ final class FaultDraw {
     /** Adds a fault, and returns when it ends. */
     private long add(InPlay kind, long at, long length) {
         Aim aim = dice.chance(0.6) ? kind.favourite() : dice.pick(kind.recipe().aims());
-        faults.add(kind.recipe(), aim, after(at), length);
+        Trigger trigger = kind.recipe().ownMoment().filter(moment -> exclusive.isEmpty())
+                .<Trigger>map(moment -> new Trigger.When(moment, after(at))).orElse(after(at));
+        faults.add(kind.recipe(), aim, trigger, length);
         return at + length;
     }
 }

@@ -2,12 +2,16 @@ package io.minos.scenarios.draw;
 
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.internal.Aim;
 import io.minos.nemesis.internal.DrawRule;
 import io.minos.nemesis.internal.DrawRule.Role;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * How one kind of fault is drawn.
@@ -16,9 +20,14 @@ import java.util.function.Predicate;
  * @param aims one of these is drawn; one that is listed twice is twice as likely
  * @param parameters draws those of the scenario file
  * @param applies whether the store's guarantees hold under it in a run with this setup
+ * @param own the fault of the subject's file that it repeats, with that fault's target
  */
 record FaultRecipe(FaultKind kind, Role role, double weight, List<Aim> aims, Parameters parameters,
-        Predicate<Setup> applies) {
+        Predicate<Setup> applies, Optional<FaultSpec> own) {
+    FaultRecipe(FaultKind kind, Role role, double weight, List<Aim> aims, Parameters parameters,
+            Predicate<Setup> applies) {
+        this(kind, role, weight, aims, parameters, applies, Optional.empty());
+    }
 
     interface Parameters {
         Map<String, String> draw(Dice dice, Setup setup);
@@ -56,6 +65,17 @@ record FaultRecipe(FaultKind kind, Role role, double weight, List<Aim> aims, Par
     /** Returns this recipe with one parameter, which has one of these values. */
     FaultRecipe with(String parameter, String... values) {
         return new FaultRecipe(kind, role, weight, aims, (dice, setup) -> Map.of(parameter, dice.oneOf(values)), applies);
+    }
+
+    /** Returns the kinds that the cluster must allow and the guarantees must cover. */
+    Stream<FaultKind> kinds() {
+        return own.map(fault -> Stream.concat(fault.kindsToCover().stream(), fault.includedKinds().stream()))
+                .orElseGet(() -> Stream.of(kind));
+    }
+
+    /** Returns the trigger that the file gives it. An exclusive fault has none, since it must not come late. */
+    Optional<Moment> ownMoment() {
+        return own.filter(fault -> !isExclusive()).flatMap(fault -> fault.trigger().moment());
     }
 
     boolean isExclusive() {

@@ -1,11 +1,16 @@
 package io.minos.scenarios.draw;
 
 import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.fault.Moment;
+import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.internal.Aim;
+import io.minos.nemesis.internal.DrawRule;
 import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.scenarios.plan.DetectedDamage;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,6 +33,32 @@ final class FaultRecipes {
             .collect(Collectors.toUnmodifiableMap(kind -> kind, kind -> kind.definition().whyNotDrawn()));
 
     private FaultRecipes() {}
+
+    /**
+     * Returns a recipe for each fault of the subject's file. Those of a role weigh as much together as all its other
+     * recipes. Upgrades are left to {@link MixedVersions}, which keeps them apart from changes of the members.
+     */
+    static List<FaultRecipe> own(List<FaultSpec> faults) {
+        return faults.stream().filter(fault -> fault.kind() != FaultKind.UPGRADE).map(fault -> {
+            Role role = role(fault);
+            double weight = RECIPES.stream().filter(recipe -> recipe.role() == role).mapToDouble(FaultRecipe::weight)
+                    .sum() / faults.stream().filter(other -> role(other) == role).count();
+            return new FaultRecipe(fault.kind(), role, weight, List.of(Aim.RANDOM), (dice, setup) -> fault.parameters(),
+                    setup -> fits(fault, setup), Optional.of(fault));
+        }).toList();
+    }
+
+    /** Minos does not know what a command does, and so not which other faults the store can bear meanwhile. */
+    private static Role role(FaultSpec fault) {
+        return fault.kind().definition().drawRule().map(DrawRule::role).orElse(Role.EXCLUSIVE);
+    }
+
+    private static boolean fits(FaultSpec fault, Setup setup) {
+        return (setup.nodes() > 1 || !(fault.target() instanceof Target.Follower))
+                && RECIPES.stream().allMatch(recipe -> recipe.kind() != fault.kind() || recipe.applies().test(setup))
+                && fault.trigger().moment().stream().allMatch(moment ->
+                        setup.offer().reveals(moment) && (setup.hasLeases() || !(moment instanceof Moment.LeaseEnds)));
+    }
 
     /** Returns a recipe for each damage that the store promises to detect. The damaged node stays a member. */
     static List<FaultRecipe> damage(Subject subject) {

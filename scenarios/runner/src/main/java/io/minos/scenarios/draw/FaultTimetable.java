@@ -52,7 +52,8 @@ final class FaultTimetable {
     }
 
     void add(FaultRecipe recipe, Aim aim, Trigger trigger, long length) {
-        add(recipe, aim.targets(setup.nodes(), setup.hasRoles()), trigger, length);
+        add(recipe, recipe.own().map(fault -> List.of(fault.target()))
+                .orElseGet(() -> aim.targets(setup.nodes(), setup.hasRoles())), trigger, length);
     }
 
     /** Adds one fault for each target. */

@@ -11,7 +11,6 @@ import io.minos.scenarios.scenario.Connections;
 import io.minos.scenarios.scenario.Experiment;
 import io.minos.scenarios.scenario.KnownBugTriggers;
 import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.store.SettingRange;
@@ -65,7 +64,8 @@ public final class ScenarioDraw {
     private final Subject subject;
     private final MixedVersions versions;
     private final Map<String, String> unsupportedWorkloads;
-    private final Set<String> workloads = new TreeSet<>();
+    private final List<Workload> workloads;
+    private final List<FaultRecipe> ownFaults;
     private final SettingsDraw settings;
     private final List<FaultRecipe> damage;
     private final Optional<KnownBugTriggers> knownBugs;
@@ -82,8 +82,9 @@ public final class ScenarioDraw {
         damage = FaultRecipes.damage(subject);
         knownBugs = subject.program().map(KnownBugTriggers::of);
         unsupportedWorkloads = subject.unsupportedWorkloads();
-        ScenarioFile.workloads().forEach(workload -> workloads.add(workload.kind()));
-        workloads.removeAll(unsupportedWorkloads.keySet());
+        workloads = subject.workloads().stream()
+                .filter(workload -> !unsupportedWorkloads.containsKey(workload.kind())).toList();
+        ownFaults = FaultRecipes.own(subject.ownFaults());
         settings = new SettingsDraw(subject, versions.common(subject.settings()));
     }
 
@@ -94,7 +95,16 @@ public final class ScenarioDraw {
      * @throws ScenarioException if the store cannot be started here, or cannot be mixed with the other versions
      */
     public static ScenarioDraw of(Scenario subject, List<String> otherVersions) {
-        Subject store = Subject.of(subject);
+        return of(subject, List.of(), otherVersions);
+    }
+
+    /**
+     * Returns a draw that also takes the workloads and faults of a scenario file.
+     *
+     * @param nodeCounts the numbers of nodes that the file allows, in ascending order; empty if there is no file
+     */
+    public static ScenarioDraw of(Scenario subject, List<Integer> nodeCounts, List<String> otherVersions) {
+        Subject store = Subject.of(subject, nodeCounts);
         return new ScenarioDraw(store, MixedVersions.of(store, otherVersions), IoPoints.NONE);
     }
 
@@ -104,7 +114,7 @@ public final class ScenarioDraw {
     }
 
     private List<FaultRecipe> recipes(IoPointDraw points) {
-        return Stream.of(FaultRecipes.RECIPES, damage, List.of(points.recipe()))
+        return Stream.of(FaultRecipes.RECIPES, damage, List.of(points.recipe()), ownFaults)
                 .flatMap(List::stream).toList();
     }
 
@@ -129,7 +139,8 @@ public final class ScenarioDraw {
         Subject configured = subject.with(flags);
         IoPointDraw covered = ioPointsByPromises.computeIfAbsent(configured.promises(), any -> new IoPointDraw(configured, learned));
         // A single node first crashes while its disk is slow, which shows nothing unless writes are under way.
-        boolean mayBeLight = nodes > 1 || subject.sizes().size() == 1;
+        boolean mayBeLight = (nodes > 1 || subject.sizes().size() == 1)
+                && WorkloadDraw.forLightLoad(workloads).stream().anyMatch(Workload.Operating.class::isInstance);
         boolean light = points.chance(LIGHT_SWEEPS) && sweeps && mayBeLight;
         List<Workload> load = load(diceFor.apply("workloads"), light,
                 churns ? LeaderChurn.WORKLOADS : isSeries ? ExclusiveSeries.WORKLOADS : Set.of());
@@ -143,7 +154,7 @@ public final class ScenarioDraw {
             duration = duration.plus(election.multipliedBy(LOAD_PER_SLOW_ELECTION));
         }
         List<FaultRecipe> allowed = recipes(covered).stream()
-                .filter(recipe -> configured.whyNot(recipe.kind(), nodes).isEmpty()).toList();
+                .filter(recipe -> recipe.kinds().allMatch(kind -> configured.whyNot(kind, nodes).isEmpty())).toList();
         List<FaultSpec> faults = new ArrayList<>(versions.upgrades(Dice.of(seed, "versions"), setup));
         if (!faults.isEmpty()) {
             // A member that joins would run the first version, which an upgraded cluster may refuse.
@@ -208,7 +219,8 @@ public final class ScenarioDraw {
         if (workloads.isEmpty()) {
             return List.of();
         }
-        return WorkloadDraw.of(dice, light ? WorkloadDraw.forLightLoad(workloads) : workloads, always);
+        return WorkloadDraw.of(dice, light ? WorkloadDraw.forLightLoad(workloads) : workloads, subject.ownWorkloads(),
+                always);
     }
 
     private static int clients(Dice dice, boolean churns) {
@@ -272,7 +284,7 @@ public final class ScenarioDraw {
     public Set<Feature> possible() {
         Set<Feature> features = new TreeSet<>();
         subject.sizes().forEach(nodes -> features.add(new Feature(Feature.NODES, nodes.toString())));
-        workloads.forEach(kind -> features.add(new Feature(Feature.WORKLOAD, kind)));
+        workloads.forEach(workload -> features.add(new Feature(Feature.WORKLOAD, workload.kind())));
         settings.ranges().stream().flatMap(range -> range.choices().stream())
                 .forEach(choice -> choice.forEach((name, value) -> features.add(Feature.setting(name, value))));
         Stream.of(FaultKind.values()).map(Feature::of).forEach(features::add);
@@ -294,9 +306,7 @@ public final class ScenarioDraw {
     public Map<Feature, String> impossible() {
         Map<Feature, String> reasons = new TreeMap<>();
         unsupportedWorkloads.forEach((kind, reason) -> reasons.put(new Feature(Feature.WORKLOAD, kind), reason));
-        var largest = new Setup(Collections.max(subject.sizes()), 1, 0,
-                ScenarioFile.workloads().stream().filter(workload -> workloads.contains(workload.kind())).toList(),
-                subject.offer());
+        var largest = new Setup(Collections.max(subject.sizes()), 1, 0, workloads, subject.offer());
         for (FaultKind kind : FaultKind.values()) {
             subject.with(settings.safest()).whyNot(kind, largest.nodes()).or(() -> whyNoRecipe(kind, largest))
                     .ifPresent(reason -> reasons.put(Feature.of(kind), reason));

@@ -2,6 +2,7 @@ package io.minos.scenarios.draw;
 
 import io.minos.checker.check.Guarantees;
 import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.maelstrom.cluster.MaelstromOffer;
 import io.minos.scenarios.plan.Lack;
 import io.minos.scenarios.plan.Offer;
@@ -11,42 +12,46 @@ import io.minos.scenarios.scenario.Experiment;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.store.SettingRange;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.Stores;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The store that scenarios are drawn for, in the place where it runs.
  *
- * @param scenario of which only the cluster, the promises, the limits and {@code avoidKnownBugs} count
+ * @param nodeCounts those that the scenario's file allows; empty if there is no file, and the scenario only names the store
  * @param program empty for a Maelstrom program
  */
-record Subject(Scenario scenario, Optional<StoreProgram> program, Offer offer) {
+record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgram> program, Offer offer) {
     /** Maelstrom's own tests have these. Its programs need not keep their state, so others are drawn only if named. */
     private static final Set<FaultKind> OF_MAELSTROM = EnumSet.of(FaultKind.PARTITION, FaultKind.PARTITION_ONE_WAY,
             FaultKind.FLAPPING, FaultKind.LATENCY, FaultKind.PAUSE);
 
     /** @throws ScenarioException if the store cannot be started here */
-    static Subject of(Scenario scenario) {
+    static Subject of(Scenario scenario, List<Integer> nodeCounts) {
         Scenario.Cluster cluster = scenario.cluster();
         if (cluster.isMaelstrom()) {
-            return new Subject(scenario, Optional.empty(), new MaelstromOffer());
+            return new Subject(scenario, nodeCounts, Optional.empty(), new MaelstromOffer());
         } else if (Endpoints.of(cluster.target()).isPresent()) {
             throw new ScenarioException("scenarios can be drawn only for nodes that Minos starts");
         }
         try {
             StoreProgram program = Stores.program(cluster.target());
             Scenario sized = program.isSingleNode() ? scenario.onFirstNode() : scenario;
-            return new Subject(sized, Optional.of(program), Plan.offer(scenario.name(), sized.cluster(), program, true));
+            return new Subject(sized, nodeCounts, Optional.of(program),
+                    Plan.offer(scenario.name(), sized.cluster(), program, true));
         } catch (IOException e) {
             throw new ScenarioException(String.valueOf(e.getMessage()));
         }
@@ -55,10 +60,34 @@ record Subject(Scenario scenario, Optional<StoreProgram> program, Offer offer) {
     /** Returns the sizes of cluster to draw from. One that is listed twice is twice as likely. */
     List<Integer> sizes() {
         Scenario.Cluster cluster = scenario.cluster();
-        boolean fixed = cluster.nodes() == 1 || cluster.hosts().filter(hosts -> !hosts.areNamespaces()).isPresent();
-        return fixed ? List.of(cluster.nodes()) : hasBackends() ? List.of(1, 1, 2, 2, 2, 2, 2, 3) : List.of(1, 3, 3, 3, 3, 3, 3, 5);
+        if (nodeCounts.size() == 1 || (nodeCounts.isEmpty() && cluster.nodes() == 1)
+                || program.filter(StoreProgram::isSingleNode).isPresent()
+                || cluster.hosts().filter(hosts -> !hosts.areNamespaces()).isPresent()) {
+            return List.of(cluster.nodes());
+        } else if (nodeCounts.isEmpty()) {
+            return hasBackends() ? List.of(1, 1, 2, 2, 2, 2, 2, 3) : List.of(1, 3, 3, 3, 3, 3, 3, 5);
+        }
+        // These are sevenths of the range. The second slot changes the members, for which it needs a large cluster.
+        return Stream.of(0, 6, 1, 2, 3, 4, 5, 7)
+                .map(step -> nodeCounts.get(Math.min(nodeCounts.size() - 1, step * nodeCounts.size() / 7))).toList();
     }
 
+    List<Workload> ownWorkloads() {
+        return nodeCounts.isEmpty() ? List.of() : scenario.workloads();
+    }
+
+    List<FaultSpec> ownFaults() {
+        return nodeCounts.isEmpty() ? List.of() : scenario.faults();
+    }
+
+    /** Returns the file's workloads, and every other kind that hunts draw. */
+    List<Workload> workloads() {
+        Map<String, Workload> byKind = new LinkedHashMap<>();
+        ScenarioFile.workloads().stream().filter(workload -> workload.definition().huntDraw().chance() > 0)
+                .forEach(workload -> byKind.put(workload.kind(), workload));
+        ownWorkloads().forEach(workload -> byKind.put(workload.kind(), workload));
+        return List.copyOf(byKind.values());
+    }
     boolean hasBackends() {
         return program.filter(store -> store.backends(1) > 0).isPresent();
     }
@@ -75,7 +104,7 @@ record Subject(Scenario scenario, Optional<StoreProgram> program, Offer offer) {
 
     /** Returns the same store with these flags, on which its guarantees may depend. */
     Subject with(Map<String, String> flags) {
-        return new Subject(scenario.withFlags(flags), program, offer);
+        return new Subject(scenario.withFlags(flags), nodeCounts, program, offer);
     }
 
     /** Returns the store's ranges, without those of which the scenario has set a flag. */
@@ -103,9 +132,9 @@ record Subject(Scenario scenario, Optional<StoreProgram> program, Offer offer) {
     Map<String, String> unsupportedWorkloads() {
         Map<String, String> reasons = new TreeMap<>();
         if (program.isEmpty()) {
-            ScenarioFile.workloads().forEach(workload -> reasons.put(workload.kind(), "Maelstrom's workload runs instead"));
+            workloads().forEach(workload -> reasons.put(workload.kind(), "Maelstrom's workload runs instead"));
         } else {
-            reasons.putAll(Plan.of(new Scenario(scenario.name(), "", scenario.cluster(), ScenarioFile.workloads(),
+            reasons.putAll(Plan.of(new Scenario(scenario.name(), "", scenario.cluster(), workloads(),
                     List.of(), scenario.duration(), scenario.rate(), scenario.concurrency(), scenario.timeout(),
                     Duration.ZERO, List.of(), Map.of(), OptionalLong.empty(), Experiment.NONE, promises(), false),
                     offer).skippedWorkloads());

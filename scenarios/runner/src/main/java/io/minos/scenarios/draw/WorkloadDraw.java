@@ -5,7 +5,9 @@ import io.minos.checker.internal.watch.WatchWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.scenarios.scenario.Workload;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,26 +19,55 @@ final class WorkloadDraw {
     /** More would leave each workload too few operations in a short run. */
     private static final int SHARING_MAX = 6;
 
+    /** The chance that a run has the file's workloads with the file's parameters. */
+    private static final double AS_WRITTEN = 0.75;
+    /** The chance that such a run has no others, which would take most of the load. */
+    private static final double ALONE = 0.5;
+
     private WorkloadDraw() {}
 
     /**
-     * @param allowed the kinds that the store supports, of which at least one takes a share of the load
-     * @param always the kinds that are drawn whenever they are allowed
+     * @param supported the workloads that can run, of which at least one takes a share of the load
+     * @param own the workloads of the subject's file
+     * @param always the kinds that are drawn whenever they are supported
      */
-    static List<Workload> of(Dice dice, Set<String> allowed, Set<String> always) {
+    static List<Workload> of(Dice dice, List<Workload> supported, List<Workload> own, Set<String> always) {
+        List<WorkloadDefinition> written = own.stream().filter(supported::contains).map(Workload::definition).toList();
+        boolean asWritten = !written.isEmpty() && dice.chance(AS_WRITTEN);
+        Map<String, WorkloadDefinition> byKind = new LinkedHashMap<>();
+        if (!(asWritten && dice.chance(ALONE) && always.isEmpty() && sharing(written) > 0)) {
+            registered(dice, supported.stream().map(Workload::kind).collect(Collectors.toSet()), always)
+                    .forEach(workload -> byKind.put(workload.kind(), workload));
+        }
+        for (WorkloadDefinition workload : written) {
+            byKind.put(workload.kind(), asWritten ? workload : workload.huntDraw().parameters().apply(dice));
+        }
+        if (sharing(byKind.values()) == 0) {
+            supported.forEach(workload -> byKind.putIfAbsent(workload.kind(), workload.definition()));
+        }
+        List<WorkloadDefinition> drawn = List.copyOf(byKind.values());
+        return drawn.stream().filter(workload -> workload.missingAmong(drawn).isEmpty()).map(Workload::of).toList();
+    }
+
+    private static long sharing(Collection<WorkloadDefinition> workloads) {
+        return workloads.stream().filter(workload -> workload.share() > 0).count();
+    }
+
+    /** The dice are also thrown for the kinds that are not allowed, so that a seed is alike on all stores. */
+    private static List<WorkloadDefinition> registered(Dice dice, Set<String> allowed, Set<String> always) {
         Map<Boolean, List<WorkloadDefinition>> ranked = WorkloadRegistry.all().stream()
                 .sorted(Comparator.<WorkloadDefinition>comparingInt(kind -> kind.huntDraw().rank())
                         .thenComparing(WorkloadDefinition::kind))
                 .collect(Collectors.partitioningBy(kind -> kind.huntDraw().rank() != WorkloadDefinition.Draw.UNRANKED));
         List<WorkloadDefinition> drawn = new ArrayList<>();
-        long sharing;
+        boolean canShare = ranked.get(true).stream()
+                .anyMatch(kind -> kind.share() > 0 && kind.huntDraw().chance() > 0 && allowed.contains(kind.kind()));
         do {
             drawn.clear();
             ranked.get(true).forEach(kind -> draw(kind, dice, allowed, always).ifPresent(drawn::add));
-            sharing = drawn.stream().filter(workload -> workload.share() > 0).count();
-        } while (sharing == 0 || sharing > SHARING_MAX);
+        } while ((canShare && sharing(drawn) == 0) || sharing(drawn) > SHARING_MAX);
         ranked.get(false).forEach(kind -> draw(kind, dice, allowed, always).ifPresent(drawn::add));
-        return drawn.stream().filter(workload -> workload.missingAmong(drawn).isEmpty()).map(Workload::of).toList();
+        return drawn;
     }
 
     private static Optional<WorkloadDefinition> draw(WorkloadDefinition defaults, Dice dice, Set<String> allowed,
@@ -52,10 +83,9 @@ final class WorkloadDraw {
     }
 
     /** Leaves out the kinds whose checks end UNKNOWN unless many operations succeed. */
-    static Set<String> forLightLoad(Set<String> kinds) {
-        return WorkloadRegistry.all().stream()
-                .filter(workload -> !workload.traits().contains(WorkloadDefinition.Trait.NEEDS_MANY_OPERATIONS))
-                .map(WorkloadDefinition::kind).filter(kinds::contains).collect(Collectors.toSet());
+    static List<Workload> forLightLoad(List<Workload> workloads) {
+        return workloads.stream().filter(workload ->
+                !workload.definition().traits().contains(WorkloadDefinition.Trait.NEEDS_MANY_OPERATIONS)).toList();
     }
 
     /** Returns how many clients the workloads keep waiting, which send nothing meanwhile. */

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Reads scenarios. Strict: what it does not know is an error, never skipped. */
@@ -137,15 +138,33 @@ public final class ScenarioFile {
             return attached(fields);
         } else if (fields.has(MAELSTROM)) {
             refuseOthers(fields, List.of(MAELSTROM, "nodes"), "does not apply to a Maelstrom program");
-            return new Scenario.Cluster(Scenario.Cluster.MAELSTROM + fields.file(), fields.integer("nodes", 3), Map.of(), DISK_BYTES);
+            return new Scenario.Cluster(Scenario.Cluster.MAELSTROM + fields.file(), nodeRange(fields, 3).get(0), Map.of(), DISK_BYTES);
         }
         String target = Programs.areIn(fields) ? described(fields) : fields.text("target", Stores.DEFAULT_TARGET);
         if (!isTarget(target)) {
             throw fields.unknown("target", target, Stores.targets());
         }
         Optional<Hosts> hosts = hosts(fields);
-        int nodes = fields.integer("nodes", hosts.filter(all -> !all.areNamespaces()).map(all -> all.places().size()).orElse(3));
+        int nodes = nodeRange(fields,
+                hosts.filter(all -> !all.areNamespaces()).map(all -> all.places().size()).orElse(3)).get(0);
         return new Scenario.Cluster(target, nodes, fields.texts("flags"), fields.size("disk", DISK_BYTES), hosts, Connections.read(fields));
+    }
+
+    /** Returns the numbers of nodes that a file allows, in ascending order. A run takes the first. */
+    public static List<Integer> nodeCounts(Fields top) {
+        return nodeRange(top.section("cluster", CLUSTER), scenario(top).cluster().nodes());
+    }
+
+    private static List<Integer> nodeRange(Fields cluster, int otherwise) {
+        String text = cluster.text("nodes", "");
+        if (!text.contains("..")) {
+            return List.of(cluster.integer("nodes", otherwise));
+        }
+        int max = cluster.has(MAELSTROM) ? Scenario.Cluster.MAELSTROM_NODES_MAX : Scenario.NODES_MAX;
+        return SeedRange.of(text).filter(range -> range.first() >= 1 && range.last() <= max)
+                .map(range -> IntStream.rangeClosed((int) range.first(), (int) range.last()).boxed().toList())
+                .orElseThrow(() -> cluster.complaint(cluster.pathOf("nodes"),
+                        "must be a number or a range such as 3..5, from 1 to " + max + ", not \"" + text + "\""));
     }
 
     /** Returns the section {@code cluster.maelstrom} of a file, which must be there. */

@@ -41,7 +41,7 @@ public record ScenarioSize(long faults, long loadMillis, int nodes, int workload
             weight += 0.5 + injections(fault, scenario) * (4 + (drawn ? 1 : 0) + 0.3 * seconds(fault.duration()));
         }
         for (Workload workload : scenario.workloads()) {
-            weight += 2 + 0.4 * PlainWorkloads.extras(workload).size();
+            weight += 2 + 0.4 * PlainWorkloads.extras(workload).size() + 0.9 * PlainWorkloads.stepsToSmallest(workload);
         }
         return weight + Stream.of(!scenario.compactEvery().isZero(), scenario.rate() > ShrinkCandidates.USUAL_RATE,
                 !cluster.connections().equals(Connections.DEFAULT)).filter(extra -> extra).count();

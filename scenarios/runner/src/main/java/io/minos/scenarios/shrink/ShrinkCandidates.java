@@ -147,6 +147,8 @@ final class ShrinkCandidates {
         add("no compaction", 0.6, ScenarioReductions.noCompaction(scenario));
         add("plain connections", 0.8, ScenarioReductions.withCluster(scenario, "connections", Connections.DEFAULT));
         add("plainer workloads", 0.5, ScenarioReductions.otherWorkloads(scenario, PlainWorkloads::variants));
+        add("smaller workloads", 0.4, ScenarioReductions.otherWorkloads(scenario, workload ->
+                PlainWorkloads.stepsToSmallest(workload) > 0 ? Stream.of(workload.smaller()) : Stream.empty()));
         add("the usual rate", 0.5, ScenarioReductions.with(scenario, "rate", Stream.of(USUAL_RATE)));
         // With fewer clients than nodes, it would be luck whether the node that matters has one.
         int nodes = scenario.cluster().nodes();

@@ -76,6 +76,7 @@ public final class DrawnRuns implements HuntRunner {
     private final RunEnvironment environment;
 
     private final Scenario subject;
+    private final List<Integer> nodeCounts;
     private final List<String> otherVersions;
     private final String classpath;
     private final boolean failFast;
@@ -83,14 +84,41 @@ public final class DrawnRuns implements HuntRunner {
 
     public DrawnRuns(RunEnvironment environment, Scenario subject, List<String> otherVersions, String classpath,
             boolean failFast) {
+        this(environment, subject, List.of(), otherVersions, classpath, failFast);
+    }
+
+    private DrawnRuns(RunEnvironment environment, Scenario subject, List<Integer> nodeCounts,
+            List<String> otherVersions, String classpath, boolean failFast) {
+        this.nodeCounts = nodeCounts;
         this.environment = environment;
         this.subject = subject;
         this.otherVersions = otherVersions;
         this.classpath = classpath;
         this.failFast = failFast;
-        this.draw = ScenarioDraw.of(subject, otherVersions);
+        this.draw = ScenarioDraw.of(subject, nodeCounts, otherVersions);
     }
 
+    /**
+     * Returns the runs for the store that a file or the first target names.
+     *
+     * @param overrides gives the hosts and the values of {@code --set}
+     * @throws ScenarioException if the store cannot be started here
+     */
+    public static DrawnRuns of(RunEnvironment environment, Optional<String> file, List<String> targets,
+            Overrides overrides, boolean avoidKnownBugs, String classpath, boolean failFast) {
+        Scenario subject = subject(environment, file, targets, overrides.hosts(), avoidKnownBugs);
+        List<Integer> nodeCounts = source(file, targets)
+                .map(source -> ScenarioFile.nodeCounts(ScenarioFile.fields(source, Catalogue.text(source))))
+                .orElse(List.of());
+        return new DrawnRuns(environment, subject, nodeCounts, targets.stream().skip(1).toList(), classpath, failFast);
+    }
+
+    /** A target that names a file stands for that file. */
+    private static Optional<String> source(Optional<String> file, List<String> targets) {
+        return file.or(() -> targets.stream().limit(1)
+                .filter(named -> named.startsWith(Scenario.Cluster.MAELSTROM) || named.startsWith(Programs.TARGET))
+                .map(named -> named.split(":", 2)[1]).filter(Catalogue::isFile).findFirst());
+    }
     /**
      * Returns the scenario that describes the store.
      *
@@ -100,9 +128,7 @@ public final class DrawnRuns implements HuntRunner {
             Optional<Hosts> hosts, boolean avoidKnownBugs) {
         targets.forEach(environment::requireTarget);
         Optional<String> target = targets.stream().findFirst();
-        String source = file.or(() -> target.filter(named -> named.startsWith(Scenario.Cluster.MAELSTROM))
-                .map(named -> named.substring(Scenario.Cluster.MAELSTROM.length())).filter(Catalogue::isFile))
-                .orElse(PLAIN);
+        String source = source(file, targets).orElse(PLAIN);
         Scenario subject = Catalogue.find(source,
                 new Overrides(target, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), hosts));
         if (Endpoints.of(subject.cluster().target()).isPresent()) {
@@ -136,7 +162,8 @@ public final class DrawnRuns implements HuntRunner {
                     .collect(Collectors.joining(" with "));
         }
         Map<String, String> parts = new LinkedHashMap<>();
-        parts.put("the target, scenario file or options", ScenarioText.of(subject).toString());
+        parts.put("the target, scenario file or options",
+                ScenarioText.of(subject) + (nodeCounts.size() > 1 ? nodeCounts.toString() : ""));
         parts.put("the other versions", otherVersions.toString());
         parts.put("the planted bug", environment.mutant().orElse(""));
         parts.put("the store's build", Sha256.ofFiles(files).orElse(""));

@@ -92,7 +92,7 @@ public final class IoPointLearning {
      * in this run counts for the hunt, so it gets the guarantees of a drawn run.
      */
     static Scenario configured(Scenario subject) {
-        ScenarioDraw draw = ScenarioDraw.of(subject, List.of());
+        ScenarioDraw draw = ScenarioDraw.of(subject, List.of(subject.cluster().nodes()), List.of());
         Map<String, String> flags = new TreeMap<>(subject.cluster().flags());
         draw.settings().forEach(range -> flags.putAll(range.choices().get(0)));
         return subject.withFlags(flags).withPromises(draw.promises(flags));

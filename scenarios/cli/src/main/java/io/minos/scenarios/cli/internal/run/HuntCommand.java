@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
 public final class HuntCommand extends StoreCommand {
     @Parameters(arity = "0..1", paramLabel = "FILE",
             description = "Scenario file that describes the store. Generated scenarios keep its cluster, guarantees "
-                    + "and limits.")
+                    + "and limits, and include its workloads and faults.")
     private @Nullable String file;
 
     @Option(names = "--target", paramLabel = "TARGET", split = ",",
@@ -98,9 +98,9 @@ public final class HuntCommand extends StoreCommand {
         HuntLimits limits = DrawnRuns.limits(ENVIRONMENT, seed, Optional.ofNullable(timeLimit).map(Overrides::duration),
                 runs, Overrides.durationOrZero(shrink), failFast);
         Shard part = shard == null ? Shard.WHOLE : Shard.parse(shard, System.getenv());
-        var drawn = new DrawnRuns(ENVIRONMENT, DrawnRuns.subject(ENVIRONMENT, Optional.ofNullable(file), targets,
-                Optional.ofNullable(hosts).map(text -> Hosts.parse("--hosts", text)), avoidKnownBugs),
-                targets.stream().skip(1).toList(), classpath, failFast);
+        var drawn = DrawnRuns.of(ENVIRONMENT, Optional.ofNullable(file), targets,
+                Overrides.none().on(Optional.ofNullable(hosts).map(text -> Hosts.parse("--hosts", text))),
+                avoidKnownBugs, classpath, failFast);
         if (dryRun) {
             Optional.ofNullable(out).ifPresent(given -> drawn.useIoPoints(CampaignRuns.directory(given, part)));
             long first = Hunt.seeds(seed != null ? seed : RunRequest.freshSeed(), part).findFirst().orElseThrow();
