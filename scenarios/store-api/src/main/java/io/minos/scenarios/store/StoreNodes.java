@@ -6,6 +6,7 @@ import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.nemesis.fault.Membership;
+import io.minos.nemesis.fault.OperatorActions;
 import io.minos.nemesis.fault.Operators;
 import io.minos.nemesis.network.DirectAccess;
 import java.io.Closeable;
@@ -127,6 +128,11 @@ public interface StoreNodes extends Closeable {
     /** What operators can ask of it while clients write. */
     default Operators operators() {
         return Operators.NONE;
+    }
+
+    /** Returns what performs the {@link StoreProgram#operatorActions}. Minos builds faults and evidence from it. */
+    default Optional<OperatorActions> operatorActions() {
+        return Optional.empty();
     }
 
     /** As the node itself says now; empty: it does not. */

@@ -5,6 +5,7 @@ import io.minos.checker.history.F;
 import io.minos.client.operation.WatchOptions;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Moment;
+import io.minos.nemesis.fault.OperatorAction;
 import io.minos.scenarios.store.internal.ProgramProfile;
 import java.io.IOException;
 import java.net.URL;
@@ -275,6 +276,11 @@ public interface StoreProgram {
      */
     default Set<Capability> capabilities() {
         return Capability.ofStores();
+    }
+
+    /** Returns the actions that {@link StoreNodes#operatorActions} performs. They work as faults and triggers. */
+    default Set<OperatorAction> operatorActions() {
+        return Set.of();
     }
 
     /** Returns a sentence that names a program which the store needs and this machine does not have. */
