@@ -1,6 +1,7 @@
 package io.minos.reports;
 
 import io.minos.checker.check.Ruling;
+import io.minos.checker.internal.assertion.AssertionCoverage;
 import io.minos.checker.internal.excuse.Excuse;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
@@ -9,11 +10,14 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** What was promised, and whether it held: a line each, which opens to the promise and the check's figures. */
 record ChecksSection(Markup page, Judgement judgement) {
-    private static final Set<String> SHOWN_ELSEWHERE = Set.of(Excuse.FACT, Ruling.PASSED, Ruling.LOST_WRITES);
+    private static final Set<String> SHOWN_ELSEWHERE = Set.of(Excuse.FACT, Ruling.PASSED, Ruling.LOST_WRITES,
+            AssertionCoverage.MET, AssertionCoverage.UNMET);
 
     void write() {
         judgement.checks().stream().sorted(Comparator.comparing(CheckResult::verdict).reversed()).forEach(this::check);
@@ -27,6 +31,14 @@ record ChecksSection(Markup page, Judgement judgement) {
         page.open("details", "class", "check held").open("summary").leaf("span", "– skipped", "class", "badge skipped");
         page.leaf("strong", check.check()).leaf("span", check.reason(), "class", "reason").close();
         page.leaf("p", "A skipped check neither passes nor fails, and a gate does not count it.").close();
+    }
+
+    private void messages(String introduction, @Nullable Object fact) {
+        if (fact instanceof List<?> messages) {
+            page.leaf("p", introduction).open("ul");
+            messages.forEach(message -> page.leaf("li", String.valueOf(message)));
+            page.close();
+        }
     }
 
     private void check(CheckResult check) {
@@ -44,6 +56,8 @@ record ChecksSection(Markup page, Judgement judgement) {
             Caveats.lostWrites(check, Integer.MAX_VALUE).forEach(write -> page.leaf("li", write));
             page.close();
         }
+        messages("This run did not meet these assertions:", check.facts().get(AssertionCoverage.UNMET));
+        messages("This run met or reached these assertions:", check.facts().get(AssertionCoverage.MET));
         page.open("p", "class", "figures");
         check.facts().forEach((name, value) -> {
             if (SHOWN_ELSEWHERE.contains(name)) return;

@@ -115,6 +115,9 @@ public final class F {
     public static final String MESSAGES = "messages";
     /** {@code {"rows"}}: which parts of etcd's API the clients sent; see docs/coverage.md. */
     public static final String COVERAGE = "coverage";
+    /** What a program reported through Antithesis's SDK, and that some of it is missing; see docs/assertions.md. */
+    public static final String ASSERTION = "assertion";
+    public static final String ASSERTIONS_UNREAD = "assertions-unread";
     public static final String RAFT_LOG = "raft-log";
     public static final String BROKEN_PROMISE = "broken-promise";
 

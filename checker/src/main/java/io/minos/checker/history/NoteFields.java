@@ -53,6 +53,9 @@ final class NoteFields {
             Map.entry(F.NODE_STATE, List.of(NODE, required("state", Type.STRING), optional("requested", Type.BOOLEAN),
                     optional("status", Type.INTEGER), optional("signal", Type.STRING))),
             Map.entry(F.COVERAGE, List.of(required("rows", Type.OBJECT))),
+            Map.entry(F.ASSERTION, List.of(required("type", Type.STRING), required("message", Type.STRING),
+                    required("hit", Type.BOOLEAN), required("condition", Type.BOOLEAN))),
+            Map.entry(F.ASSERTIONS_UNREAD, List.of(required("problem", Type.STRING))),
             Map.entry(F.PROBE, List.of(required("ok", Type.BOOLEAN))),
             Map.entry(F.BROKEN_PROMISE, List.of(required("promise", Type.STRING), optional("last", Type.LIST))));
 

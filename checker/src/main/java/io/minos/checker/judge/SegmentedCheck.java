@@ -3,6 +3,7 @@ package io.minos.checker.judge;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.history.SegmentEnd;
+import io.minos.checker.internal.assertion.AssertionCoverage;
 import io.minos.checker.internal.excuse.Excuse;
 import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.verdict.Anomaly;
@@ -32,6 +33,7 @@ final class SegmentedCheck {
     /** The first reason for an UNKNOWN, which a violation must not hide from a gate that waives it; or empty. */
     private String doubt = "";
     private final List<String> lostWrites = new ArrayList<>();
+    private final AssertionCoverage assertions = new AssertionCoverage();
     private long lostWriteCount;
     private boolean allProved = true;
     private int alike;
@@ -56,6 +58,7 @@ final class SegmentedCheck {
         }
         anomalyCount += result.anomalyCount();
         millis += result.millis();
+        assertions.add(result);
         allProved &= result.proved();
         lostWriteCount += result.lostWriteCount();
         result.lostWrites().stream().limit(LOST_WRITES_MAX - lostWrites.size())
@@ -98,6 +101,7 @@ final class SegmentedCheck {
 
     CheckResult result() {
         Map<String, Object> facts = new LinkedHashMap<>(Map.of(SegmentEnd.SEGMENTS, segments));
+        facts.putAll(assertions.facts());
         if (!excuses.isEmpty()) {
             facts.put(Excuse.FACT, List.copyOf(excuses));
         }

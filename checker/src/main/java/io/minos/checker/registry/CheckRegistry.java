@@ -23,6 +23,7 @@ import io.minos.checker.history.AuthCall;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.MaintenanceAction;
+import io.minos.checker.internal.assertion.AssertionCheck;
 import io.minos.checker.internal.discovery.WorkloadRegistry;
 import io.minos.checker.internal.durability.Backups;
 import io.minos.checker.internal.durability.Convergence;
@@ -111,6 +112,7 @@ public final class CheckRegistry {
             of(new Backups()),
             of(context -> new RaftLog(context.logs()), EXCUSABLE, NEEDS_LOGS),
             of(CheckRegistry::nodeLogs, NEEDS_LOGS),
+            of(new AssertionCheck(), IMPLIED),
             of(new InnerPromises(), SIMULATED),
             of(new HeldBackRequests(), IMPLIED).judging(ApiCall.RANGE).needing(STRICT),
             of(new RecoveryCheck(), IMPLIED),

@@ -7,6 +7,7 @@ import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
+import io.minos.checker.internal.assertion.AssertionCheck;
 import io.minos.checker.internal.discovery.WorkloadRegistry;
 import io.minos.checker.internal.durability.Convergence;
 import io.minos.checker.internal.durability.DurableWrites;
@@ -105,7 +106,9 @@ public record CheckSelection(List<Check> checks, List<SkippedCheck> skipped) {
     /** Chooses for a recorded run: the checks that its scenario names, or else all that the history concerns. */
     public static CheckSelection forRun(History history, CheckContext context) {
         if (neverStarted(history)) {
-            return new CheckSelection(List.of(new FailedStart(new NodeLogs(context.logs()))), List.of());
+            Check start = new FailedStart(new NodeLogs(context.logs()));
+            return new CheckSelection(
+                    AssertionCheck.hasFailure(history) ? List.of(new AssertionCheck(), start) : List.of(start), List.of());
         }
         List<String> named = texts(history.run().path(NAMED));
         List<Check> missing = PlannedWorkloads.missingChecks(history, CheckRegistry.names());

@@ -74,6 +74,7 @@ final class Demands {
         policy.proved().forEach(this::proof);
         findings.addAll(CoverageDemand.findings(policy.coverage(),
                 counted.stream().map(run -> run.run().judgement().coverage()).toList()));
+        findings.addAll(AssertionDemands.findings(policy.assertions(), runs));
         policy.least().forEach(this::amount);
         policy.limits().forEach(this::limit);
         if (policy.performance() != null) {

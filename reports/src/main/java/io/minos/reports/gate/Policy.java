@@ -29,10 +29,13 @@ import org.jspecify.annotations.Nullable;
  * @param hunt how many drawn runs there must be
  * @param proved the checks that must have passed by a proof in every counted run that performed them
  * @param allowsLostWrites whether a run counts although it lost writes, as its guarantees allow
+ * @param assertions the messages of the assertions that a counted run must have met; {@code all} stands for every one
+ *     that the candidate's runs know
  */
 public record Policy(String name, Map<String, Integer> scenarios, Map<String, Integer> targets, Map<String, Integer> checks, Map<Amount, Long> least, int unknown,
         Map<Measure, Duration> limits, @Nullable Performance performance, @Nullable Bugs bugs, List<Waiver> waivers,
-        RunLimits runLimits, List<CoverageDemand> coverage, HuntDemand hunt, List<String> proved, boolean allowsLostWrites) {
+        RunLimits runLimits, List<CoverageDemand> coverage, HuntDemand hunt, List<String> proved, boolean allowsLostWrites,
+        List<String> assertions) {
     public Policy {
         scenarios = ordered(scenarios);
         targets = ordered(targets);
@@ -42,6 +45,16 @@ public record Policy(String name, Map<String, Integer> scenarios, Map<String, In
         waivers = List.copyOf(waivers);
         coverage = List.copyOf(coverage);
         proved = List.copyOf(proved);
+        assertions = List.copyOf(assertions);
+    }
+
+    /** Demands no assertions. */
+    public Policy(String name, Map<String, Integer> scenarios, Map<String, Integer> targets,
+            Map<String, Integer> checks, Map<Amount, Long> least, int unknown, Map<Measure, Duration> limits,
+            @Nullable Performance performance, @Nullable Bugs bugs, List<Waiver> waivers, RunLimits runLimits,
+            List<CoverageDemand> coverage, HuntDemand hunt, List<String> proved, boolean allowsLostWrites) {
+        this(name, scenarios, targets, checks, least, unknown, limits, performance, bugs, waivers, runLimits, coverage,
+                hunt, proved, allowsLostWrites, List.of());
     }
 
     /** Demands no proofs, and allows the losses that the guarantees allow. */

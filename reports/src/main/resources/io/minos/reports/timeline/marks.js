@@ -136,6 +136,9 @@ function noteMarks(run) {
       if (outage) outage.to = time;
       down.delete(node);
       marks.push({ ...at, type: 'restart', strip, label: `${node} restarted` });
+    } else if (f === 'assertion') {
+      const label = `${value?.type} "${value?.message}": ${value?.condition}`;
+      if (value?.hit) marks.push({ ...at, type: 'note', strip: 'assertions', label });
     } else if (f === 'node-event') {
       marks.push({ ...at, type: 'note', strip, label: `${node} ${value?.state}` });
     } else if (!/^(phase|leader|node-state|rate|fault-.*)$/.test(f)) {

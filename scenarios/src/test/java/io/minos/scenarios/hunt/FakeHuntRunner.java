@@ -77,6 +77,11 @@ final class FakeHuntRunner implements HuntRunner {
 
     static void judge(Path directory, long seed, Verdict verdict, List<Anomaly> anomalies, Map<String, Object> moreFacts)
             throws IOException {
+        judge(directory, seed, verdict, anomalies, moreFacts, Map.of());
+    }
+
+    static void judge(Path directory, long seed, Verdict verdict, List<Anomaly> anomalies, Map<String, Object> moreFacts,
+            Map<String, Object> checkFacts) throws IOException {
         Files.createDirectories(directory.resolve("nodes/n1.data"));
         for (String file : List.of("nodes/n1.log", "history.jsonl", "timeline.html", "report.html")) {
             Files.writeString(directory.resolve(file), "");
@@ -87,7 +92,7 @@ final class FakeHuntRunner implements HuntRunner {
                 new FaultRecord("f1", "kill", List.of("n1"), Map.of(), 0, 1L, true, List.of()),
                 new FaultRecord("f2", "pause", List.of("n1"), Map.of(), 0, 1L, false, List.of()));
         var check = new CheckResult("watch", "In order.", verdict, "a reason", anomalies,
-                anomalies.size(), Map.of(), 1);
+                anomalies.size(), checkFacts, 1);
         Files.writeString(directory.resolve("result.json"), JudgementFile.toJson(new Judgement(Judgement.FORMAT_VERSION,
                 verdict, "a reason", facts, List.of(check), faults, new Availability(List.of(), List.of(), List.of()),
                 new Counts(1, 1, 0, 0, Map.of()))));

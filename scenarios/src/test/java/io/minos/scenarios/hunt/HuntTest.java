@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.checker.internal.assertion.AssertionCoverage;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.KnownBug;
@@ -16,6 +17,7 @@ import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.shrink.LostWriteRun;
 import io.minos.scenarios.suite.Shard;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -73,6 +75,24 @@ class HuntTest extends HuntFixture {
         out = root.resolve("second");
         hunt(runs(1));
         assertThatThrownBy(() -> HuntMerge.requireMergeable(List.of(root))).hasMessageContaining("differ in the store's build");
+    }
+
+    @Test
+    void an_assertion_is_met_only_by_a_run_with_a_verdict() throws Exception {
+        runner.behaviours.put(1L, (run, seed) -> asserting(run, seed, Verdict.VALID, "common", "<rare>"));
+        runner.behaviours.put(2L, (run, seed) -> asserting(run, seed, Verdict.UNKNOWN, "<rare>", "common"));
+
+        hunt(runs(2));
+
+        assertThat(json().path("assertions")).map(each -> each.path("message").asText() + " " + each.path("met"))
+                .containsExactly("<rare> 0", "common 1");
+        assertThat(out.resolve("hunt.html")).content().contains("never met", "&lt;rare");
+        assertThat(printed()).contains("The runs met 1 of 2 known assertions.");
+    }
+
+    private static void asserting(Path run, long seed, Verdict verdict, String met, String unmet) throws IOException {
+        FakeHuntRunner.judge(run, seed, verdict, List.of(), Map.of(),
+                Map.of(AssertionCoverage.MET, List.of(met), AssertionCoverage.UNMET, List.of(unmet)));
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.minos.checker.internal.profile.LineKind;
 import io.minos.checker.internal.profile.LogFormat;
 import io.minos.checker.internal.profile.OlderProfiles;
 import io.minos.nemesis.process.ProcessTable;
+import io.minos.scenarios.internal.assertion.AssertionCollector;
 import io.minos.scenarios.logs.LastError;
 import io.minos.scenarios.process.TiedProcess;
 import io.minos.scenarios.store.StoreProgram;
@@ -88,7 +89,7 @@ class NodeProcess {
 
     /** Starts the node's command, whose end is the node's. */
     TiedProcess launch(ProcessBuilder builder) throws IOException {
-        return TiedProcess.start(builder);
+        return AssertionCollector.start(builder, log, TiedProcess::start);
     }
 
     private void exited(TiedProcess ended) {

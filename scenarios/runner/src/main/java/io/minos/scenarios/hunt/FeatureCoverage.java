@@ -4,6 +4,7 @@ import io.minos.scenarios.draw.Feature;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Counts in how many runs each feature was drawn and met, and each fault under each workload. */
 final class FeatureCoverage {
@@ -39,6 +40,14 @@ final class FeatureCoverage {
 
     List<Feature> neverReached() {
         return possible.stream().filter(feature -> !met.containsKey(feature)).toList();
+    }
+
+    /** Returns the number of runs that met each assertion, by its message. */
+    Map<String, Integer> assertions() {
+        Map<String, Integer> runs = new TreeMap<>();
+        drawn.keySet().stream().filter(feature -> feature.dimension().equals(RunFeatures.ASSERTION))
+                .forEach(feature -> runs.put(feature.value(), runsThatMet(feature)));
+        return runs;
     }
 
     int runsThatDrew(Feature feature) {

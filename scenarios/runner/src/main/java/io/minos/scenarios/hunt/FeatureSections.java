@@ -10,6 +10,7 @@ import io.minos.scenarios.draw.Feature;
 import io.minos.scenarios.hunt.HuntSubject.UnsupportedFeature;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.ToIntFunction;
 
 /** The sections of a hunt's page that say what was reached, and above all what was not. */
@@ -25,6 +26,9 @@ final class FeatureSections {
     }
 
     void write() {
+        if (!coverage.assertions().isEmpty()) {
+            assertions();
+        }
         neverReached();
         if (coverage.pairsPossible() > 0) {
             matrix();
@@ -32,6 +36,18 @@ final class FeatureSections {
         if (!subject.impossible().isEmpty()) {
             unsupported();
         }
+    }
+
+    private void assertions() {
+        page.open("section", "id", "assertions").leaf("h2", "Assertions");
+        page.open("p").text(HuntText.assertions(coverage) + " A run with a verdict meets a ").leaf("code", "sometimes")
+                .text(" that is true, and a ").leaf("code", "reachable").text(" or an ").leaf("code", "always")
+                .text(" that it reaches.").close();
+        page.open("dl", "class", "features");
+        coverage.assertions().entrySet().stream().sorted(Map.Entry.comparingByValue()).forEach(each -> page
+                .leaf("dt", each.getValue() == 0 ? "never met" : Units.count(each.getValue(), "run")).open("dd")
+                .leaf(each.getValue() == 0 ? "strong" : "span", each.getKey()).close());
+        page.close().close();
     }
 
     private void neverReached() {

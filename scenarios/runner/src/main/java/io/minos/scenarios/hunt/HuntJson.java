@@ -77,6 +77,8 @@ final class HuntJson {
         coverage.possible().forEach(feature -> features.addObject().put("dimension", feature.dimension())
                 .put("value", feature.value()).put("drawn", coverage.runsThatDrew(feature))
                 .put("met", coverage.runsThatMet(feature)));
+        coverage.assertions().forEach((message, runs) ->
+                json.withArrayProperty("assertions").addObject().put("message", message).put("met", runs));
         ObjectNode matrix = json.putObject("faultsByWorkload");
         for (String fault : coverage.possible(Feature.FAULT)) {
             ObjectNode row = matrix.putObject(fault);

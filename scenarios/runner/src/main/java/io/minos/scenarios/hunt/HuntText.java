@@ -14,6 +14,8 @@ import io.minos.scenarios.suite.Shard;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
@@ -137,6 +139,9 @@ final class HuntText {
         hunt.unknownByCause().forEach((cause, runs) ->
                 lines.add("  unknown    " + cause + ", in " + Units.count(runs.size(), "run")));
         lines.add(notShown(hunt.coverage()));
+        if (!hunt.coverage().assertions().isEmpty()) {
+            lines.add(assertions(hunt.coverage()));
+        }
         lines.add(hunt.campaign().ending() + ": " + verdict(hunt));
         lines.add("page " + directory.resolve(HuntDirectory.PAGE));
         return lines;
@@ -145,6 +150,12 @@ final class HuntText {
     private static String effort(HuntState hunt) {
         return "In " + time(hunt.spent()) + " there " + (hunt.runs().size() == 1 ? "was " : "were ")
                 + hunt.campaign().sentence() + ".";
+    }
+
+    static String assertions(FeatureCoverage coverage) {
+        Collection<Integer> runs = coverage.assertions().values();
+        return "The runs met " + Units.count(runs.size() - Collections.frequency(runs, 0)) + " of "
+                + Units.count(runs.size(), "known assertion") + ".";
     }
 
     private static String notShown(FeatureCoverage coverage) {

@@ -1,5 +1,6 @@
 package io.minos.scenarios.hunt;
 
+import io.minos.checker.internal.assertion.AssertionCoverage;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultSpec;
@@ -7,19 +8,24 @@ import io.minos.nemesis.fault.Moment;
 import io.minos.scenarios.draw.Feature;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.suite.CampaignDirectory;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What a hunt adds to the directory of a run, as {@value #FILE}.
  *
  * @param millis how much of the hunt's time the run took
- * @param drawn the features of its scenario
+ * @param drawn the features of its scenario, and the assertions that its programs declared or evaluated
  * @param met those of them that the run tested: none without a verdict, and a fault only if it took effect
  */
 record RunFeatures(long millis, List<Feature> drawn, List<Feature> met) {
     static final String FILE = CampaignDirectory.HUNT_RUN;
+    /** The dimension of the assertions that some run should meet. They are known from the runs, and not drawn. */
+    static final String ASSERTION = "assertion";
+
     static final RunFeatures NONE = new RunFeatures(0, List.of(), List.of());
 
     RunFeatures {
@@ -32,7 +38,14 @@ record RunFeatures(long millis, List<Feature> drawn, List<Feature> met) {
         List<Feature> met = judgement.filter(judged -> judged.verdict() != Verdict.UNKNOWN)
                 .map(judged -> scenario.faults().stream().filter(fault -> tookEffect(fault, judged)).toList())
                 .map(effective -> List.copyOf(Feature.of(scenario.withFaults(effective)))).orElse(List.of());
-        return new RunFeatures(millis, List.copyOf(drawn), met);
+        AssertionCoverage assertions = AssertionCoverage.of(judgement.stream().toList());
+        return new RunFeatures(millis, withAssertions(drawn, assertions.runs().keySet()),
+                met.isEmpty() ? met : withAssertions(met, assertions.met()));
+    }
+
+    private static List<Feature> withAssertions(Collection<Feature> features, Collection<String> messages) {
+        return Stream.concat(features.stream(), messages.stream().map(message -> new Feature(ASSERTION, message)))
+                .toList();
     }
 
     private static boolean tookEffect(FaultSpec fault, Judgement judgement) {

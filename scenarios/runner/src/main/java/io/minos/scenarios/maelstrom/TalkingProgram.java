@@ -1,6 +1,7 @@
 package io.minos.scenarios.maelstrom;
 
 import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.scenarios.internal.assertion.AssertionCollector;
 import io.minos.scenarios.process.Tether;
 import io.minos.scenarios.process.TiedProcess;
 import java.io.BufferedInputStream;
@@ -55,7 +56,7 @@ public final class TalkingProgram implements Closeable {
         tied.addAll(command);
         ProcessBuilder builder = new ProcessBuilder(tied).directory(directory.toFile()).redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
         builder.environment().putAll(variables);
-        return new TalkingProgram(TiedProcess.startWithInput(builder));
+        return new TalkingProgram(AssertionCollector.start(builder, log, TiedProcess::startWithInput));
     }
 
     /** Returns the process that was started. */

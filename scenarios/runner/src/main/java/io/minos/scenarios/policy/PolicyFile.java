@@ -39,6 +39,7 @@ public final class PolicyFile {
     private static final String TARGETS = "targets";
     private static final String CHECKS = "checks";
     private static final String PROVED = "proved";
+    private static final String ASSERTIONS = "assertions";
     private static final String LOST_WRITES = "lostWrites";
     private static final String LIMITS = "limits";
     private static final String PERFORMANCE = "performance";
@@ -50,7 +51,8 @@ public final class PolicyFile {
 
     private static final List<String> TOP = Stream.of(
             List.of(SCENARIOS, TARGETS, MAX_AGE, MIN_DURATION, CHECKS, PROVED, CoverageDemand.RULE, HuntDemand.RULE),
-            Amount.texts(), List.of("unknown", LOST_WRITES, LIMITS, PERFORMANCE, BUGS, WAIVERS)).flatMap(List::stream).toList();
+            List.of(ASSERTIONS), Amount.texts(),
+            List.of("unknown", LOST_WRITES, LIMITS, PERFORMANCE, BUGS, WAIVERS)).flatMap(List::stream).toList();
     private static final List<String> HUNT = List.of("runs", "load", "unknown");
     private static final List<String> WAIVER = List.of("fingerprint", "reason", "owner", "until", "matching");
 
@@ -86,7 +88,17 @@ public final class PolicyFile {
                 top.list(WAIVERS, element -> waiver(Fields.of(element.file(), element.path(), element.node(), WAIVER))),
                 runLimits(top, scenarios.keySet()), CoverageDemands.read(top),
                 top.has(HuntDemand.RULE) ? hunt(top.mapping(HuntDemand.RULE, HUNT)) : HuntDemand.NONE,
-                proved(top), allowsLostWrites(top));
+                proved(top), allowsLostWrites(top), assertions(top));
+    }
+
+    private static List<String> assertions(Fields top) {
+        if (!top.has(ASSERTIONS) || top.isList(ASSERTIONS)) {
+            return top.list(ASSERTIONS, Fields.Element::text);
+        }
+        if (!top.isText(ASSERTIONS) || !top.optionalText(ASSERTIONS).orElse("").equals("all")) {
+            throw top.complaint(ASSERTIONS, "must be all, or a list of the assertions' messages");
+        }
+        return List.of("all");
     }
 
     private static List<String> proved(Fields top) {
@@ -118,7 +130,7 @@ public final class PolicyFile {
 
     /** Returns the line of the policy that a finding is about, or its first if the finding holds without a field. */
     public static int line(String yaml, Finding finding) {
-        boolean wholeField = finding.subject().isEmpty() || finding.rule().equals(CoverageDemand.RULE);
+        boolean wholeField = finding.subject().isEmpty() || List.of(CoverageDemand.RULE, ASSERTIONS).contains(finding.rule());
         return ScenarioFile.line(yaml, finding.rule() + (wholeField ? "" : "." + finding.subject()));
     }
 

@@ -10,6 +10,7 @@ import io.minos.reports.LongRunReports;
 import io.minos.reports.Reports;
 import io.minos.reports.RunFacts;
 import io.minos.scenarios.cluster.ManagedCluster;
+import io.minos.scenarios.internal.assertion.AssertionCollector;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.segment.Handover;
@@ -113,10 +114,10 @@ public final class LongRun {
     }
 
     private void recordAndCheck() throws IOException, InterruptedException {
-        try {
+        try (var assertions = AssertionCollector.open(options.directory())) {
             boolean goesOn = true;
             for (int number = 1; goesOn; number++) {
-                goesOn = record(number);
+                goesOn = record(number, assertions);
                 startCheck(number);
             }
             awaitCheck();
@@ -146,7 +147,7 @@ public final class LongRun {
     }
 
     /** Records one segment, and returns whether the cluster is ready for another. */
-    private boolean record(int number) throws IOException, InterruptedException {
+    private boolean record(int number, AssertionCollector assertions) throws IOException, InterruptedException {
         Path directory = LongRunReports.segment(options.directory(), number);
         long seed = number == 1 ? options.seed() : seeds.nextInt(SEED_BOUND);
         var own = new Options(plan.scenario(), seed, options.command(), directory, false, options.failFast(),
@@ -156,7 +157,7 @@ public final class LongRun {
         run.endLoadWhen(() -> options.failFast() && violated);
         ObjectNode facts = run.facts().put(SegmentEnd.SEGMENT, number).put(SegmentEnd.SEGMENTS, segments);
         boolean goesOn = false;
-        try (var runner = new Runner(directory, cluster, facts, progress)) {
+        try (var runner = new Runner(directory, cluster, facts, progress, assertions)) {
             SavedScenario.write(directory, plan.scenario(), seed);
             boolean whole;
             try {

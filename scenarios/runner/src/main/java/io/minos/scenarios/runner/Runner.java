@@ -10,6 +10,7 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.reports.Reports;
 import io.minos.scenarios.cluster.ClusterLifecycle;
 import io.minos.scenarios.cluster.ProcessIds;
+import io.minos.scenarios.internal.assertion.AssertionCollector;
 import io.minos.scenarios.load.Phase;
 import java.io.Closeable;
 import java.io.IOException;
@@ -35,6 +36,8 @@ final class Runner implements Closeable {
     private final Progress progress;
     private final HistoryWriter recorder;
     private final FaultNotices notices;
+    private final AssertionCollector assertions;
+    private final boolean ownsAssertions;
     private final ProcessIds ids = new ProcessIds();
     private @Nullable StatusProbe probe;
     private boolean stopped;
@@ -44,6 +47,12 @@ final class Runner implements Closeable {
      * @param facts the run event
      */
     Runner(Path directory, ClusterLifecycle cluster, ObjectNode facts, Progress progress) throws IOException {
+        this(directory, cluster, facts, progress, null);
+    }
+
+    /** @param shared the collector of a long run, whose processes outlive this segment; null for any other run */
+    Runner(Path directory, ClusterLifecycle cluster, ObjectNode facts, Progress progress,
+            @Nullable AssertionCollector shared) throws IOException {
         this.directory = directory;
         this.cluster = cluster;
         this.progress = progress;
@@ -51,6 +60,9 @@ final class Runner implements Closeable {
         recorder = HistoryWriter.create(directory.resolve(Reports.HISTORY), facts);
         notices = new FaultNotices(progress::notice);
         recorder.tell(notices::observe);
+        ownsAssertions = shared == null;
+        assertions = shared == null ? AssertionCollector.open(directory) : shared;
+        assertions.recordIn(recorder);
     }
 
     FaultNotices notices() {
@@ -154,7 +166,7 @@ final class Runner implements Closeable {
 
     /** Judges what has been recorded so far, of a cluster that is stopped. */
     Judgement judgeRecorded(Duration timePerCheck, boolean keepData) throws IOException {
-        recorder.close();
+        closeHistory();
         progress.phase("judging");
         Judgement judgement = Run.judge(directory, cluster.logs(), timePerCheck);
         if (keepData || judgement.verdict() != Verdict.VALID) {
@@ -175,6 +187,12 @@ final class Runner implements Closeable {
         }
     }
 
+    private void closeHistory() throws IOException {
+        try (recorder; var owned = ownsAssertions ? assertions : null) {
+            assertions.stopRecording();
+        }
+    }
+
     private void stopProbe() {
         if (probe != null) {
             probe.close();
@@ -185,8 +203,10 @@ final class Runner implements Closeable {
     void abandon() throws IOException {
         stopProbe();
         stopped = true;
-        try (recorder) {
+        try {
             cluster.close();
+        } finally {
+            closeHistory();
         }
     }
 
@@ -194,8 +214,10 @@ final class Runner implements Closeable {
     @Override
     public void close() throws IOException {
         stopProbe();
-        try (recorder) {
+        try {
             stopCluster();
+        } finally {
+            closeHistory();
         }
     }
 }
