@@ -41,6 +41,7 @@ import io.minos.scenarios.store.Backends;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreNodes;
+import io.minos.scenarios.store.internal.LeaderRedirect;
 import io.minos.scenarios.store.internal.ProgramProfile;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -79,6 +80,7 @@ public class ManagedCluster implements SystemUnderTest {
     private final Placement placement;
     private final Roster roster;
     private final StoreNodes store;
+    private final LeaderRedirect redirect;
     private final NodeLifecycle processes;
     private final Capabilities capabilities;
     private final ShutdownHook atShutdown;
@@ -100,6 +102,8 @@ public class ManagedCluster implements SystemUnderTest {
         List<NodePlace> places = places();
         roster = new Roster(places.stream().map(place -> member(place, withheld)).toList(),
                 spec.founders().size());
+        redirect = new LeaderRedirect(spec.founders().stream().filter(node -> !Backends.includes(node)).toList(),
+                LeaderRedirect.REFUSED);
         store = spec.program().nodes(places, node -> roster.member(node).process().isAlive(), this::recorded,
                 spec.directory());
         Map<String, String> flags = new HashMap<>(spec.program().flagsWhenJudged());
@@ -301,12 +305,17 @@ public class ManagedCluster implements SystemUnderTest {
 
     @Override
     public Store connect(String node, Duration timeout) {
-        return PlugInStore.adapt(store.connect(node, entrances(placement::entrance), timeout));
+        return client(node, one -> store.connect(one, entrances(placement::entrance), timeout));
     }
 
     @Override
     public Store connectDirectly(String node, Duration timeout) {
-        return PlugInStore.adapt(store.connectDirectly(node, entrances(this::address), timeout));
+        return client(node, one -> store.connectDirectly(one, entrances(this::address), timeout));
+    }
+
+    private Store client(String node, Function<String, Store> connect) {
+        Function<String, Store> adapted = one -> PlugInStore.adapt(connect.apply(one));
+        return spec.program().leaderOnly() ? redirect.client(node, adapted) : adapted.apply(node);
     }
 
     /** Returns where clients reach the node, on the way that faults can hit. */

@@ -47,11 +47,6 @@ final class LeaderCommand {
         this.command = command;
     }
 
-    /** Returns the last answer without asking again. */
-    Optional<Leader> last() {
-        return last;
-    }
-
     /** Returns why the last attempt failed at some node; empty if it failed at none. */
     Optional<String> failure() {
         return nodes.stream().map(NodePlace::name)

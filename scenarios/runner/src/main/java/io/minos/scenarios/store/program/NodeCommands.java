@@ -108,9 +108,4 @@ final class NodeCommands {
     Optional<Leader> leader() {
         return programs.leader().isPresent() ? leader.ask() : Optional.empty();
     }
-
-    /** Returns the last leader without running the command. */
-    Optional<Leader> lastLeader() {
-        return leader.last();
-    }
 }

@@ -16,6 +16,7 @@ import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.Leader;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreNodes;
+import io.minos.scenarios.store.internal.LeaderRedirect;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -28,10 +29,10 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The nodes that a scenario's commands have started, as adapters and other commands tell of them. */
 final class ProgramNodes implements StoreNodes {
@@ -52,6 +53,9 @@ final class ProgramNodes implements StoreNodes {
     private final Journal journal;
     private final Adapters adapters;
     private final NodeCommands commands;
+    /** The nodes that form the cluster, without a spare one. */
+    private final Set<String> founders;
+    private final LeaderRedirect redirect;
     private final Written written = new Written();
     private final Set<String> unsupported = ConcurrentHashMap.newKeySet();
     private final Map<String, String> reasons = new ConcurrentHashMap<>();
@@ -68,6 +72,8 @@ final class ProgramNodes implements StoreNodes {
         this.programs = programs;
         this.places = places.stream().collect(Collectors.toMap(NodePlace::name, place -> place, (one, other) -> one, LinkedHashMap::new));
         this.journal = journal;
+        this.founders = places.get(0).reached().keySet();
+        this.redirect = new LeaderRedirect(founders, ErrorCode.TEMPORARILY_UNAVAILABLE.text());
         this.adapters = new Adapters(programs, directory.resolve("adapters"));
         this.commands = new NodeCommands(programs, places, runs, () -> direct);
         this.leaderOnly = programs.leaderOnly();
@@ -88,12 +94,8 @@ final class ProgramNodes implements StoreNodes {
 
     @Override
     public Store connect(String node, Map<String, InetSocketAddress> entrances, Duration timeout) {
-        Store own = connect(node, entrances.get(node), timeout);
-        return leaderOnly ? new RedirectedStore(node, own, this::leaderFirst, other -> connect(other, entrances.get(other), timeout)) : own;
-    }
-
-    private List<String> leaderFirst() {
-        return Stream.concat(commands.lastLeader().map(Leader::node).stream(), places.keySet().stream()).distinct().toList();
+        Function<String, Store> connect = one -> connect(one, entrances.get(one), timeout);
+        return leaderOnly ? redirect.client(node, connect) : connect.apply(node);
     }
 
     private Store connect(String node, InetSocketAddress entrance, Duration timeout) {
@@ -138,7 +140,7 @@ final class ProgramNodes implements StoreNodes {
         if (!leaderOnly && (served.size() > 1 || troubledFor(follower).compareTo(REFUSES_MIN) < 0)) {
             return false;
         }
-        List<String> others = places.keySet().stream().filter(node -> !node.equals(follower)).toList();
+        List<String> others = founders.stream().filter(node -> !node.equals(follower)).toList();
         long serving = others.stream().filter(node -> direct.during(() -> problem(node)).isEmpty()).count();
         leaderOnly |= serving == 1 && refusing.size() == others.size();
         return leaderOnly && serving > 0;
@@ -162,7 +164,7 @@ final class ProgramNodes implements StoreNodes {
         Optional<CallError> error = tryOut(node);
         if (error.isEmpty()) {
             served.add(node);
-        } else if (RedirectedStore.isRefusal(error.get())) {
+        } else if (ErrorCode.TEMPORARILY_UNAVAILABLE.is(error.get())) {
             refusing.add(node);
         }
         return error.map(failure -> told(node, failure));
