@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /** The scenarios that come with Minos, by name. */
 public final class Catalogue {
@@ -50,9 +51,16 @@ public final class Catalogue {
 
     /** As {@link #find}, changed, and fit for a run of real processes; a complaint says where in the file. */
     public static Scenario find(String fileOrName, Overrides overrides) {
-        return ScenarioException.located(text(fileOrName), () -> ScenarioValidator.checked(overrides.apply(find(fileOrName)), fileOrName));
+        String yaml = text(fileOrName);
+        return ScenarioException.located(yaml, () -> ScenarioValidator.checked(overrides.apply(
+                written(fileOrName, overrides.set()), ScenarioFile.defaults(fileOrName, yaml).keySet()), fileOrName));
     }
 
+    /** As {@link #find(String)}, with these values for those of its parameters that they name. */
+    public static Scenario written(String fileOrName, Map<String, String> set) {
+        return set.isEmpty() ? find(fileOrName)
+                : ScenarioFile.scenario(ScenarioFile.withParameters(fileOrName, text(fileOrName), set));
+    }
     /** The text of what {@link #find} finds. */
     public static String text(String fileOrName) {
         return isFile(fileOrName) ? ScenarioFile.text(Path.of(fileOrName)) : yaml(find(fileOrName).name());

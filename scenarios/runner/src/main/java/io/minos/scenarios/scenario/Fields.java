@@ -76,7 +76,7 @@ public final class Fields {
     }
 
     /** Returns the names in a mapping whose names the user chooses; none if there is no such field. */
-    List<String> namesIn(String name) {
+    public List<String> namesIn(String name) {
         if (has(name) && !node.get(name).isObject()) {
             throw complaint(pathOf(name), "must be a mapping of names to values");
         }

@@ -2,13 +2,40 @@ package io.minos.scenarios.scenario;
 
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Trigger;
+import io.minos.scenarios.internal.parameters.ConfiguredFile;
+import io.minos.scenarios.internal.parameters.ScenarioParameters;
+import io.minos.scenarios.store.StoreProgram;
+import io.minos.scenarios.store.Stores;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
-/** What the command line says in place of the file. */
-public record Overrides(Optional<String> target, Optional<Integer> nodes, Optional<Duration> duration, Optional<Double> rate, Optional<Integer> concurrency, Optional<Hosts> hosts) {
+/**
+ * What the command line says in place of the file.
+ *
+ * @param set values for the parameters of the scenario, and for the parameters and settings of its store
+ */
+public record Overrides(Optional<String> target, Optional<Integer> nodes, Optional<Duration> duration, Optional<Double> rate, Optional<Integer> concurrency, Optional<Hosts> hosts,
+        Map<String, String> set) {
+    public Overrides {
+        set = Collections.unmodifiableMap(new TreeMap<>(set));
+        set.forEach((name, value) -> ScenarioParameters.flaw(value).ifPresent(flaw -> {
+            throw new ScenarioException("the value of " + name + " " + flaw);
+        }));
+    }
+
+    /** Leaves all parameters at their defaults. */
+    public Overrides(Optional<String> target, Optional<Integer> nodes, Optional<Duration> duration,
+            Optional<Double> rate, Optional<Integer> concurrency, Optional<Hosts> hosts) {
+        this(target, nodes, duration, rate, concurrency, hosts, Map.of());
+    }
+
     /** On the hosts that the file names. */
     public Overrides(Optional<String> target, Optional<Integer> nodes, Optional<Duration> duration, Optional<Double> rate, Optional<Integer> concurrency) {
         this(target, nodes, duration, rate, concurrency, Optional.empty());
@@ -19,9 +46,26 @@ public record Overrides(Optional<String> target, Optional<Integer> nodes, Option
     }
 
     public Overrides on(Optional<Hosts> others) {
-        return new Overrides(target, nodes, duration, rate, concurrency, others);
+        return new Overrides(target, nodes, duration, rate, concurrency, others, set);
     }
 
+    /** Returns the same with these values for parameters and settings. */
+    public Overrides setting(Map<String, String> values) {
+        return new Overrides(target, nodes, duration, rate, concurrency, hosts, values);
+    }
+
+    /** Reads texts such as {@code level=serializable}. Of two values for one name, the later counts. */
+    public static Map<String, String> assignments(List<String> texts) {
+        Map<String, String> values = new TreeMap<>();
+        for (String text : texts) {
+            int equals = text.indexOf('=');
+            if (equals < 1) {
+                throw new ScenarioException("--set takes NAME=VALUE, such as level=serializable, not \"" + text + "\"");
+            }
+            values.put(text.substring(0, equals), text.substring(equals + 1));
+        }
+        return values;
+    }
     /**
      * A new duration stretches or shrinks the faults' times with it, so that each still has its part of the load. What repeats
      * keeps its rhythm instead: a longer load has more of it. Limits stay: how long a store may be away is no matter of the load.
@@ -29,17 +73,71 @@ public record Overrides(Optional<String> target, Optional<Integer> nodes, Option
      * @throws ScenarioException when a value is not allowed
      */
     public Scenario apply(Scenario s) {
+        return apply(s, Set.of());
+    }
+
+    /** @param filled the names of the scenario's own parameters, which have their values already */
+    public Scenario apply(Scenario s, Set<String> filled) {
+        Set<String> parameters = new TreeSet<>(filled);
+        String store = configured(target.orElse(s.cluster().target()), parameters);
         Duration newDuration = duration.orElse(s.duration());
         double factor = (double) newDuration.toNanos() / s.duration().toNanos();
         try {
             int hosted = hosts.filter(all -> !all.areNamespaces()).map(all -> all.places().size()).orElse(s.cluster().nodes());
-            var cluster = new Scenario.Cluster(target.orElse(s.cluster().target()), nodes.orElse(hosted), s.cluster().flags(), s.cluster().diskBytes(), hosts.or(s.cluster()::hosts),
+            var cluster = new Scenario.Cluster(store, nodes.orElse(hosted), flags(s, store, parameters), s.cluster().diskBytes(), hosts.or(s.cluster()::hosts),
                     s.cluster().connections());
             List<FaultSpec> faults = factor == 1 ? s.faults() : s.faults().stream().map(fault -> stretched(fault, factor)).toList();
             return s.with(Map.of("cluster", cluster, "faults", faults, "duration", newDuration, "rate", rate.orElse(s.rate()), "concurrency", concurrency.orElse(s.concurrency()),
-                    "promises", target.map(named -> PromisesSection.inherited(s, named)).orElse(s.promises())));
+                    "promises", target.map(named -> PromisesSection.inherited(s, store)).orElse(s.promises())));
         } catch (IllegalArgumentException e) {
             throw new ScenarioException(e.getMessage());
+        }
+    }
+
+    /** Puts the values that differ from their defaults into a target that names a file, and adds its parameters. */
+    private String configured(String store, Set<String> parameters) {
+        return ConfiguredFile.ofTarget(store).filter(source -> !set.isEmpty()).map(source -> {
+            Map<String, String> defaults = ScenarioFile.defaults(source.file(), ScenarioFile.text(source.path()));
+            parameters.addAll(defaults.keySet());
+            Map<String, String> values = new TreeMap<>(set);
+            values.keySet().retainAll(defaults.keySet());
+            source.values().forEach(values::putIfAbsent);
+            defaults.forEach(values::remove);
+            return store.split(":", 2)[0] + ":" + source.file() + new ConfiguredFile(source.file(), values).query();
+        }).orElse(store);
+    }
+
+    /** A name that is no parameter must be one of the scenario's flags, or a setting that the store declares. */
+    private Map<String, String> flags(Scenario s, String store, Set<String> parameters) {
+        Map<String, String> flags = new TreeMap<>(s.cluster().flags());
+        if (parameters.containsAll(set.keySet())) {
+            return flags;
+        }
+        Set<String> known = new TreeSet<>(parameters);
+        if (Stores.isTarget(store)) {
+            known.addAll(flags.keySet());
+            known.addAll(settingsOf(store));
+        }
+        set.forEach((name, value) -> {
+            if (!known.contains(name)) {
+                throw new ScenarioException(name + " is neither a parameter of " + s.name()
+                        + " nor a setting of its store; " + (known.isEmpty() ? "declare it under parameters"
+                        : "there are " + String.join(", ", known) + Spelling.hint(name, known)));
+            } else if (!parameters.contains(name)) {
+                flags.put(name, value);
+            }
+        });
+        return flags;
+    }
+
+    private static Set<String> settingsOf(String store) {
+        try {
+            StoreProgram program = Stores.program(store);
+            Set<String> names = new TreeSet<>(program.flagsWhenJudged().keySet());
+            program.settingRanges().forEach(range -> range.choices().forEach(choice -> names.addAll(choice.keySet())));
+            return names;
+        } catch (IOException e) {
+            throw new ScenarioException(String.valueOf(e.getMessage()));
         }
     }
 

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /**
  * A store of any kind, as commands that a scenario's cluster has in place of a target.
  *
- * @param name the scenario's
+ * @param name the store's, which is by default the scenario's
  * @param directory where the commands are run: the scenario file's
  * @param start starts a node
  * @param adapter asks one node for one client, as it is told by Maelstrom's protocol
@@ -52,7 +52,7 @@ public record Programs(String name, Path directory, Template start, Template ada
     /** The store that is described in a scenario file, as a target: this and the file. */
     public static final String TARGET = "program:";
     static final List<String> FIELDS = Stream.concat(
-            Stream.of("start", "adapter", "ready", "leader", "speaks", "setup", "version", "timeouts", "leaderOnly", "noStackTraces",
+            Stream.of("name", "start", "adapter", "ready", "leader", "speaks", "setup", "version", "timeouts", "leaderOnly", "noStackTraces",
                     "profile"),
             NodeLayout.FIELDS.stream()).toList();
 
@@ -106,12 +106,20 @@ public record Programs(String name, Path directory, Template start, Template ada
         }
         Path directory = file.toAbsolutePath().normalize().getParent();
         NodeLayout layout = NodeLayout.read(cluster);
-        return new Programs(name, directory, required(cluster, "start", layout.namesWithData()),
+        return new Programs(name(cluster, name), directory, required(cluster, "start", layout.namesWithData()),
                 required(cluster, "adapter", NodeLayout.NODE_NAMES), template(cluster, "ready", layout.names()),
                 template(cluster, "leader", layout.names()), speeches(cluster), layout,
                 template(cluster, "setup", layout.names()), template(cluster, "version", List.of()),
                 timeouts(cluster), cluster.truth("leaderOnly", false), cluster.truth("noStackTraces", false),
                 cluster.optionalText("profile").map(path -> profile(cluster, directory, path)));
+    }
+
+    private static String name(Fields cluster, String otherwise) {
+        String name = cluster.text("name", otherwise);
+        if (cluster.has("name") && !name.matches("[A-Za-z0-9-]{1,200}")) {
+            throw cluster.complaint(cluster.pathOf("name"), "must consist of 1 to 200 letters, digits and dashes");
+        }
+        return name;
     }
 
     private static Path profile(Fields cluster, Path directory, String path) {

@@ -8,7 +8,7 @@ import io.minos.checker.txn.ConsistencyModel;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
-import java.nio.file.Path;
+import io.minos.scenarios.internal.parameters.ConfiguredFile;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,9 +58,7 @@ final class PromisesSection {
     /** Returns the scenario's own promises or, if it has none, those of the file that describes its target. */
     static Guarantees inherited(Scenario scenario, String target) {
         if (scenario.promises().stated() || !target.startsWith(Programs.TARGET)) return scenario.promises();
-        String file = target.substring(Programs.TARGET.length());
-        String yaml = ScenarioFile.text(Path.of(file));
-        return ScenarioException.located(yaml, () -> read(ScenarioFile.fields(file, yaml)));
+        return ScenarioFile.read(ConfiguredFile.ofTarget(target).orElseThrow(), PromisesSection::read);
     }
 
     private static <T> T oneOf(Fields fields, String name, T[] values, T otherwise) {

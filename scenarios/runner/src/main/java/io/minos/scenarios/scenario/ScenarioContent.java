@@ -1,13 +1,15 @@
 package io.minos.scenarios.scenario;
 
+import io.minos.scenarios.internal.parameters.ConfiguredFile;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 
 /**
  * What makes two scenarios the same: their files say the same, apart from name, description, seed, target and hosts.
  * Options that change a run's length, rate or clients, or that add nodes or an upgrade, leave it the same scenario.
- * Options that take something away do not.
+ * Options that take something away do not, and neither do other values for parameters and settings.
  */
 public final class ScenarioContent {
     private ScenarioContent() {}
@@ -23,12 +25,15 @@ public final class ScenarioContent {
         Scenario.Cluster cluster = written.cluster();
         int nodes = Math.min(cluster.nodes(), performed.cluster().nodes());
         // Only a Maelstrom program can do without workloads, or have very many nodes and clients.
-        String target = cluster.isMaelstrom() ? Scenario.Cluster.MAELSTROM : "any";
+        String target = (cluster.isMaelstrom() ? Scenario.Cluster.MAELSTROM : "any")
+                + ConfiguredFile.ofTarget(performed.cluster().target()).map(ConfiguredFile::query).orElse("");
+        Map<String, String> flags = new TreeMap<>(cluster.flags());
+        flags.putAll(performed.cluster().flags());
         return ScenarioText.of(written.with(Map.of(
                 "name", "scenario",
                 "description", "",
                 "seed", OptionalLong.empty(),
-                "cluster", new Scenario.Cluster(target, nodes, cluster.flags(), cluster.diskBytes(), Optional.empty(), cluster.connections()),
+                "cluster", new Scenario.Cluster(target, nodes, flags, cluster.diskBytes(), Optional.empty(), cluster.connections()),
                 "workloads", performed.workloads(),
                 "compactEvery", performed.compactEvery(),
                 "faults", written.faults().stream().filter(fault -> performed.faultKinds().contains(fault.kind()))

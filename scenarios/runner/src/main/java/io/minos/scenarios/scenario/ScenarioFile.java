@@ -1,5 +1,6 @@
 package io.minos.scenarios.scenario;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.SavedText;
@@ -9,6 +10,8 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
 import io.minos.reports.FileProblem;
+import io.minos.scenarios.internal.parameters.ConfiguredFile;
+import io.minos.scenarios.internal.parameters.ScenarioParameters;
 import io.minos.scenarios.store.Stores;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,7 +27,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -42,7 +48,7 @@ public final class ScenarioFile {
 
     private static final List<String> TOP = Stream.of(List.of("name", "description", "cluster", "workloads", "faults", "duration",
             "rate", "concurrency", "timeout", "compactEvery", "checks", Scenario.AVOID_KNOWN_BUGS, Guarantees.FIELD, LIMITS),
-            Experiment.FIELDS, List.of("seed", SIMULATION)).flatMap(List::stream).toList();
+            Experiment.FIELDS, List.of("seed", ScenarioParameters.FIELD, SIMULATION)).flatMap(List::stream).toList();
     private static final String ATTACH = "attach";
     private static final String MAELSTROM = "maelstrom";
     private static final List<String> CLUSTER = Stream.of(List.of("target", "nodes", "flags", "disk", Hosts.FIELD, Connections.GATEWAY, Connections.TLS),
@@ -82,9 +88,44 @@ public final class ScenarioFile {
 
     /** The whole of a file, not read further yet. */
     public static Fields fields(String file, String yaml) {
-        return fields(file, yaml, TOP);
+        return withParameters(file, yaml, Map.of());
     }
 
+    /** Returns the whole of a file with its parameters filled in. Values for other names are ignored. */
+    public static Fields withParameters(String file, String yaml, Map<String, String> set) {
+        return Fields.of(file, "", filledTree(file, yaml, set), TOP);
+    }
+
+    private static JsonNode filledTree(String file, String yaml, Map<String, String> set) {
+        JsonNode tree = YamlTree.read(file, yaml);
+        Map<String, String> values = new TreeMap<>(defaults(Fields.of(file, "", tree, TOP)));
+        values.replaceAll(set::getOrDefault);
+        return values.isEmpty() ? tree : new ScenarioParameters(values, Template::withValues,
+                (path, what) -> new ScenarioException(file, path, what)).fill(tree);
+    }
+
+    /** Returns the parameters that a file declares, with their defaults. */
+    public static Map<String, String> defaults(String file, String yaml) {
+        return ScenarioException.located(yaml, () -> defaults(fields(file, yaml, TOP)));
+    }
+
+    private static Map<String, String> defaults(Fields top) {
+        List<String> names = top.namesIn(ScenarioParameters.FIELD);
+        Fields declared = top.section(ScenarioParameters.FIELD, names);
+        return names.stream().collect(Collectors.toMap(name -> name, name -> declared.optionalText(name)
+                .orElseThrow(() -> declared.complaint(declared.pathOf(name), "needs a default value"))));
+    }
+
+    /** Returns what the reader makes of the file that a target names. */
+    public static <T> T read(ConfiguredFile source, Function<Fields, T> reader) {
+        String yaml = text(source.path());
+        Set<String> declared = defaults(source.file(), yaml).keySet();
+        source.values().keySet().stream().filter(name -> !declared.contains(name)).findFirst().ifPresent(name -> {
+            throw new ScenarioException(source.file() + " has no parameter " + name + Spelling.hint(name, declared));
+        });
+        return ScenarioException.located(yaml,
+                () -> reader.apply(withParameters(source.file(), yaml, source.values())));
+    }
     /** @param allowed every field that there may be */
     public static Fields fields(String file, String yaml, List<String> allowed) {
         return Fields.of(file, "", YamlTree.read(file, yaml), allowed);
@@ -117,15 +158,19 @@ public final class ScenarioFile {
 
     /** Returns what a file says under {@code cluster}, without its comments and layout. */
     public static String clusterText(Path file) {
-        return YamlTree.read(file.toString(), text(file)).properties().stream().filter(field -> field.getKey().equalsIgnoreCase("cluster"))
+        return filledTree(file.toString(), text(file), Map.of()).properties().stream().filter(field -> field.getKey().equalsIgnoreCase("cluster"))
                 .map(field -> field.getValue().toString()).findFirst().orElse("");
     }
 
     /** The store that a scenario file describes by commands. */
     public static Programs programs(Path file) {
-        String yaml = text(file);
-        return ScenarioException.located(yaml, () -> {
-            Fields top = fields(file.toString(), yaml);
+        return programs(new ConfiguredFile(file.toString(), Map.of()));
+    }
+
+    /** Returns the store that a scenario file describes with these values of its parameters. */
+    public static Programs programs(ConfiguredFile source) {
+        Path file = source.path();
+        return read(source, top -> {
             if (top.section("cluster", CLUSTER).has(MAELSTROM)) {
                 throw new ScenarioException(file + " names a Maelstrom program: write maelstrom:" + file);
             }

@@ -66,6 +66,13 @@ public record Template(List<String> words) {
         return arguments(asWords(values));
     }
 
+    /** Returns the text of a command with these values in it, quoted so that each stays within its word. */
+    static String withValues(String text, Map<String, String> values) {
+        return new Template(words(text)).filled(values).stream()
+                .map(word -> word.matches("[^\\s\"']+") ? word : "'" + word.replace("'", "'\"'\"'") + "'")
+                .collect(Collectors.joining(" "));
+    }
+
     static Map<String, List<String>> asWords(Map<String, String> values) {
         return values.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, one -> List.of(one.getValue())));
     }

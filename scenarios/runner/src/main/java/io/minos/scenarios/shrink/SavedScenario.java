@@ -1,6 +1,7 @@
 package io.minos.scenarios.shrink;
 
 import io.minos.reports.Reports;
+import io.minos.scenarios.internal.parameters.ConfiguredFile;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioText;
 import java.io.File;
@@ -36,8 +37,9 @@ public final class SavedScenario {
     static Scenario portable(Scenario scenario, long seed) {
         String[] target = scenario.cluster().target().split(":", 2);
         Scenario.Cluster cluster = scenario.cluster();
-        if (target.length == 2 && new File(target[1]).exists()) {
-            String absolute = target[0] + ":" + Path.of(target[1]).toAbsolutePath().normalize();
+        ConfiguredFile named = ConfiguredFile.parse(target[target.length - 1]);
+        if (target.length == 2 && new File(named.file()).exists()) {
+            String absolute = target[0] + ":" + named.path().toAbsolutePath().normalize() + named.query();
             cluster = ScenarioReductions.changed(cluster, Map.of("target", absolute));
         }
         return ScenarioReductions.changed(scenario, Map.of("cluster", cluster, "seed", OptionalLong.of(seed)));

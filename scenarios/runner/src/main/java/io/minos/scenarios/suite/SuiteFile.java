@@ -16,24 +16,31 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Reads suites, as strictly as scenarios are read. */
 public final class SuiteFile {
-    private static final List<String> TOP = List.of("scenarios", "targets", "seeds", "duration", "rate", Scenario.AVOID_KNOWN_BUGS);
+    private static final List<String> TOP = List.of("scenarios", "targets", "seeds", "duration", "rate", "set", Scenario.AVOID_KNOWN_BUGS);
 
-    /** @param overrides one for each target */
+    /** @param overrides one for each target and each combination of values */
     private record Content(List<String> sources, List<Overrides> overrides, SeedRange seeds, boolean avoidKnownBugs) {}
 
     private SuiteFile() {}
 
     /** @throws ScenarioException one line, if it is no suite, or one of its scenarios cannot be run */
     public static Suite read(Path file) {
+        return read(file, Map.of());
+    }
+
+    /** @param set values for parameters and settings, which replace those of the suite */
+    public static Suite read(Path file, Map<String, String> set) {
         String yaml = ScenarioFile.text(file);
-        Content content = ScenarioException.located(yaml, () -> content(file, ScenarioFile.fields(file.toString(), yaml, TOP)));
+        Content content = ScenarioException.located(yaml, () -> content(file, ScenarioFile.fields(file.toString(), yaml, TOP), set));
         List<List<Scenario>> scenarios = content.sources.stream()
                 .map(source -> content.overrides.stream().map(changed -> Catalogue.find(source, changed))
                         .map(scenario -> content.avoidKnownBugs ? scenario.avoidingKnownBugs() : scenario).toList()).toList();
@@ -41,8 +48,10 @@ public final class SuiteFile {
         List<SuiteRun> runs = new ArrayList<>();
         for (long seed = content.seeds.first(); seed <= content.seeds.last(); seed++) {
             for (int i = 0; i < scenarios.size(); i++) {
-                for (Scenario scenario : scenarios.get(i)) {
-                    runs.add(new SuiteRun(name(runs.size() + 1, count, scenario, seed), content.sources.get(i), scenario, seed));
+                for (int j = 0; j < content.overrides.size(); j++) {
+                    Scenario scenario = scenarios.get(i).get(j);
+                    runs.add(new SuiteRun(name(runs.size() + 1, count, scenario, seed), content.sources.get(i), scenario, seed,
+                            content.overrides.get(j).set()));
                 }
             }
         }
@@ -56,7 +65,7 @@ public final class SuiteFile {
         return String.join("-", padded, scenario.name(), store, Long.toString(seed));
     }
 
-    private static Content content(Path file, Fields fields) {
+    private static Content content(Path file, Fields fields, Map<String, String> set) {
         List<String> sources = several(fields, "scenarios", element -> source(file, element));
         if (sources.isEmpty()) {
             throw fields.complaint("scenarios", "must name at least one");
@@ -67,9 +76,29 @@ public final class SuiteFile {
         }
         Optional<Duration> duration = positive(fields, "duration", name -> fields.duration(name, Duration.ZERO), Duration::isZero);
         Optional<Double> rate = positive(fields, "rate", name -> fields.perSecond(name, 0), value -> !(value > 0));
-        List<Overrides> overrides = targets.stream().map(target -> new Overrides(target, Optional.empty(), duration, rate, Optional.empty())).toList();
+        List<Overrides> overrides = targets.stream().map(target -> new Overrides(target, Optional.empty(), duration, rate, Optional.empty()))
+                .flatMap(each -> combinations(fields, set).stream().map(each::setting)).toList();
         return new Content(sources, overrides, seeds(fields, Suite.RUNS_MAX / (sources.size() * overrides.size())),
                 fields.truth(Scenario.AVOID_KNOWN_BUGS, false));
+    }
+
+    /** Returns every combination of the values under {@code set}. */
+    private static List<Map<String, String>> combinations(Fields suite, Map<String, String> given) {
+        List<String> names = suite.namesIn("set");
+        Fields set = suite.section("set", names);
+        List<Map<String, String>> all = List.of(given);
+        for (String name : names.stream().filter(each -> !given.containsKey(each)).toList()) {
+            List<String> values = set.isList(name) ? several(set, name, Fields.Element::text) : List.of(set.text(name));
+            if (values.isEmpty() || (long) all.size() * values.size() > Suite.RUNS_MAX) {
+                throw set.complaint(set.pathOf(name), "must have a value, and make at most " + Suite.RUNS_MAX + " runs");
+            }
+            all = all.stream().flatMap(others -> values.stream().map(value -> {
+                Map<String, String> combination = new TreeMap<>(others);
+                combination.put(name, value);
+                return combination;
+            })).toList();
+        }
+        return all;
     }
 
     /** What stands in a list, each once. */

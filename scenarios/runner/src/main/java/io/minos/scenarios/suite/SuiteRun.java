@@ -2,14 +2,21 @@ package io.minos.scenarios.suite;
 
 import io.minos.scenarios.scenario.Scenario;
 import java.time.Duration;
+import java.util.Map;
 
 /**
  * One scenario on one target with one seed.
  *
  * @param name the run's directory within its campaign; it begins with the place in the suite
  * @param source where the scenario comes from, as {@code ./minos run} takes it
+ * @param set the values of its parameters and settings
  */
-public record SuiteRun(String name, String source, Scenario scenario, long seed) {
+public record SuiteRun(String name, String source, Scenario scenario, long seed, Map<String, String> set) {
+    /** Creates a run whose parameters have their defaults. */
+    public SuiteRun(String name, String source, Scenario scenario, long seed) {
+        this(name, source, scenario, seed, Map.of());
+    }
+
     public String target() {
         return scenario.cluster().target();
     }
@@ -20,6 +27,6 @@ public record SuiteRun(String name, String source, Scenario scenario, long seed)
 
     /** What it has in common with the other seeds. */
     String subject() {
-        return scenario.name() + " on " + target();
+        return scenario.name() + " on " + target() + (set.isEmpty() ? "" : " with " + set);
     }
 }

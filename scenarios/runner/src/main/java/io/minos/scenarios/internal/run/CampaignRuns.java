@@ -11,7 +11,9 @@ import io.minos.scenarios.suite.SuiteRun;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -22,8 +24,9 @@ public final class CampaignRuns {
 
     /** Returns how the suite's runs are performed, each with the command line that repeats it. */
     public static Function<SuiteRun, RunSeries.Part> planner(RunEnvironment environment, String classpath) {
-        var planner = new RunPlanner(environment);
-        return run -> planner.plan(run.source(), run.scenario()).run().with(run.seed(), new RunRequest(environment)
+        Map<Map<String, String>, RunPlanner> planners = new HashMap<>();
+        return run -> planners.computeIfAbsent(run.set(), set -> new RunPlanner(environment, set))
+                .plan(run.source(), run.scenario()).run().with(run.seed(), new RunRequest(environment).set(run.set())
                 .target(run.target()).classpath(classpath).timeLimit(YamlText.duration(run.scenario().duration()))
                 .rate(run.scenario().rate()).command(run.source(), run.seed()));
     }

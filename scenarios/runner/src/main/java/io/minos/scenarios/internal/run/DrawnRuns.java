@@ -26,6 +26,7 @@ import io.minos.scenarios.internal.console.FailureLog;
 import io.minos.scenarios.internal.console.Interruption;
 import io.minos.scenarios.internal.console.PlainText;
 import io.minos.scenarios.internal.console.ProgressLine;
+import io.minos.scenarios.internal.parameters.ConfiguredFile;
 import io.minos.scenarios.maelstrom.cluster.MaelstromFile;
 import io.minos.scenarios.maelstrom.cluster.MaelstromProgram;
 import io.minos.scenarios.scenario.Endpoints;
@@ -49,6 +50,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -106,18 +108,22 @@ public final class DrawnRuns implements HuntRunner {
      */
     public static DrawnRuns of(RunEnvironment environment, Optional<String> file, List<String> targets,
             Overrides overrides, boolean avoidKnownBugs, String classpath, boolean failFast) {
-        Scenario subject = subject(environment, file, targets, overrides.hosts(), avoidKnownBugs);
+        Map<String, String> set = new HashMap<>(overrides.set());
+        if (file.isEmpty()) {
+            targets.stream().findFirst().flatMap(ConfiguredFile::ofTarget)
+                    .ifPresent(named -> named.values().forEach(set::putIfAbsent));
+        }
+        Scenario subject = subject(environment, file, targets, overrides.setting(set), avoidKnownBugs);
         List<Integer> nodeCounts = source(file, targets)
-                .map(source -> ScenarioFile.nodeCounts(ScenarioFile.fields(source, Catalogue.text(source))))
+                .map(source -> ScenarioFile.nodeCounts(ScenarioFile.withParameters(source, Catalogue.text(source), set)))
                 .orElse(List.of());
         return new DrawnRuns(environment, subject, nodeCounts, targets.stream().skip(1).toList(), classpath, failFast);
     }
 
     /** A target that names a file stands for that file. */
     private static Optional<String> source(Optional<String> file, List<String> targets) {
-        return file.or(() -> targets.stream().limit(1)
-                .filter(named -> named.startsWith(Scenario.Cluster.MAELSTROM) || named.startsWith(Programs.TARGET))
-                .map(named -> named.split(":", 2)[1]).filter(Catalogue::isFile).findFirst());
+        return file.or(() -> targets.stream().findFirst().flatMap(ConfiguredFile::ofTarget).map(ConfiguredFile::file)
+                .filter(Catalogue::isFile));
     }
     /**
      * Returns the scenario that describes the store.
@@ -126,11 +132,17 @@ public final class DrawnRuns implements HuntRunner {
      */
     public static Scenario subject(RunEnvironment environment, Optional<String> file, List<String> targets,
             Optional<Hosts> hosts, boolean avoidKnownBugs) {
+        return subject(environment, file, targets, Overrides.none().on(hosts), avoidKnownBugs);
+    }
+
+    private static Scenario subject(RunEnvironment environment, Optional<String> file, List<String> targets,
+            Overrides overrides, boolean avoidKnownBugs) {
         targets.forEach(environment::requireTarget);
         Optional<String> target = targets.stream().findFirst();
         String source = source(file, targets).orElse(PLAIN);
         Scenario subject = Catalogue.find(source,
-                new Overrides(target, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), hosts));
+                new Overrides(target, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
+                        overrides.hosts(), overrides.set()));
         if (Endpoints.of(subject.cluster().target()).isPresent()) {
             throw new ScenarioException(NO_EXISTING_CLUSTER);
         }
@@ -138,7 +150,7 @@ public final class DrawnRuns implements HuntRunner {
             if (targets.size() > 1) {
                 throw new ScenarioException("a hunt cannot mix versions of a Maelstrom program; give one --target");
             }
-            new RunPlanner(environment).plan(source, subject);
+            new RunPlanner(environment, overrides.set()).plan(source, subject);
         } else {
             Stream.concat(Stream.of(subject.cluster().target()), targets.stream()).forEach(environment::program);
         }
@@ -167,11 +179,12 @@ public final class DrawnRuns implements HuntRunner {
         parts.put("the other versions", otherVersions.toString());
         parts.put("the planted bug", environment.mutant().orElse(""));
         parts.put("the store's build", Sha256.ofFiles(files).orElse(""));
-        Stream.of(Programs.TARGET, Scenario.Cluster.MAELSTROM).filter(target::startsWith).forEach(prefix ->
-                parts.put("the store's commands", ScenarioFile.clusterText(Path.of(target.substring(prefix.length())))));
-        if (target.startsWith(Programs.TARGET)) {
-            parts.put("the adapter", Sha256.ofFiles(adapterFiles(Path.of(target.substring(Programs.TARGET.length())))).orElse(""));
-        }
+        ConfiguredFile.ofTarget(target).ifPresent(description -> {
+            parts.put("the store's commands", ScenarioFile.clusterText(description.path()));
+            if (target.startsWith(Programs.TARGET)) {
+                parts.put("the adapter", Sha256.ofFiles(adapterFiles(description)).orElse(""));
+            }
+        });
         String identity = Sha256.ofText("hunt\n" + String.join("\n", parts.values()));
         parts.replaceAll((name, text) -> Sha256.ofText(text));
         return new HuntSubject(title, target, identity, parts, List.copyOf(draw.possible()),
@@ -180,7 +193,7 @@ public final class DrawnRuns implements HuntRunner {
     }
 
     /** An executable that is named by its path is left out, since the store's commands may be what builds it. */
-    private static List<Path> adapterFiles(Path description) {
+    private static List<Path> adapterFiles(ConfiguredFile description) {
         Programs programs = ScenarioFile.programs(description);
         List<String> words = programs.adapter().words();
         List<Path> executable = words.get(0).contains("/") ? Executables.filesOf(words.subList(0, 1), programs.directory()) : List.of();

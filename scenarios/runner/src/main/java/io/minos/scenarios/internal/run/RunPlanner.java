@@ -41,17 +41,19 @@ public final class RunPlanner {
     private final boolean failFast;
     private final boolean askHosts;
     private final Duration checkTime;
+    private final Map<String, String> set;
     /** All seeds of a scenario share its plan, so that hosts are asked once. */
     private final Map<Key, Planned> planned = new HashMap<>();
 
     /** Plans runs with the defaults of {@code run}. */
-    RunPlanner(RunEnvironment environment) {
-        this(environment, Optional.empty(), false, false, true, RunRequest.TIME_PER_CHECK);
+    RunPlanner(RunEnvironment environment, Map<String, String> set) {
+        this(environment, Optional.empty(), false, false, true, RunRequest.TIME_PER_CHECK, set);
     }
 
     /** @param askHosts whether other hosts are asked what they have, which a dry run does not do */
     RunPlanner(RunEnvironment environment, Optional<URI> toxiproxy, boolean keep, boolean failFast, boolean askHosts,
-            Duration checkTime) {
+            Duration checkTime, Map<String, String> set) {
+        this.set = set;
         this.environment = environment;
         this.checkTime = checkTime;
         this.toxiproxy = toxiproxy;
@@ -72,7 +74,7 @@ public final class RunPlanner {
 
     /** As {@link #plan}, for a store and a run that plays the scenario so many times on one cluster. */
     Planned planSegments(String source, Scenario chosen, int segments) {
-        Scenario written = Catalogue.find(source);
+        Scenario written = Catalogue.written(source, set);
         StoreProgram program = environment.program(chosen.cluster().target());
         Plan plan = located(source, () -> Plan.of(chosen, program, askHosts));
         return new Planned(plan, segments, (seed, again) -> new PlannedRun(environment, plan, segments, seed, again,
@@ -83,7 +85,7 @@ public final class RunPlanner {
         if (toxiproxy.isPresent() || environment.mutant().isPresent()) {
             throw new ScenarioException("--toxiproxy and --mutant do not apply to a Maelstrom program");
         }
-        Scenario written = Catalogue.find(source);
+        Scenario written = Catalogue.written(source, set);
         MaelstromProgram program = MaelstromFile.of(chosen.cluster());
         MaelstromScenario scenario = located(source, () -> MaelstromScenario.of(chosen, program, Optional.empty()));
         Executables.missing("cluster.maelstrom.command", program.command(), program.directory()).ifPresent(missing -> {

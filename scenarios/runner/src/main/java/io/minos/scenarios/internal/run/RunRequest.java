@@ -24,7 +24,9 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +67,7 @@ public final class RunRequest {
     private List<String> workloads = List.of();
     private List<String> upgrades = List.of();
     private String classpath = "";
+    private Map<String, String> set = Map.of();
     private boolean tls;
     private boolean avoidKnownBugs;
     private boolean keep;
@@ -145,6 +148,12 @@ public final class RunRequest {
         return this;
     }
 
+    /** Gives values to parameters and settings, as {@code --set} does. */
+    public RunRequest set(Map<String, String> values) {
+        set = new TreeMap<>(values);
+        return this;
+    }
+
     public RunRequest tls(boolean value) {
         tls = value;
         return this;
@@ -179,6 +188,11 @@ public final class RunRequest {
         return scenario(source).seed().orElseGet(RunRequest::freshSeed);
     }
 
+    /** Returns the scenario as its file has it, with the values of its parameters. */
+    public Scenario written(String source) {
+        return Catalogue.written(source, set);
+    }
+
     /** Returns the scenario as the options change it. */
     public Scenario scenario(String source) {
         return scenario(source, Optional.ofNullable(timeLimit).map(Overrides::duration));
@@ -201,7 +215,7 @@ public final class RunRequest {
         return new Overrides(existing.map(Endpoints::target).or(() -> Optional.ofNullable(target)),
                 existing.map(all -> all.urls().size()).or(() -> Optional.ofNullable(nodes)), duration,
                 Optional.ofNullable(rate), Optional.ofNullable(concurrency),
-                Optional.ofNullable(hosts).map(text -> Hosts.parse(environment.parameter("--hosts"), text)));
+                Optional.ofNullable(hosts).map(text -> Hosts.parse(environment.parameter("--hosts"), text)), set);
     }
 
     private Scenario withWorkloads(Scenario from) {
@@ -225,6 +239,7 @@ public final class RunRequest {
     /** Returns the command line that repeats the run with this seed. */
     public String command(String source, long seed) {
         RunLine line = environment.line("run", source);
+        set.forEach((name, value) -> line.with("--set", name + "=" + value));
         return (attachment == null ? line : attachment.in(line)).with("--target", target)
                 .with("--classpath", classpath.isEmpty() ? null : classpath).with("--upgrade-to", joined(upgrades))
                 .with("--nodes", nodes).with("--hosts", hosts).with("--time-limit", timeLimit)
@@ -297,7 +312,7 @@ public final class RunRequest {
 
     private RunPlanner planner() {
         return new RunPlanner(environment, Optional.ofNullable(toxiproxy), keep, failFast, !dryRun,
-                timePerCheck(checkTime));
+                timePerCheck(checkTime), set);
     }
 
     /** @param text as {@code --check-time} takes it; null: the default */
@@ -312,7 +327,7 @@ public final class RunRequest {
                     + " and those of " + chosen.name() + " run already");
         }
         return new RunPlanner.Planned(plan, (seed, again) -> new AttachedRun(environment, plan, endpoints, seed, again,
-                way.access(), failFast, timePerCheck(checkTime), Catalogue.find(source)));
+                way.access(), failFast, timePerCheck(checkTime), written(source)));
     }
 
     /** Decides whether a run is divided, and refuses segments that were requested and are impossible. */

@@ -6,6 +6,7 @@ import io.minos.scenarios.scenario.SeedRange;
 import io.minos.scenarios.store.Stores;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +27,7 @@ public record RunsInTurn(List<String> targets, List<String> scenarios, SeedRange
     /** Everything that can be wrong is found out here, before anything starts. A name has its side: {@code a/smoke-7}. */
     public List<RunSeries.Part> planned(RunEnvironment environment) {
         List<RunSeries.Part> runs = new ArrayList<>();
-        var planner = new RunPlanner(environment);
+        var planner = new RunPlanner(environment, Map.of());
         for (String scenario : scenarios) {
             for (long seed : RunSeries.seeds(seeds)) {
                 int first = runs.size() / SIDES.size() % SIDES.size();

@@ -1,6 +1,7 @@
 package io.minos.scenarios.maelstrom.cluster;
 
 import io.minos.checker.txn.ConsistencyModel;
+import io.minos.scenarios.internal.parameters.ConfiguredFile;
 import io.minos.scenarios.maelstrom.network.Weather;
 import io.minos.scenarios.maelstrom.workload.Topology;
 import io.minos.scenarios.maelstrom.workload.WorkloadOptions;
@@ -38,14 +39,13 @@ public final class MaelstromFile {
      * @throws ScenarioException if the file names none, or has a mistake
      */
     public static MaelstromProgram of(Scenario.Cluster cluster) {
-        Path file = Path.of(cluster.target().substring(Scenario.Cluster.MAELSTROM.length()));
+        ConfiguredFile source = ConfiguredFile.parse(cluster.target().substring(Scenario.Cluster.MAELSTROM.length()));
+        Path file = source.path();
         if (!Files.isRegularFile(file) || (Files.isExecutable(file) && !file.toString().matches(".*\\.ya?ml"))) {
             throw new ScenarioException("there is no scenario file " + file + "; --target maelstrom: takes one with"
                     + " cluster.maelstrom, or a command if a Maelstrom workload stands in place of the scenario");
         }
-        String yaml = ScenarioFile.text(file);
-        return ScenarioException.located(yaml, () -> {
-            Fields top = ScenarioFile.fields(file.toString(), yaml);
+        return ScenarioFile.read(source, top -> {
             return ScenarioFile.maelstromSection(top, FIELDS).made(fields -> new MaelstromProgram(top.text("name"),
                     command(fields), file.toAbsolutePath().normalize().getParent(),
                     MaelstromProgram.numbered(1, cluster.nodes()),

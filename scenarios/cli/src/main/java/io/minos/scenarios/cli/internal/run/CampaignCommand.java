@@ -1,5 +1,6 @@
 package io.minos.scenarios.cli.internal.run;
 
+import io.minos.scenarios.cli.internal.SetOption;
 import io.minos.scenarios.cli.internal.StoreCommand;
 import io.minos.scenarios.internal.run.CampaignRuns;
 import io.minos.scenarios.scenario.Overrides;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -36,6 +38,9 @@ public final class CampaignCommand extends StoreCommand {
                     + "its own subdirectory.")
     private Path out;
 
+    @Mixin
+    private SetOption set = new SetOption();
+
     @Option(names = "--shard", paramLabel = "K/N",
             description = "Run only shard K of N, such as 3/8. With auto, read K and N from the environment of a CI "
                     + "matrix, Kubernetes Indexed Job or Slurm array (default: the whole suite).")
@@ -48,7 +53,7 @@ public final class CampaignCommand extends StoreCommand {
 
     @Override
     protected int perform() throws Exception {
-        Suite read = SuiteFile.read(suite);
+        Suite read = SuiteFile.read(suite, set.values());
         Shard part = shard == null ? Shard.WHOLE : Shard.parse(shard, System.getenv());
         return CampaignRuns.perform(read, part, CampaignRuns.directory(out, part),
                 Optional.ofNullable(timeLimit).map(Overrides::duration),

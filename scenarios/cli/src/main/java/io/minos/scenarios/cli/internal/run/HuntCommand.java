@@ -1,6 +1,7 @@
 package io.minos.scenarios.cli.internal.run;
 
 import io.minos.reports.RunFacts;
+import io.minos.scenarios.cli.internal.SetOption;
 import io.minos.scenarios.cli.internal.StoreCommand;
 import io.minos.scenarios.hunt.Hunt;
 import io.minos.scenarios.hunt.HuntLimits;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -72,6 +74,9 @@ public final class HuntCommand extends StoreCommand {
                     + "(default: ${DEFAULT-VALUE}). All shrinking together takes at most a third of --time-limit.")
     private String shrink;
 
+    @Mixin
+    private SetOption set = new SetOption();
+
     @Option(names = "--avoid-known-bugs",
             description = "Skip requests that trigger a known bug in this version of the store.")
     private boolean avoidKnownBugs;
@@ -99,7 +104,8 @@ public final class HuntCommand extends StoreCommand {
                 runs, Overrides.durationOrZero(shrink), failFast);
         Shard part = shard == null ? Shard.WHOLE : Shard.parse(shard, System.getenv());
         var drawn = DrawnRuns.of(ENVIRONMENT, Optional.ofNullable(file), targets,
-                Overrides.none().on(Optional.ofNullable(hosts).map(text -> Hosts.parse("--hosts", text))),
+                Overrides.none().setting(set.values())
+                        .on(Optional.ofNullable(hosts).map(text -> Hosts.parse("--hosts", text))),
                 avoidKnownBugs, classpath, failFast);
         if (dryRun) {
             Optional.ofNullable(out).ifPresent(given -> drawn.useIoPoints(CampaignRuns.directory(given, part)));

@@ -2,6 +2,7 @@ package io.minos.scenarios.cli.internal.run;
 
 import io.minos.scenarios.cli.internal.CheckTimeOption;
 import io.minos.scenarios.cli.internal.RateConverter;
+import io.minos.scenarios.cli.internal.SetOption;
 import io.minos.scenarios.cli.internal.StoreCommand;
 import io.minos.scenarios.cli.internal.maelstrom.MaelstromCommand;
 import io.minos.scenarios.internal.console.RunLine;
@@ -114,6 +115,9 @@ public final class RunCommand extends StoreCommand {
         }
     }
 
+    @Mixin
+    private SetOption set = new SetOption();
+
     @Option(names = "--avoid-known-bugs",
             description = "Skip requests that trigger a known bug in this version of the store.")
     private boolean avoidKnownBugs;
@@ -180,7 +184,7 @@ public final class RunCommand extends StoreCommand {
         return new RunRequest(ENVIRONMENT).attachment(attach).target(target).classpath(classpath).upgrades(upgrades)
                 .nodes(nodes).hosts(hosts).gateway(gateway).tls(tls).timeLimit(timeLimit).workloads(workloads)
                 .avoidKnownBugs(avoidKnownBugs).rate(rate).concurrency(concurrency).keep(keep).failFast(failFast)
-                .toxiproxy(toxiproxy).segment(segment).checkTime(checkTime.text()).dryRun(dryRun);
+                .toxiproxy(toxiproxy).segment(segment).checkTime(checkTime.text()).dryRun(dryRun).set(set.values());
     }
 
     /** Returns the file or built-in name of the first scenario that the command line names. */

@@ -7,7 +7,6 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.checker.verdict.Violations;
 import io.minos.reports.RunFacts;
 import io.minos.reports.runs.Provenance;
-import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.cli.internal.StoreCommand;
 import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.internal.console.Interruption;
@@ -171,7 +170,7 @@ public final class ShrinkRunCommand extends StoreCommand {
                     .parseArgs(words.subList(verb + 1, words.size()).toArray(String[]::new));
             Plan plan = command.request().plan(command.firstSource(), notice -> { }).plan();
             scenario = plan.scenario();
-            String digest = Sha256.ofText(ScenarioContent.of(Catalogue.find(command.firstSource()),
+            String digest = Sha256.ofText(ScenarioContent.of(command.request().written(command.firstSource()),
                     scenario.with(plan.asked().workloads())));
             if (!provenance.scenarioSha256().isEmpty() && !provenance.scenarioSha256().equals(digest)) {
                 throw new IllegalArgumentException("the scenario " + scenario.name() + " has changed since");
