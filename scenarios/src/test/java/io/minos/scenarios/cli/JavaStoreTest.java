@@ -41,7 +41,7 @@ class JavaStoreTest {
     static void compile() throws IOException {
         // The example depends on the store API alone.
         String storeApi = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .filter(entry -> !entry.matches(".*(/scenarios/(stores|runner|sim|bench|cli|target)/|/io/grpc/|/jedis/|/zookeeper/).*"))
+                .filter(entry -> !entry.matches(".*(/scenarios/((stores|runner|sim|bench|cli)/|target/classes)|/io/grpc/|/jedis/|/zookeeper/).*"))
                 .collect(Collectors.joining(File.pathSeparator));
         List<String> words = Stream.concat(Stream.of("-proc:none", "-d", directory.toString(), "-cp", storeApi), sources().map(Path::toString)).toList();
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, words.toArray(String[]::new))).isZero();

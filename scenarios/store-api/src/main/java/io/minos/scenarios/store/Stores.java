@@ -3,8 +3,10 @@ package io.minos.scenarios.store;
 import io.minos.checker.internal.profile.ProfileException;
 import io.minos.scenarios.store.internal.ProgramProfile;
 import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.regex.Matcher;
@@ -83,9 +85,12 @@ public final class Stores {
         try {
             return Class.forName(name, true, Thread.currentThread().getContextClassLoader()).asSubclass(StoreKind.class).getConstructor().newInstance();
         } catch (ClassNotFoundException e) {
-            throw new IOException("there is no class " + name + "; name the jar or the directory that has it with --classpath", e);
+            throw new IOException("there is no class " + name + "; name the jar or the directory that has it with --classpath, or from Java put it on the class path", e);
+        } catch (InvocationTargetException | LinkageError e) {
+            throw new IOException("the store " + name + " cannot be created: "
+                    + Objects.requireNonNullElse(e.getCause(), e), e);
         } catch (ReflectiveOperationException | ClassCastException e) {
-            throw new IOException(name + " is not a store for --target: it must be a public class that implements StoreKind and has a public constructor without arguments", e);
+            throw new IOException(name + " is not a store for --target: it must be a public class that extends SimpleStore or implements StoreKind, and has a public constructor without arguments", e);
         }
     }
 }

@@ -1,0 +1,182 @@
+package io.minos.scenarios.store;
+
+import io.minos.client.CallError;
+import io.minos.client.Outcome;
+import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.scenarios.store.internal.LeaderRedirect;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Holds the connections of a {@link SimpleStore} to one cluster, and ends their calls in time. Thread-safe. */
+final class BlockingConnections<C> implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(BlockingConnections.class);
+    private static final int CLOSE_SECONDS_MAX = 3;
+
+    /** Code of the store that uses a connection. */
+    interface Request<C, T> {
+        T send(C connection) throws Exception;
+    }
+
+    private final SimpleStore<C> store;
+    private final ExecutorService threads;
+    private final Set<Connection> open = ConcurrentHashMap.newKeySet();
+    /** The kinds of exceptions whose stack traces are in the log. */
+    private final Set<Class<?>> logged = ConcurrentHashMap.newKeySet();
+
+    BlockingConnections(SimpleStore<C> store) {
+        this.store = store;
+        threads = Executors.newCachedThreadPool(task -> {
+            Thread thread = Daemons.named("store-client").newThread(task);
+            thread.setContextClassLoader(store.getClass().getClassLoader());
+            return thread;
+        });
+    }
+
+    /** Returns a client that connects when it is first used, and again after it has lost its connection. */
+    Session to(InetSocketAddress address) {
+        return new Session(address);
+    }
+
+    /** One client of one node. Calls that overlap get a connection each. */
+    final class Session {
+        private final InetSocketAddress address;
+        private final Queue<Connection> idle = new ConcurrentLinkedQueue<>();
+        private volatile boolean lost;
+
+        private Session(InetSocketAddress address) {
+            this.address = address;
+        }
+
+        /** The future completes within the timeout, and exceptionally only if the store's code throws an Error. */
+        <T> CompletableFuture<Outcome<T>> call(Duration timeout, Request<C, T> request) {
+            Connection connection = Objects.requireNonNullElseGet(idle.poll(), Connection::new);
+            var response = new CompletableFuture<T>();
+            Future<?> running = threads.submit(() -> {
+                try {
+                    response.complete(request.send(connection.openedTo(address)));
+                } catch (Exception | Error e) {
+                    response.completeExceptionally(e);
+                }
+            });
+            long deadlineNanos = System.nanoTime() + timeout.toNanos();
+            // Callers may block in what follows, and the JDK has only one thread for all timeouts.
+            return response.orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS).handleAsync((value, thrown) -> {
+                if (thrown == null || thrown instanceof RefusedException) {
+                    idle.add(connection);
+                    return thrown == null ? Outcome.ok(value)
+                            : Outcome.of(new CallError(LeaderRedirect.REFUSED, true, message(thrown)));
+                }
+                boolean wasOpen = connection.close();
+                running.cancel(true);
+                if (wasOpen) {
+                    lost = true;
+                }
+                return Outcome.of(System.nanoTime() - deadlineNanos >= 0 && thrown instanceof TimeoutException
+                        ? new CallError("timeout", !wasOpen, "no response within " + timeout.toMillis() + " ms")
+                        : error(thrown, !wasOpen));
+            }, BlockingConnections.this::inBackground);
+        }
+
+        boolean hasLostConnection() {
+            return lost;
+        }
+
+        void disconnect() {
+            Stream.generate(idle::poll).takeWhile(Objects::nonNull).forEach(Connection::close);
+        }
+    }
+
+    private CallError error(Throwable thrown, boolean definite) {
+        if (thrown instanceof Error) {
+            throw new CompletionException(thrown);
+        } else if (logged.add(thrown.getClass())) {
+            log.info("{} threw its first {}", store.name(), thrown.getClass().getName(), thrown);
+        }
+        return new CallError(thrown.getClass().getName().replaceFirst(".*\\.", ""), definite, message(thrown));
+    }
+
+    private static String message(Throwable thrown) {
+        return Objects.toString(thrown.getMessage(), "");
+    }
+
+    /** A connection of the store, which may be closed while it is still being opened. */
+    private final class Connection {
+        private volatile @Nullable C opened;
+        private boolean closed;
+
+        C openedTo(InetSocketAddress address) throws Exception {
+            C known = opened;
+            return known != null ? known : keep(Objects.requireNonNull(store.connect(address), "connect returned null"));
+        }
+
+        private synchronized C keep(C connection) throws TimeoutException {
+            if (closed || threads.isShutdown()) {
+                release(connection);
+                throw new TimeoutException("the request was recorded as failed, so it must not be sent");
+            }
+            opened = connection;
+            open.add(this);
+            return connection;
+        }
+
+        /** Returns whether it was open. If it was not, no request has been sent on it, and none will be. */
+        synchronized boolean close() {
+            closed = true;
+            if (open.remove(this)) {
+                release(opened);
+            }
+            return opened != null;
+        }
+    }
+
+    /** Closing may block as long as the request does. */
+    private void release(@Nullable C connection) {
+        if (connection instanceof AutoCloseable closeable) {
+            inBackground(() -> {
+                try {
+                    closeable.close();
+                } catch (Exception e) {
+                    log.debug("a connection of {} could not be closed", store.name(), e);
+                }
+            });
+        }
+    }
+
+    private void inBackground(Runnable task) {
+        try {
+            threads.execute(task);
+        } catch (RejectedExecutionException afterClose) {
+            Daemons.start("store-client", task);
+        }
+    }
+
+    @Override
+    public void close() {
+        open.forEach(Connection::close);
+        threads.shutdown();
+        try {
+            threads.awaitTermination(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package io.minos.scenarios.store;
+
+import io.minos.checker.history.Action;
+import io.minos.checker.history.Kv;
+import io.minos.checker.history.Seen;
+import io.minos.client.CallError;
+import io.minos.client.Outcome;
+import io.minos.client.operation.Answer;
+import io.minos.client.operation.Operation;
+import io.minos.client.operation.Store;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Turns operations into calls of a {@link SimpleStore}.
+ *
+ * @param written the keys that any client of the cluster has tried to write, if the store cannot list its keys
+ */
+record SimpleClient<C>(SimpleStore<C> store, BlockingConnections<C>.Session session, Set<String> written,
+        Duration timeout) implements Store {
+    @Override
+    public CompletableFuture<Outcome<Answer>> perform(Operation operation) {
+        return session.call(timeout, connection -> new Answer(respond(connection, operation.asked())))
+                .thenApply(outcome -> operation.readOnly() && outcome instanceof Outcome.Info<Answer> info
+                        ? Outcome.of(new CallError(info.error().name(), true, info.error().detail())) : outcome);
+    }
+
+    private Action respond(C connection, Action request) throws Exception {
+        if (request instanceof Action.Read read) {
+            String value = store.read(connection, read.key());
+            return new Action.Read(read.key(), read.serializable(),
+                    value == null ? Seen.MISSING : new Seen(new Kv(read.key(), value)));
+        } else if (request instanceof Action.Write write) {
+            if (!store.overrides("list")) {
+                written.add(write.key());
+            }
+            store.write(connection, write.key(), write.value());
+            return write;
+        } else if (request instanceof Action.Cas cas && cas.expect() != null) {
+            return new Action.Cas(cas.key(), cas.expect(), cas.value(),
+                    store.cas(connection, cas.key(), cas.expect(), cas.value()), null);
+        } else if (request instanceof Action.Delete delete) {
+            store.delete(connection, delete.key());
+            return delete;
+        } else if (request instanceof Action.Range range) {
+            List<Kv> found = new TreeMap<>(list(connection, range.prefix())).entrySet().stream()
+                    .map(entry -> new Kv(entry.getKey(), entry.getValue())).toList();
+            return new Action.Range(range.prefix(), range.serializable(), found, found.size());
+        }
+        throw new RefusedException("SimpleStore has no method for " + request.says());
+    }
+
+    /** A store without a listing is asked only for final reads, which need not be atomic. */
+    private Map<String, String> list(C connection, String prefix) throws Exception {
+        if (store.overrides("list")) {
+            return store.list(connection, prefix);
+        }
+        List<String> keys = written.stream().filter(key -> key.startsWith(prefix)).toList();
+        Map<String, String> found = new HashMap<>();
+        // The history must not say that a node has answered which was never asked.
+        for (String key : keys.isEmpty() ? List.of(prefix + "none") : keys) {
+            Optional.ofNullable(store.read(connection, key)).ifPresent(value -> found.put(key, value));
+        }
+        return found;
+    }
+
+    @Override
+    public boolean lostSession() {
+        return session.hasLostConnection();
+    }
+
+    @Override
+    public void disconnect() {
+        session.disconnect();
+    }
+}

@@ -1,0 +1,157 @@
+package io.minos.scenarios.store;
+
+import io.minos.checker.history.Action;
+import io.minos.checker.history.F;
+import io.minos.checker.verdict.Anomaly;
+import io.minos.client.CallError;
+import io.minos.client.operation.Operation;
+import io.minos.client.operation.Store;
+import io.minos.nemesis.fault.OperatorActions;
+import io.minos.scenarios.store.internal.LeaderRedirect;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+
+/** The nodes of one cluster of a {@link SimpleStore}. */
+final class SimpleNodes<C> implements StoreNodes {
+    private static final Duration REQUEST_WITHIN = Duration.ofMillis(2500);
+    private static final Duration STATUS_WITHIN = Duration.ofMillis(700);
+    /** How long a new node that listens may fail its requests. */
+    private static final Duration FAILS_MAX = Duration.ofSeconds(30);
+
+    private final SimpleStore<C> store;
+    private final Predicate<String> runs;
+    private final BlockingConnections<C> connections;
+    private final Map<String, NodePlace> places = new LinkedHashMap<>();
+    /** Minos's own sessions, which go past the faults. */
+    private final Map<String, BlockingConnections<C>.Session> direct = new HashMap<>();
+    private final Set<String> written = ConcurrentHashMap.newKeySet();
+    private final Map<String, String> reasons = new ConcurrentHashMap<>();
+    private final Map<String, Long> listeningSinceNanos = new ConcurrentHashMap<>();
+    /** The nodes that claim to lead, each with the number of its claim. A deposed leader's claim is the older one. */
+    private final Map<String, Long> claims = new ConcurrentHashMap<>();
+    private final AtomicLong claimsSeen = new AtomicLong();
+
+    SimpleNodes(SimpleStore<C> store, List<NodePlace> nodes, Predicate<String> runs) {
+        this.store = store;
+        this.runs = runs;
+        connections = new BlockingConnections<>(store);
+        for (NodePlace node : nodes) {
+            places.put(node.name(), node);
+            direct.put(node.name(), connections.to(node.client()));
+        }
+    }
+
+    @Override
+    public Store connect(String node, Map<String, InetSocketAddress> entrances, Duration timeout) {
+        return new SimpleClient<>(store, connections.to(entrances.get(node)), written, timeout);
+    }
+
+    @Override
+    public boolean answers(Operation operation) {
+        return !(operation.asked() instanceof Action.Cas cas && cas.expect() == null);
+    }
+
+    @Override
+    public boolean serves(String node) {
+        if (!answers(node, STATUS_WITHIN)) {
+            reasons.put(node, "nothing listens at " + SimpleStore.word(places.get(node).client()));
+            return false;
+        }
+        listeningSinceNanos.putIfAbsent(node, System.nanoTime());
+        Optional<CallError> error = store.answers(F.READ) ? tryRead(node) : Optional.empty();
+        boolean follows = error.filter(seen -> seen.name().equals(LeaderRedirect.REFUSED)).isPresent()
+                && running().stream().anyMatch(other -> tryRead(other).isEmpty());
+        if (error.isEmpty() || (follows && store.leaderOnly())) {
+            reasons.remove(node);
+            return true;
+        }
+        reasons.put(node, "a read fails with " + error.get()
+                + (follows ? "; if only the leader serves, override leaderOnly" : ""));
+        return false;
+    }
+
+    private Optional<CallError> tryRead(String node) {
+        return send(node, new Action.Read(Anomaly.PROBE_PREFIX + "ready"));
+    }
+
+    private Optional<CallError> send(String node, Action request) {
+        return new SimpleClient<>(store, direct.get(node), written, REQUEST_WITHIN).perform(Operation.request(request))
+                .join().problem();
+    }
+
+    private List<String> running() {
+        return places.keySet().stream().filter(runs).toList();
+    }
+
+    @Override
+    public String reason(String node) {
+        return reasons.getOrDefault(node, "");
+    }
+
+    @Override
+    public Optional<String> diagnose(String node) {
+        return Optional.ofNullable(listeningSinceNanos.get(node))
+                .filter(since -> System.nanoTime() - since > FAILS_MAX.toNanos())
+                .map(since -> "of " + store.name() + " does not serve: " + reason(node));
+    }
+
+    @Override
+    public boolean answers(String node, Duration within) {
+        try (var socket = new Socket(Proxy.NO_PROXY)) {
+            socket.connect(places.get(node).client(), (int) within.toMillis());
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** The term is a count of the claims that were seen. */
+    @Override
+    public Optional<Leader> leader() {
+        if (!store.tellsLeader()) {
+            return Optional.empty();
+        }
+        List<String> running = running();
+        claims.keySet().retainAll(running);
+        return running.stream().map(this::claimOf).toList().stream().flatMap(claim -> claim.join().stream())
+                .max(Comparator.comparingLong(Leader::term));
+    }
+
+    private CompletableFuture<Optional<Leader>> claimOf(String node) {
+        return direct.get(node).call(STATUS_WITHIN, store::isLeader).thenApply(outcome -> outcome.success()
+                .map(leads -> claims.compute(node, (same, claim) ->
+                        leads ? Objects.requireNonNullElseGet(claim, claimsSeen::incrementAndGet) : null))
+                .map(claim -> new Leader(node, claim)));
+    }
+
+    @Override
+    public Optional<OperatorActions> operatorActions() {
+        return store.operatorActions().isEmpty() ? Optional.empty()
+                : Optional.of(new SimpleOperatorActions<>(store, places, connections));
+    }
+
+    @Override
+    public Optional<String> put(String node, String key, byte[] value) {
+        return send(node, new Action.Write(key, "x".repeat(value.length))).map(CallError::toString);
+    }
+
+    @Override
+    public void close() {
+        connections.close();
+    }
+}
