@@ -189,7 +189,7 @@
             <trimStackTrace>true</trimStackTrace>
           </configuration></plugin>
         <plugin><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version></plugin>
-        <!-- `./minos install` calls these two -->
+        <!-- `./minos install` calls the first, and `./minos install javadoc:jar` both -->
         <plugin><artifactId>maven-source-plugin</artifactId><version>3.4.0</version></plugin>
         <plugin><artifactId>maven-javadoc-plugin</artifactId><version>3.12.0</version>
           <configuration>

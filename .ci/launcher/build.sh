@@ -15,7 +15,8 @@ test:    builds, and runs the tests that need only a JDK and Maven: at most 10 m
          what they need (with apt-get as root, else it says what): at most 30 minutes.
          --strict fails if a test was skipped that .ci/expected-skips.txt does not list.
 package: makes minos-VERSION.tar.gz and a .deb, in scenarios/distribution/target. They need Java and nothing else.
-install: puts the jars into the local Maven repository, with sources and Javadoc. Their groupId is io.minos.
+install: puts the jars into the local Maven repository, with their sources. Their groupId is io.minos.
+         `./minos install javadoc:jar` adds the Javadoc.
 
 Examples:
   ./minos test

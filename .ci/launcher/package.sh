@@ -18,7 +18,7 @@ setup() {
 
 install_artifacts() {
   build
-  say "installing (a few minutes, most of them for Javadoc)"
-  quiet_maven -DskipTests -pl '!.ci/api,!.ci/lint' package source:jar-no-fork javadoc:jar install:install "$@"
+  say "installing"
+  quiet_maven -DskipTests -Djars.only=true -pl '!.ci/api,!.ci/lint' package source:jar-no-fork "$@" install:install
   say "installed io.minos:checker:$version, io.minos:scenarios:$version, io.minos:minos-junit:$version and what they need"
 }

@@ -6,7 +6,7 @@
   <packaging>pom</packaging>
   <description>Minos as people unpack or install it: the launcher and all jars, without sources.</description>
   <!-- people get it as a file; the local repository has the jars already -->
-  <properties><maven.install.skip>true</maven.install.skip></properties>
+  <properties><maven.install.skip>true</maven.install.skip><jars.only>false</jars.only></properties>
   <dependencies>
     <!-- What it holds; provided, so that nobody who depends on this module gets it on a class path. -->
     <dependency><groupId>io.minos</groupId><artifactId>node</artifactId><scope>provided</scope></dependency>
@@ -28,10 +28,12 @@
           <env key="JAVA_HOME" path="${java.home}"/>
           <arg value="${project.version}"/>
           <arg value="${project.build.outputTimestamp}"/>
+          <arg value="${jars.only}"/>
         </exec>
       </target></configuration></execution></executions></plugin>
     <plugin><groupId>org.vafer</groupId><artifactId>jdeb</artifactId><version>1.15</version>
       <executions><execution><phase>package</phase><goals><goal>jdeb</goal></goals><configuration>
+        <skip>${jars.only}</skip>
         <skipPOMs>false</skipPOMs>
         <verbose>false</verbose>
         <deb>${project.build.directory}/minos_${project.version}_all.deb</deb>
