@@ -6,18 +6,19 @@ import io.minos.scenarios.hunt.HuntLimits;
 import io.minos.scenarios.internal.console.PlainText;
 import io.minos.scenarios.internal.run.DrawnRuns;
 import io.minos.scenarios.internal.run.RunEnvironment;
-import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.Hosts;
+import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;
-import io.minos.scenarios.suite.Shard;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,8 @@ public final class BugHunt {
     private final RunEnvironment environment = new RunEnvironment() {};
     private final Optional<String> file;
     private final List<String> targets;
+    private final Map<String, String> parameters = new TreeMap<>();
+    private Optional<Hosts> hosts = Optional.empty();
     private Optional<Duration> time = Optional.empty();
     private @Nullable Integer runs;
     private @Nullable Long seed;
@@ -76,6 +79,18 @@ public final class BugHunt {
         return this;
     }
 
+    /** Says where the nodes run, as {@code --hosts} does: for example {@code namespaces}. */
+    public BugHunt hosts(String where) {
+        hosts = Optional.of(Hosts.parse("hosts", where));
+        return this;
+    }
+
+    /** Sets a parameter of the scenario or a setting of the store, as {@code --set} does. */
+    public BugHunt set(String name, String value) {
+        parameters.put(name, value);
+        return this;
+    }
+
     /** Prints there what the command line prints. By default nothing is printed. */
     public BugHunt printingTo(PrintWriter out) {
         output = PlainText.on(out);
@@ -92,11 +107,7 @@ public final class BugHunt {
      */
     public Verdict run(Path directory) throws IOException, InterruptedException {
         HuntLimits limits = DrawnRuns.limits(environment, seed, time, runs, shrink, false);
-        Scenario subject = DrawnRuns.subject(environment, file, targets, Optional.empty(), false);
-        int code = new DrawnRuns(environment, subject, List.of(), "", false).hunt(directory, Shard.WHOLE,
-                seed == null ? OptionalLong.empty() : OptionalLong.of(seed), limits,
-                "the hunt resumes in " + directory, output);
-        return Stream.of(Verdict.values()).filter(verdict -> verdict.exitCode() == code).findFirst()
-                .orElseThrow(() -> new HarnessFailure("The hunt's runs failed; their reasons are in " + directory + "."));
+        return DrawnRuns.of(environment, file, targets, Overrides.none().on(hosts).setting(parameters), false, false)
+                .verdict(directory, seed == null ? OptionalLong.empty() : OptionalLong.of(seed), limits, output);
     }
 }

@@ -12,6 +12,8 @@ import java.io.Writer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class ScenarioRun {
     private final RunRequest request = new RunRequest(new RunEnvironment() {});
     private final String scenario;
+    private final Map<String, String> parameters = new TreeMap<>();
     private @Nullable Long seed;
     private PrintWriter output = new PrintWriter(Writer.nullWriter());
 
@@ -66,6 +69,18 @@ public final class ScenarioRun {
         return this;
     }
 
+    /** Says where the nodes run, as {@code --hosts} does: for example {@code namespaces}. */
+    public ScenarioRun hosts(String where) {
+        request.hosts(where);
+        return this;
+    }
+
+    /** Sets a parameter of the scenario or a setting of the store, as {@code --set} does. */
+    public ScenarioRun set(String name, String value) {
+        parameters.put(name, value);
+        return this;
+    }
+
     /** Prints there what the command line prints. By default nothing is printed. */
     public ScenarioRun printingTo(PrintWriter out) {
         output = PlainText.on(out);
@@ -81,6 +96,7 @@ public final class ScenarioRun {
      * @throws InterruptedException if this thread is interrupted; the nodes are stopped first
      */
     public Judgement run(Path directory) throws IOException, InterruptedException {
+        request.set(parameters);
         return request.perform(scenario, seed != null ? seed : request.defaultSeed(scenario), directory, output);
     }
 }

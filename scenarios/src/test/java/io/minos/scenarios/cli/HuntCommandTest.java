@@ -88,7 +88,7 @@ class HuntCommandTest {
         Path file = Files.writeString(directory.resolve("store.yaml"),
                 "name: mine\ncluster:\n  start: " + start + "\n  adapter: sh adapter.sh\nworkloads: [{kind: register}]\n");
         Scenario subject = DrawnRuns.subject(CommandLineEnvironment.INSTANCE, Optional.of(file.toString()), List.of(), Optional.empty(), false);
-        HuntSubject described = new DrawnRuns(CommandLineEnvironment.INSTANCE, subject, List.of(), "", false).described();
+        HuntSubject described = new DrawnRuns(CommandLineEnvironment.INSTANCE, subject, List.of(), false).described();
         Map<String, String> digests = new HashMap<>(described.digests());
         digests.put("all", described.sha256());
         return digests;

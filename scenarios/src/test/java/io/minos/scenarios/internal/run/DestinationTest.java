@@ -40,7 +40,7 @@ class DestinationTest {
             try {
                 return Destination.empty(out);
             } catch (ScenarioException e) {
-                assertThat(e).hasMessage("--out " + out + " is not empty; give a directory that is new or empty");
+                assertThat(e).hasMessage(out + " is not empty; give a directory that is new or empty");
                 return null;
             }
         })).containsExactly(out);
@@ -51,7 +51,7 @@ class DestinationTest {
         Path file = Files.writeString(directory.resolve("file"), "mine");
 
         assertThatThrownBy(() -> Destination.empty(file.resolve("run"))).isInstanceOf(ScenarioException.class)
-                .hasMessageStartingWith("nothing can be written to " + file).hasMessageEndingWith("; give another --out");
+                .hasMessageStartingWith("nothing can be written to " + file).hasMessageEndingWith("; give another directory");
         assertThatThrownBy(() -> Destination.fresh(file, "run")).isInstanceOf(ScenarioException.class).hasMessageContaining(file + ": it exists already");
         assertThatThrownBy(() -> Destination.check(directory.resolve("no/such/smaller.yaml"))).isInstanceOf(ScenarioException.class)
                 .hasMessageEndingWith("there is no directory " + directory.resolve("no/such"));

@@ -23,11 +23,11 @@ public final class CampaignRuns {
     private CampaignRuns() {}
 
     /** Returns how the suite's runs are performed, each with the command line that repeats it. */
-    public static Function<SuiteRun, RunSeries.Part> planner(RunEnvironment environment, String classpath) {
+    public static Function<SuiteRun, RunSeries.Part> planner(RunEnvironment environment) {
         Map<Map<String, String>, RunPlanner> planners = new HashMap<>();
         return run -> planners.computeIfAbsent(run.set(), set -> new RunPlanner(environment, set))
                 .plan(run.source(), run.scenario()).run().with(run.seed(), new RunRequest(environment).set(run.set())
-                .target(run.target()).classpath(classpath).timeLimit(YamlText.duration(run.scenario().duration()))
+                .target(run.target()).timeLimit(YamlText.duration(run.scenario().duration()))
                 .rate(run.scenario().rate()).command(run.source(), run.seed()));
     }
 

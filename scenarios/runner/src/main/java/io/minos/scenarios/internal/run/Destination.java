@@ -15,6 +15,8 @@ public final class Destination {
     /** A run's own log. Whoever makes it has the directory. */
     public static final String LOG = "minos.log";
 
+    /** The variable with the directory that the parent of a {@link LaunchedRun} has claimed for it. */
+    static final String CLAIMED = "MINOS_CLAIMED";
     private static final String ELSEWHERE = "; --out puts it elsewhere";
 
     private Destination() {}
@@ -49,22 +51,23 @@ public final class Destination {
     /** What {@code --out} names, new or empty: nothing of an older run may be mixed up with this one's, or lost. */
     public static Path empty(Path directory) {
         if (Files.exists(directory) && !Files.isDirectory(directory)) {
-            throw new ScenarioException("--out " + directory + " is a file; give a directory that is new or empty");
+            throw new ScenarioException(directory + " is a file; give a directory that is new or empty");
         }
         try {
             made(directory);
+            boolean isHandedOver = RootlessRun.isChild() || directory.toString().equals(System.getenv(CLAIMED));
             try (Stream<Path> entries = Files.list(directory)) {
                 // The parent of a rootless run has claimed the directory, and a hunt has put its scenario there.
-                if (entries.findAny().isPresent() && !RootlessRun.isChild()) {
+                if (entries.findAny().isPresent() && !isHandedOver) {
                     throw new FileAlreadyExistsException(directory.toString());
                 }
             }
             Files.createFile(directory.resolve(LOG));
             return directory;
         } catch (FileAlreadyExistsException taken) {
-            throw new ScenarioException("--out " + directory + " is not empty; give a directory that is new or empty");
+            throw new ScenarioException(directory + " is not empty; give a directory that is new or empty");
         } catch (IOException e) {
-            throw unusable(e, "; give another --out");
+            throw unusable(e, "; give another directory");
         }
     }
 

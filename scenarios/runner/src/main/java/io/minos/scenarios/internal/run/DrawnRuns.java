@@ -2,6 +2,7 @@ package io.minos.scenarios.internal.run;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultKind;
@@ -80,22 +81,19 @@ public final class DrawnRuns implements HuntRunner {
     private final Scenario subject;
     private final List<Integer> nodeCounts;
     private final List<String> otherVersions;
-    private final String classpath;
     private final boolean failFast;
     private volatile ScenarioDraw draw;
 
-    public DrawnRuns(RunEnvironment environment, Scenario subject, List<String> otherVersions, String classpath,
-            boolean failFast) {
-        this(environment, subject, List.of(), otherVersions, classpath, failFast);
+    public DrawnRuns(RunEnvironment environment, Scenario subject, List<String> otherVersions, boolean failFast) {
+        this(environment, subject, List.of(), otherVersions, failFast);
     }
 
     private DrawnRuns(RunEnvironment environment, Scenario subject, List<Integer> nodeCounts,
-            List<String> otherVersions, String classpath, boolean failFast) {
+            List<String> otherVersions, boolean failFast) {
         this.nodeCounts = nodeCounts;
         this.environment = environment;
         this.subject = subject;
         this.otherVersions = otherVersions;
-        this.classpath = classpath;
         this.failFast = failFast;
         this.draw = ScenarioDraw.of(subject, nodeCounts, otherVersions);
     }
@@ -107,7 +105,7 @@ public final class DrawnRuns implements HuntRunner {
      * @throws ScenarioException if the store cannot be started here
      */
     public static DrawnRuns of(RunEnvironment environment, Optional<String> file, List<String> targets,
-            Overrides overrides, boolean avoidKnownBugs, String classpath, boolean failFast) {
+            Overrides overrides, boolean avoidKnownBugs, boolean failFast) {
         Map<String, String> set = new HashMap<>(overrides.set());
         if (file.isEmpty()) {
             targets.stream().findFirst().flatMap(ConfiguredFile::ofTarget)
@@ -117,7 +115,7 @@ public final class DrawnRuns implements HuntRunner {
         List<Integer> nodeCounts = source(file, targets)
                 .map(source -> ScenarioFile.nodeCounts(ScenarioFile.withParameters(source, Catalogue.text(source), set)))
                 .orElse(List.of());
-        return new DrawnRuns(environment, subject, nodeCounts, targets.stream().skip(1).toList(), classpath, failFast);
+        return new DrawnRuns(environment, subject, nodeCounts, targets.stream().skip(1).toList(), failFast);
     }
 
     /** A target that names a file stands for that file. */
@@ -251,7 +249,7 @@ public final class DrawnRuns implements HuntRunner {
     public void run(Path scenarioFile, long seed) throws IOException {
         Path directory = scenarioFile.resolveSibling("");
         environment.logInto(directory);
-        RunSeries.Part run = new RunRequest(environment).classpath(classpath).failFast(failFast)
+        RunSeries.Part run = new RunRequest(environment).failFast(failFast)
                 .unsegmented(scenarioFile.toString(), seed);
         try (var transcript = PlainText.on(Console.on(Files.newOutputStream(directory.resolve(TRANSCRIPT)), UTF_8))) {
             run.perform(directory, transcript);
@@ -284,6 +282,14 @@ public final class DrawnRuns implements HuntRunner {
             result = hunt.perform();
         }
         return result.map(ended -> concluded(ended, terminal)).orElse(ExitCodes.HARNESS_FAILED);
+    }
+
+    /** Begins or resumes a whole hunt for a Java program, and returns its verdict. */
+    public Verdict verdict(Path directory, OptionalLong seed, HuntLimits limits, PrintWriter terminal)
+            throws IOException, InterruptedException {
+        int code = hunt(directory, Shard.WHOLE, seed, limits, "the hunt resumes in " + directory, terminal);
+        return Stream.of(Verdict.values()).filter(verdict -> verdict.exitCode() == code).findFirst()
+                .orElseThrow(() -> new HarnessFailure("The hunt's runs failed; their reasons are in " + directory + "."));
     }
 
     /**

@@ -71,7 +71,8 @@ public final class IoPointLearning {
         Scenario scenario = scenario(configured(placed), nodeWithData(program, placed), offer);
         FileTrees.delete(run); // of an attempt that was interrupted
         Path file = Files.writeString(Destination.empty(run).resolve("scenario.yaml"), ScenarioText.of(scenario).toString());
-        String again = environment.line("run", file.toString()).toString();
+        String again = environment.line("run", file.toString()).with("--classpath", ClassPath.option(() -> scenario))
+                .toString();
         new PlannedRun(environment, Plan.of(scenario, program, false), 1, SEED, again, program, Optional.empty(), false,
                 false, RunRequest.TIME_PER_CHECK, scenario)
                 .perform(run, new PrintWriter(Writer.nullWriter()));

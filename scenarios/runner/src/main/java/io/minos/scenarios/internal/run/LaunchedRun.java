@@ -31,6 +31,7 @@ public final class LaunchedRun {
         String line = "exec " + command + " --out=" + RunFacts.quoted(directory.toString());
         var builder = new ProcessBuilder("sh", "-c", line).redirectErrorStream(true).redirectOutput(output.toFile());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().put(Destination.CLAIMED, directory.toString());
         try {
             return judgement(await(TiedProcess.start(builder)), output, directory);
         } finally {

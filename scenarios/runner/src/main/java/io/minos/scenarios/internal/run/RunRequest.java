@@ -66,7 +66,6 @@ public final class RunRequest {
     private @Nullable ClusterAttachment attachment;
     private List<String> workloads = List.of();
     private List<String> upgrades = List.of();
-    private String classpath = "";
     private Map<String, String> set = Map.of();
     private boolean tls;
     private boolean avoidKnownBugs;
@@ -140,11 +139,6 @@ public final class RunRequest {
 
     public RunRequest upgrades(List<String> value) {
         upgrades = value;
-        return this;
-    }
-
-    public RunRequest classpath(String value) {
-        classpath = value;
         return this;
     }
 
@@ -241,7 +235,7 @@ public final class RunRequest {
         RunLine line = environment.line("run", source);
         set.forEach((name, value) -> line.with("--set", name + "=" + value));
         return (attachment == null ? line : attachment.in(line)).with("--target", target)
-                .with("--classpath", classpath.isEmpty() ? null : classpath).with("--upgrade-to", joined(upgrades))
+                .with("--classpath", ClassPath.option(() -> scenario(source))).with("--upgrade-to", joined(upgrades))
                 .with("--nodes", nodes).with("--hosts", hosts).with("--time-limit", timeLimit)
                 .with("--workload", joined(workloads)).with("--rate", rate == null ? null : Rate.text(rate))
                 .with("--concurrency", concurrency).with("--gateway", gateway).flag("--tls", tls)

@@ -174,7 +174,7 @@ public final class RunSeries {
         } catch (ScenarioException e) {
             throw e;
         } catch (RuntimeException e) {
-            terminal.println("minos: the harness failed: " + FailureLog.line(e));
+            terminal.println("minos: " + FailureLog.complaint(e));
             return new Ended(null, directory, "");
         }
     }

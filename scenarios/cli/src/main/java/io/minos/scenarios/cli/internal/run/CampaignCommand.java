@@ -57,6 +57,6 @@ public final class CampaignCommand extends StoreCommand {
         Shard part = shard == null ? Shard.WHOLE : Shard.parse(shard, System.getenv());
         return CampaignRuns.perform(read, part, CampaignRuns.directory(out, part),
                 Optional.ofNullable(timeLimit).map(Overrides::duration),
-                CampaignRuns.planner(ENVIRONMENT, classpath), terminal());
+                CampaignRuns.planner(ENVIRONMENT), terminal());
     }
 }

@@ -106,7 +106,7 @@ public final class HuntCommand extends StoreCommand {
         var drawn = DrawnRuns.of(ENVIRONMENT, Optional.ofNullable(file), targets,
                 Overrides.none().setting(set.values())
                         .on(Optional.ofNullable(hosts).map(text -> Hosts.parse("--hosts", text))),
-                avoidKnownBugs, classpath, failFast);
+                avoidKnownBugs, failFast);
         if (dryRun) {
             Optional.ofNullable(out).ifPresent(given -> drawn.useIoPoints(CampaignRuns.directory(given, part)));
             long first = Hunt.seeds(seed != null ? seed : RunRequest.freshSeed(), part).findFirst().orElseThrow();

@@ -181,7 +181,7 @@ public final class RunCommand extends StoreCommand {
     }
 
     RunRequest request() {
-        return new RunRequest(ENVIRONMENT).attachment(attach).target(target).classpath(classpath).upgrades(upgrades)
+        return new RunRequest(ENVIRONMENT).attachment(attach).target(target).upgrades(upgrades)
                 .nodes(nodes).hosts(hosts).gateway(gateway).tls(tls).timeLimit(timeLimit).workloads(workloads)
                 .avoidKnownBugs(avoidKnownBugs).rate(rate).concurrency(concurrency).keep(keep).failFast(failFast)
                 .toxiproxy(toxiproxy).segment(segment).checkTime(checkTime.text()).dryRun(dryRun).set(set.values());
