@@ -8,10 +8,12 @@
   <properties>
     <package>${project.basedir}/../distribution/target/minos-${project.version}</package>
     <inside>${project.build.outputDirectory}/io/minos/junit</inside>
+    <contents>${project.build.directory}/contents</contents>
   </properties>
   <dependencies>
-    <!-- all that comes with this library -->
+    <!-- all that comes with this library; the API of models names Jackson's JsonNode -->
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>compile</scope></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <!-- what it carries inside, and loads apart -->
     <dependency><groupId>io.minos</groupId><artifactId>scenarios</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>io.minos</groupId><artifactId>minos-distribution</artifactId><version>${project.version}</version><type>pom</type><scope>provided</scope></dependency>
@@ -34,7 +36,18 @@
           </zip>
           <checksum file="${inside}/distribution.zip" algorithm="SHA-256" fileext=".sha256"/>
         </target></configuration></execution>
+        <!-- The classes that stores and workloads are compiled against. As dependencies they would bring their libraries. -->
+        <execution><id>api</id><phase>prepare-package</phase><goals><goal>run</goal></goals><configuration><target>
+          <sync todir="${contents}" overwrite="true" includeEmptyDirs="false">
+            <fileset dir="${project.build.outputDirectory}"/>
+            <fileset dir="${project.basedir}/../../checker/target/classes" includes="**/*.class"/>
+            <fileset dir="${project.basedir}/../../client/target/classes" includes="io/minos/client/**/*.class"/>
+            <fileset dir="${project.basedir}/../../nemesis/target/classes" includes="**/*.class"/>
+            <fileset dir="${project.basedir}/../store-api/target/classes" includes="**/*.class"/>
+          </sync>
+        </target></configuration></execution>
       </executions></plugin>
+    <plugin><artifactId>maven-jar-plugin</artifactId><configuration><classesDirectory>${contents}</classesDirectory></configuration></plugin>
     <plugin><artifactId>maven-javadoc-plugin</artifactId><configuration><excludePackageNames>io.minos.junit.port,io.minos.junit.harness,*.internal,*.internal.*</excludePackageNames></configuration></plugin>
   </plugins></build>
 </project>

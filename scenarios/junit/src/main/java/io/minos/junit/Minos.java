@@ -49,13 +49,14 @@ final class Minos {
         }
         Path unpacked = home == null ? Distribution.cache().map(Distribution::home).orElseGet(() -> Distribution.temporary("the user has no home directory")) : home;
         home = unpacked;
-        return loaded(unpacked, ReportDirectories.of(context).parent());
+        return loaded(unpacked, ReportDirectories.of(context).parent(), context.getRequiredTestClass().getClassLoader());
     }
 
-    private static Harness loaded(Path home, Path reports) {
+    private static Harness loaded(Path home, Path reports, ClassLoader tests) {
         try {
             var loader = new URLClassLoader("minos", classPath(home), new Border());
-            return (Harness) loader.loadClass(ENTRANCE).getConstructor(Path.class, Path.class).newInstance(home, reports);
+            return (Harness) loader.loadClass(ENTRANCE).getConstructor(Path.class, Path.class, ClassLoader.class)
+                    .newInstance(home, reports, tests);
         } catch (InvocationTargetException e) {
             throw new MinosException("Minos did not start: " + e.getCause(), e.getCause());
         } catch (IOException | ReflectiveOperationException e) {
@@ -64,11 +65,12 @@ final class Minos {
     }
 
     private static URL[] classPath(Path home) throws IOException {
-        List<URL> places = new ArrayList<>(List.of(Minos.class.getProtectionDomain().getCodeSource().getLocation()));
+        List<URL> places = new ArrayList<>();
         Path lib = home.resolve("lib");
         for (String jar : Files.readAllLines(lib.resolve("scenarios.classpath"))) {
             places.add(url(lib.resolve(jar)));
         }
+        places.add(Minos.class.getProtectionDomain().getCodeSource().getLocation());
         return places.toArray(URL[]::new);
     }
 

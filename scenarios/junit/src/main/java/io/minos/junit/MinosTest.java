@@ -36,7 +36,7 @@ public @interface MinosTest {
     /** Size of the cluster. */
     int nodes() default 0;
 
-    /** {@code reference}, {@code etcd} (found on the PATH) or {@code etcd:PATH}. */
+    /** The store as {@code --target} names it, such as {@code etcd} or a class on the class path of the tests. */
     String target() default "";
 
     /** Where the nodes run: {@code namespaces} for a network each, or command prefixes such as <code>{n1: ssh a, n2: ssh b}</code>. */
@@ -50,6 +50,15 @@ public @interface MinosTest {
 
     /** These workloads in place of the scenario's, such as {@code {"register", "lease"}}. */
     String[] workloads() default {};
+
+    /** Values for the scenario's parameters, such as <code>{"level=serializable"}</code>. */
+    String[] set() default {};
+
+    /**
+     * Hunts for this long, such as {@code 10m}, in place of one run, and ends after the first finding has been shrunk.
+     * The scenario describes the store, {@link #seed} is the first seed, and {@link #seeds} above 1 limits the runs.
+     */
+    String hunt() default "";
 
     /** In memory, within one process: faster than real time, and the same each time with the same seed. The reference node only. */
     boolean simulated() default false;

@@ -74,7 +74,7 @@ final class MinosTestExtension implements TestTemplateInvocationContextProvider,
         if (test.seeds() < 1) {
             throw new ExtensionConfigurationException("@MinosTest(seeds = " + test.seeds() + "): it takes one at least");
         }
-        if (test.seeds() == 1 || test.simulated()) {
+        if (test.seeds() == 1 || test.simulated() || !test.hunt().isEmpty()) {
             return Stream.of(new Once(context.getDisplayName()));
         }
         long first = test.seed() == MinosTest.NEW_SEED ? Minos.newSeed() : test.seed();
@@ -116,7 +116,7 @@ final class MinosTestExtension implements TestTemplateInvocationContextProvider,
 
     private static Judged run(RunPlan plan, boolean simulated, ExtensionContext context) throws Exception {
         Path directory = ReportDirectories.of(context).fresh(ReportDirectories.name(context));
-        if (!simulated) {
+        if (!simulated || plan.of("hunt").isPresent()) {
             return Minos.harness(context).run(plan, directory);
         }
         // a bug would be in all simulations of one harness
@@ -149,8 +149,9 @@ final class MinosTestExtension implements TestTemplateInvocationContextProvider,
         Map<String, String> said = new TreeMap<>();
         for (Method element : MinosTest.class.getDeclaredMethods()) {
             Object value = ReflectionSupport.invokeMethod(element, test);
+            String separator = element.getName().equals("set") ? "\n" : ","; // A value may have commas.
             if (!Objects.deepEquals(value, element.getDefaultValue())) {
-                said.put(element.getName(), value instanceof String[] list ? String.join(",", list) : String.valueOf(value).replaceFirst("\\.0$", ""));
+                said.put(element.getName(), value instanceof String[] list ? String.join(separator, list) : String.valueOf(value).replaceFirst("\\.0$", ""));
             }
         }
         return said;

@@ -8,9 +8,11 @@ import io.minos.junit.port.Harness;
 import io.minos.junit.port.Judged;
 import io.minos.junit.port.RunPlan;
 import io.minos.reports.FileProblem;
+import io.minos.scenarios.internal.console.FailureLog;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** Where tests enter Minos. */
 public final class Bridge implements Harness {
@@ -25,9 +27,16 @@ public final class Bridge implements Harness {
         installation = new Installation(home);
     }
 
+    /** @param tests has the stores, workloads and models of the tests, which Minos loads anew beside its own classes */
+    public Bridge(Path home, Path reports, ClassLoader tests) {
+        this(home, reports);
+        Guarded.useClassPath(TestClassPath.write(tests, reports));
+    }
+
     @Override
     public Judged run(RunPlan plan, Path directory) throws Exception {
-        return told(() -> new RealRun(installation, plan).perform(directory));
+        return told(() -> plan.of("hunt").isPresent() ? new RealHunt(installation, new Wishes(plan)).perform(directory)
+                : new RealRun(installation, plan).perform(directory));
     }
 
     @Override
@@ -46,6 +55,12 @@ public final class Bridge implements Harness {
             return Guarded.within(call);
         } catch (ScenarioException | HarnessFailure e) {
             throw new MinosException(e.getMessage(), e);
+        } catch (RuntimeException | LinkageError e) {
+            Optional<String> users = FailureLog.ofUsersCode(e);
+            if (users.isPresent()) {
+                throw new MinosException(users.get(), e);
+            }
+            throw e;
         } catch (IOException e) {
             if (Thread.interrupted()) {
                 var interrupted = new InterruptedException("the test was interrupted");

@@ -1,8 +1,10 @@
 package io.minos.junit.harness;
 
+import io.minos.scenarios.internal.run.ClassPath;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.nio.file.Path;
 
 /** Crosses the border between the tests and Minos: on this side libraries look for their parts beside Minos, not beside the tests. */
 final class Guarded {
@@ -10,12 +12,20 @@ final class Guarded {
         T call() throws Exception;
     }
 
+    /** Each harness has its own copy of this class. */
+    private static volatile ClassLoader context = Guarded.class.getClassLoader();
+
     private Guarded() {}
+
+    /** Lets Minos find stores, workloads and models on this class path. */
+    static void useClassPath(Path jar) {
+        context = ClassPath.loader(jar.toString());
+    }
 
     static <T> T within(Call<T> call) throws Exception {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
-        thread.setContextClassLoader(Guarded.class.getClassLoader());
+        thread.setContextClassLoader(context);
         try {
             return call.call();
         } finally {

@@ -25,7 +25,8 @@ final class RealRun {
         Overrides given = wishes.overrides();
         RunRequest request = new RunRequest(installation.planting(wishes.mutant())).workloads(wishes.workloads())
                 .target(given.target().orElse(null)).nodes(given.nodes().orElse(null)).rate(given.rate().orElse(null))
-                .hosts(wishes.plan().of("hosts").orElse(null)).timeLimit(wishes.plan().of("timeLimit").orElse(null));
+                .hosts(wishes.plan().of("hosts").orElse(null)).timeLimit(wishes.plan().of("timeLimit").orElse(null))
+                .set(wishes.parameters());
         long seed = wishes.seed().orElseGet(() -> request.defaultSeed(source));
         Judgement judgement = request.perform(source, seed, directory, new PrintWriter(Writer.nullWriter()));
         return VerdictText.of(judgement, directory, "again   " + request.command(source, seed));

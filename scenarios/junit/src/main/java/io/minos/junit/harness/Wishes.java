@@ -5,6 +5,7 @@ import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -30,9 +31,13 @@ record Wishes(RunPlan plan) {
         return plan.of("workloads").map(kinds -> List.of(kinds.split(","))).orElse(List.of());
     }
 
+    Map<String, String> parameters() {
+        return Overrides.assignments(plan.of("set").orElse("").lines().toList());
+    }
+
     Overrides overrides() {
         return new Overrides(plan.of("target"), number("nodes", Integer::valueOf), plan.of("timeLimit").map(Overrides::duration), number("rate", Double::valueOf), Optional.empty())
-                .on(plan.of("hosts").map(text -> Hosts.parse("hosts", text)));
+                .on(plan.of("hosts").map(text -> Hosts.parse("hosts", text))).setting(parameters());
     }
 
     private <T> Optional<T> number(String element, Function<String, T> reader) {

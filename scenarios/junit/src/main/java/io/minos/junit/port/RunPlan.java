@@ -6,7 +6,7 @@ import java.util.TreeMap;
 
 /**
  * What a test says of its run, by the names of {@link io.minos.junit.MinosTest}'s elements; what it does not say is not here. Elements of a list
- * have commas between them.
+ * have commas between them, and those of {@code set} line breaks.
  */
 public record RunPlan(Map<String, String> said) {
     public RunPlan {

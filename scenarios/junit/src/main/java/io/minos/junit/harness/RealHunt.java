@@ -1,0 +1,41 @@
+package io.minos.junit.harness;
+
+import io.minos.checker.verdict.Verdict;
+import io.minos.junit.port.Judged;
+import io.minos.scenarios.hunt.HuntLimits;
+import io.minos.scenarios.internal.run.DrawnRuns;
+import io.minos.scenarios.internal.run.RunRequest;
+import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.ScenarioException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** A hunt that ends at its first finding, as {@code minos hunt --fail-fast} does. */
+record RealHunt(Installation installation, Wishes wishes) {
+    private static final Duration SHRINK_TIME = Duration.ofMinutes(5);
+
+    Judged perform(Path directory) throws IOException, InterruptedException {
+        for (String element : List.of("nodes", "timeLimit", "rate", "workloads", "simulated")) {
+            if (wishes.plan().of(element).isPresent()) {
+                throw new ScenarioException(element + " does not apply to a hunt, which draws its scenarios; remove it."
+                        + " A hunt takes the nodes and your own workloads from the scenario file");
+            }
+        }
+        Installation environment = installation.planting(wishes.mutant());
+        long seed = wishes.seed().orElseGet(RunRequest::freshSeed);
+        HuntLimits limits = DrawnRuns.limits(environment, seed, wishes.plan().of("hunt").map(Overrides::duration),
+                wishes.seeds() > 1 ? wishes.seeds() : null, SHRINK_TIME, true);
+        Overrides given = wishes.overrides();
+        var printed = new StringWriter();
+        Verdict verdict = DrawnRuns.of(environment, wishes.scenario(), given.target().stream().toList(), given, false, true)
+                .verdict(directory, OptionalLong.of(seed), limits, new PrintWriter(printed));
+        return new Judged(Judged.Outcome.valueOf(verdict.name()),
+                verdict + ": the hunt from seed " + seed + "\n\n" + printed, seed, Optional.of(directory));
+    }
+}
